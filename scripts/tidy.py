@@ -53,13 +53,14 @@ STATE = re.compile(r"^\s*(thread_local|static(?!_assert)(?!\s+(const|constexpr|c
 # Only these folders and files may name the collections, members and actions of a template (contracts/README.md).
 TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim/", "src/app/devnet/demo/",
                     "programs/jotchain/commands/records/site.", "programs/jotchain/commands/access/browser_login.",
-                    "src/tasks/notary/", "src/testing/lives/")
+                    "src/tasks/notary/", "src/language/statements/incidents.", "src/testing/lives/")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
-    "after amount block by certificate changed_by checked choice closed count credential day description due email "
-    "file foreign from height id issue joined key kid kind left left_out location manufacturer member members metadata "
-    "name new_id no number owner parts pins proposal proposals proven published reason record remarks replaces root "
-    "serial sha256 start state subject time to unit url vote votes wallet whole withdraw year yes".split())
+    "after amount began block by certificate changed_by checked choice closed count credential day description due "
+    "email ended file foreign from height id issue joined key kid kind left left_out location manufacturer member "
+    "members metadata name new_id no number owner parts pins proposal proposals proven published reason record "
+    "remarks replaces root serial sha256 start state subject time to unit url vote votes wallet whole withdraw year "
+    "yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE"}
 

@@ -13,8 +13,8 @@ jot_module(design
     USES base text sheets contract lang api client tables registers templates
     TESTS_USE workbench test_node)
 jot_module(certificates
-    USES base jose text archive contract registers lang ledger api store log client os
-    TESTS_USE chain testnet)
+    USES base jose text archive contract registers lang ledger api store client os
+    TESTS_USE chain testnet test_node)
 jot_module(notary USES base jose text ledger chain api wallet log client os LINKS Threads::Threads)
 
 jot_embed(certificates FILES ${PROJECT_BINARY_DIR}/web/check.html AFTER web)

@@ -182,7 +182,8 @@ assert false[1]["id"] in (SITE / "withdrawn.json").read_text()
 # A node that is behind cannot undo a withdrawal, and a node without the role cannot empty the site.
 present = (SITE / "withdrawn.json").read_text()
 (SITE / "withdrawn.json").write_text(present.replace(withdrawn["id"], unsent["id"]))
-assert "but this node does not" in node.cli("site", SITE, "--no-record", code=1)
+assert "but this node does not" in read_warnings()
+assert unsent["id"] in (SITE / "withdrawn.json").read_text()
 (SITE / "withdrawn.json").write_text(present)
 ANNA.submit(node, {"action": "set_roles", "wallet": OFFICES[0].id, "give": [], "take": ["reads_certificates"]},
             withdrawal(false[0]))

@@ -18,6 +18,8 @@ import {checkVouchers} from "./vouchers.js";
 /** This verifier keeps all changes in memory, so it has a lower limit than the format. */
 const TRAIL_BYTES_MAX = 536_870_912;
 const ENTRIES_MAX = 10_000_000;
+/** A statement includes this collection beside those that were ordered. */
+const INCIDENTS = "ledger_incidents";
 
 /** @typedef {Awaited<ReturnType<typeof readHeads>>} ProvenHeads */
 
@@ -52,18 +54,22 @@ async function readEarlier(file, trust, scope) {
         : error;
     });
   verify(
-    scope.collections.some((name) => earlier.heads.has(name)),
+    scope.collections.some(
+      (name, _, all) => earlier.heads.has(name) && (name !== INCIDENTS || all.length === 1),
+    ),
     "The earlier statement is about other collections.",
   );
   return earlier;
 }
 
 /**
+ * Returns the first conflict with the earlier statement, or an empty text.
  * @param {Map<string, ZipPart>} trails @param {ProvenHeads} present @param {ProvenHeads[]} vouched
  * @param {ProvenHeads | undefined} earlier
  */
 async function verifyTrails(trails, present, vouched, earlier) {
   let entries = 0;
+  let conflict = "";
   for (const [name, part] of trails) {
     const head = present.heads.get(name);
     verify(head, `The proof lacks the head of the trail ${name}.`);
@@ -72,14 +78,32 @@ async function verifyTrails(trails, present, vouched, earlier) {
     const older = [...vouched, earlier].flatMap((one) => one?.heads.get(name) ?? []);
     const links = await verifyTrail(name, part, head, new Set(older.map(({count}) => count)));
     for (const old of older) {
-      const source = old === earlier?.heads.get(name) ? "the earlier statement" : "its older head";
-      verify(
-        links.get(old.count) === old.link,
-        `The trail ${name} does not continue ${source}. ` +
-          "Either the history was rewritten, or this statement is the older one.",
-      );
+      if (links.get(old.count) === old.link) continue;
+      const isEarlier = old === earlier?.heads.get(name);
+      const text =
+        `The trail ${name} does not continue ${isEarlier ? "the earlier statement" : "its older head"}. ` +
+        "Either the history was rewritten, or this statement is the older one.";
+      verify(isEarlier, text);
+      conflict ||= text;
     }
   }
+  return conflict;
+}
+
+/**
+ * Returns sentences, with a space before them, if a restore may have lost a block of this time.
+ * @param {S.Table[]} tables @param {number} time
+ */
+function explainLostBlock(tables, time) {
+  for (const {key} of tables.find(({name}) => name === INCIDENTS)?.rows ?? []) {
+    const [, began, ended] = /^\["restore","([\dT:-]{19}Z)","([\dT:-]{19}Z)"\]$/.exec(key) ?? [];
+    if (Date.parse(began) <= time * 1000 && time * 1000 <= Date.parse(ended))
+      return (
+        ` The ledger records a restore that may have lost the changes from ${began} to ${ended}. ` +
+        "That may explain the conflict, but it is only the operator's claim."
+      );
+  }
+  return "";
 }
 
 /** @param {ZipPart} part @param {string | undefined} hash */
@@ -266,8 +290,8 @@ async function verifyHeads({scope, trails, proof, heads}, trust, options) {
   }
   const earlier = options.earlier && (await readEarlier(options.earlier, trust, scope));
   if (earlier) verifyNetwork(earlier);
-  await verifyTrails(trails, present, vouched, earlier);
-  return {present, begins, vouched, earlier};
+  const conflict = await verifyTrails(trails, present, vouched, earlier);
+  return {present, begins, vouched, earlier, conflict};
 }
 
 /**
@@ -290,7 +314,7 @@ export async function verifyStatement(file, trust, options = {}) {
       "The trails of the " +
         "statement are too large. The limit here is 512 MiB. Use the command jotchain verify.",
     );
-  const {present, begins, vouched, earlier} = await verifyHeads(parts, trust, options);
+  const {present, begins, vouched, earlier, conflict} = await verifyHeads(parts, trust, options);
   const {network, blockId, proven} = present;
   const partOf = (/** @type {string} */ name) => /** @type {ZipPart} */ (trails.get(name));
 
@@ -334,6 +358,7 @@ export async function verifyStatement(file, trust, options = {}) {
   if (workbook) await verifyHash(workbook, scope.workbook);
 
   const tables = replayed.map(([table]) => table);
+  if (earlier) verify(!conflict, conflict + explainLostBlock(tables, earlier.proven.time));
   return {
     report: {
       format: scope.statement,

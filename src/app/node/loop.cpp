@@ -287,8 +287,20 @@ void Loop::tick() {
     for (auto& transaction : abandoned_file_.take_due(*node_.api.view()))
         driver_.handle(std::move(transaction));
     pending_file_.flush();
-    write_if_space([this] { node_.signers.save_recovery(node_.dir, driver_.engine()); });
+    write_if_space([this] { follow_restore(); });
     refresh_info();
+}
+
+/// If the node of a member has answered, the restored node has all that the network has.
+void Loop::follow_restore() {
+    const auto view = node_.api.view();
+    const auto& recovery = driver_.engine().vote_recovery();
+    const bool ends_now = node_.signers.has_restore_mark() && recovery &&
+                          recovery->state() == engine::VoteRecovery::State::done;
+    restore_notice_.close_if_recorded(*view);
+    if (ends_now && node_.options.only_member && view->members.empty())
+        restore_notice_.open(*view->tip, wall_clock());
+    node_.signers.save_recovery(node_.dir, driver_.engine());
 }
 
 void Loop::check_clock() {
@@ -348,6 +360,7 @@ void Loop::begin_action_log() {
 void Loop::refresh_info() {
     api::NodeInfo info;
     info.second_copy = second_copy_.read_address();
+    info.restore = restore_notice_.period();
     info.alone = node_.options.alone;
     info.has_locked_values =
         private_file_ == nullptr && std::filesystem::exists(node_.options.home + "/private.log");

@@ -17,6 +17,7 @@
 #include "node/files/pending_file.hpp"
 #include "node/files/pinned_block.hpp"
 #include "node/files/private_file.hpp"
+#include "node/files/restore_notice.hpp"
 #include "node/files/second_copy_file.hpp"
 #include "node/heartbeat.hpp"
 #include "node/miner_jobs.hpp"
@@ -109,6 +110,7 @@ class Loop final : engine::Host {
     void take_new_pin();
     void leave_chain(const ledger::Checkpoint& block);
     void check_clock();
+    void follow_restore();
     void update_circumstances();
     void use_store_results();
     void set_pause(engine::Pause reason, bool applies);
@@ -141,6 +143,7 @@ class Loop final : engine::Host {
     PinnedBlock pinned_{node_.dir, first_blocks_.genesis->id()};
     std::optional<ledger::Checkpoint> fork_;  // set when the node must leave its chain
     ClockJumpFile clock_jump_{node_.options.home, node_.log};
+    RestoreNotice restore_notice_{node_.dir, node_.log};
     SecondCopyFile second_copy_{node_.options.home};
     ProtocolVersionFile protocol_version_{node_.options.home};
     std::string logged_protocol_advice_;

@@ -10,6 +10,7 @@
 #include "node/files/file_versions.hpp"
 #include "node/files/genesis_repair.hpp"
 #include "node/files/pinned_block.hpp"
+#include "node/files/restored_sessions.hpp"
 #include "node/loop.hpp"
 #include "node/no_space.hpp"
 #include "node/snapshot/provisional_store.hpp"
@@ -52,6 +53,7 @@ struct Node::Impl {
         // A missing file means format 1, so a node whose disk is full can start without it.
         static_assert(store::kDataFormat == 1, "write the file before any file of the new format");
         write_if_space([this] { store::write_data_format(options.home); });
+        end_restored_sessions(dir, options.home);
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
         const bool is_missing = !dir.read_file(store::kGenesisFile, kGenesisBytesMax) &&
                                 !repair_genesis_file(options.home, wall_clock(), log);

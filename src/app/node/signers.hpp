@@ -30,6 +30,7 @@ class Signers {
                                                 const base::NetworkId& network);
     /// Returns the content of `restored.json` if the node votes.  Call `read_witnesses` first.
     std::optional<engine::VoteMemory> begin_recovery(const store::DataDir& dir);
+    [[nodiscard]] bool has_restore_mark() const { return restore_mark_.has_value(); }
     /// Saves what the recovery of the votes has found.  At its end, deletes `restored.json`.
     void save_recovery(const store::DataDir& dir, const engine::Engine& engine);
 

@@ -28,8 +28,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kActionsMax = 64;  // each becomes a program of its own
-
 /// Sorts by position and drops what exceeds kDiagnosticsMax.
 std::vector<Diagnostic> sorted(std::vector<Diagnostic> diagnostics) {
     std::ranges::sort(diagnostics, {}, [](const Diagnostic& d) {

@@ -144,6 +144,8 @@ class Checker {
         const SignOffRules rules{scope.declaration};
         for (const auto& name : rules.names()) found.signed_rows[name] = 0;
         for (const auto& [key, record] : rows.own) {
+            if (found.name == kIncidents && !scope.imitates_format_1)
+                if (const auto one = Incident::parse_key(key)) found.incidents.push_back(*one);
             found.erased_cells += std::ssize(record.vacancies);
             if (record.is_outdated) ++found.outdated_rows;
             for (const auto& [name, sign_off] : record.signing.sign_offs) {

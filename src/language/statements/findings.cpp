@@ -86,6 +86,15 @@ void describe_cautions(const CollectionFindings& found, const Wording& words, Se
          "Datensätze anderer, die diesen Eigentümer nennen: {}. Sie sind echt, aber nur ein "
          "Nachweis "
          "für alle Eigentümer beweist, dass keiner fehlt oder später geändert wurde.");
+    for (const auto& [is_restore, began, ended] : found.incidents)
+        out.emplace_back(
+            is_restore ? words.choose("  restore", "  Wiederherstellung")
+                       : words.choose("  failure", "  Ausfall"),
+            say(words, "from {} to {}", "von {} bis {}", words.write_time(began),
+                words.write_time(ended)) +
+                (is_restore ? words.choose(". Changes of this period may be lost.",
+                                           ". Änderungen dieses Zeitraums können verloren sein.")
+                            : ""));
     if (!found.gaps.empty())
         out.emplace_back(heading, words.choose("Running numbers that no entry has: ",
                                                "Laufende Nummern ohne Eintrag: ") +

@@ -12,6 +12,7 @@
 #include "base/json.hpp"
 #include "ledger/trails/head.hpp"
 #include "statements/fates.hpp"
+#include "statements/incidents.hpp"
 #include "statements/number_gaps.hpp"
 #include "statements/replay.hpp"
 #include "statements/subject.hpp"
@@ -53,7 +54,8 @@ struct CollectionFindings {
     std::int64_t erased_cells = 0;
     std::int64_t outdated_rows = 0;
     std::vector<NumberGap> gaps = {};
-    std::int64_t named_rows = 0;  // of other owners
+    std::vector<Incident> incidents = {};  // only in the collection kIncidents
+    std::int64_t named_rows = 0;           // of other owners
 
     // These count each private value of the rows and the changes once.
     std::int64_t disclosed = 0;

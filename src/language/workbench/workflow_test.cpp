@@ -77,6 +77,40 @@ test "a first import, in any order" {
 })");
 }
 
+TEST(RunningNumbers, skip_ahead_with_a_reason) {
+    run_contract_source(R"(
+collection notes { key no: number; create by clerk; }
+collection lots owned { key no: number "{year}-{00}"; create by clerk; }
+test "a lost record can get its number again" {
+    skip_notes_numbers(4, "Restore") by "c" as clerk fails "skip_notes_numbers: admin";
+    skip_notes_numbers(4, " ") by "a" as admin fails "a reason is required";
+    skip_notes_numbers(10_002, "Restore") by "a" as admin
+        fails "the next number is 1, and you can skip 1 to 10000 numbers";
+    skip_notes_numbers(4, "Restore") by "a" as admin;
+    expect event "Skipped numbers", { first: "1", last: "3", reason: "Restore" };
+    create_note({}) by "c" as clerk;
+    create_note({ no: 2 }) by "c" as clerk;
+    expect exists(notes[4]);
+    skip_notes_numbers(3, "Back") by "a" as admin
+        fails "the next number is 5, and you can skip 1 to 10000 numbers";
+}
+test "an organisation skips only its own numbers" {
+    at 2027-03-01;
+    skip_lots_numbers(7, "Restore") by "a" of "alpha" as clerk;
+    create_lot({}) by "a" of "alpha" as clerk;
+    create_lot({}) by "b" of "beta" as clerk;
+    expect exists(lots["alpha-2027-07"]) && exists(lots["beta-2027-01"]);
+})");
+}
+
+TEST(RunningNumbers, the_action_that_skips_makes_no_source_invalid) {
+    std::string source = "contract c; collection notes { key no: number; create; }";
+    EXPECT_EQ(lang::compile(source, 3).value().actions.size(), 1U);
+    EXPECT_EQ(lang::compile(source + "action skip_notes_numbers() {}").value().file.generation, 4);
+    for (int i = 1; i < 64; ++i) source += "action a" + std::to_string(i) + "() {}";
+    EXPECT_EQ(lang::compile(source).value().file.generation, 4);
+}
+
 TEST(RunningNumbers, have_a_range_for_each_organisation_and_year) {
     run_contract_source(R"(utc_offset "+02:00";
 collection lots owned { key no: number "TR-{year}-{000}"; create, delete; }

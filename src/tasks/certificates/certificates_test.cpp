@@ -53,7 +53,7 @@ TEST(SiteDirectory, deletes_only_its_own_unused_files) {
 
     SiteDirectory second{folder.path(), "network-1"};
     second.write("site.json", "network-1");
-    second.delete_unused();
+    for (const auto& unused : second.list_unused()) second.remove(unused);
     EXPECT_EQ(second.written(), 0);
     EXPECT_EQ(second.read(withdrawn), "");
     EXPECT_EQ(second.read("logo.svg"), "logo");

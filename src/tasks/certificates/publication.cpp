@@ -13,7 +13,6 @@
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
 #include "jose/value_jwe.hpp"
-#include "log/notes.hpp"
 
 namespace certificates {
 
@@ -24,6 +23,11 @@ namespace {
 
 std::int64_t request_height(const Node& node) {
     return number_of(node.get("/v1/collections"), "height");
+}
+
+std::string request_block_id(const Node& node, std::int64_t height) {
+    const auto block = node.find("/v1/blocks/" + std::to_string(height));
+    return block ? text_of(*block, "id") : "";
 }
 
 /// Each run and each office must write the same file.  So the IV is a hash of the key and the text.
@@ -78,15 +82,22 @@ Publication::Publication(Node node, jose::Signer* wallet, SiteDirectory& directo
       network_{text_of(node_.get("/v1/network"), "id")},
       wallet_{wallet},
       directory_{directory},
+      unknown_{node_, directory},
       trusted_{network_} {
     const auto before = directory_.read_json("outdated.json");
     for (auto& id : base::loose::list_texts(before, "outdated"))
         outdated_before_.insert(std::move(id));
-    outdated_block_ = base::loose::number_or(before, "block", 0);
-    if (request_height(node_) >= outdated_block_) return;
-    outdated_ = outdated_before_;
-    logging::write_note("warning: This node is behind the one that has written the directory. So "
-                        "all certificates that are out of date stay so.");
+    // A restored node reaches the same height with other blocks.  Release 0.4.0 has written no id.
+    const auto height = base::loose::number_or(before, "block", 0);
+    const auto id = base::loose::text_or_empty(before, "block_id");
+    is_behind_ = request_height(node_) < height || (!id.empty() && !outdated_before_.empty() &&
+                                                    request_block_id(node_, height) != id);
+}
+
+void Publication::withdraw_unknown(const std::string& id) {
+    const bool is_listed = unknown_.listed().contains(id);
+    unknown_.withdraw(id);
+    if (is_listed) add_withdrawal(id, node_.clock().now().seconds);
 }
 
 Publication::Summary Publication::write(const std::vector<Site>& sites) {
@@ -99,18 +110,19 @@ Publication::Summary Publication::write(const std::vector<Site>& sites) {
         else
             transcripts.emplace(*this, site).read_withdrawals();
     }
-    const auto unknown = write_withdrawals(sites.front().address());
+    unknown_.save();
+    write_withdrawals(sites.front().address());
     const auto signers = write_signer_keys(*this, sites);
     for (auto& publisher : records) publisher.write_status_list();
-    if (!unknown.empty())
-        throw RefusedError{"The site lists " + unknown +
-                           " as withdrawn, but this node does not. Wait until the node has "
-                           "caught up, or withdraw the certificate again."};
     if (transcripts) transcripts->publish();
     for (auto& publisher : records) publisher.publish(signers);
+    write_outdated();
     write_lists();
+    unknown_.save();
     // Without the private values of a certificate, it is not known which file belongs to it.
-    if (summary_.undelivered.empty()) directory_.delete_unused();
+    if (summary_.undelivered.empty())
+        for (const auto& name : directory_.list_unused())
+            if (!unknown_.may_need_file(name)) directory_.remove(name);
     summary_.issued = std::ssize(issued_);
     summary_.outdated = std::ssize(outdated_);
     summary_.withdrawn = std::ssize(withdrawn_);
@@ -146,6 +158,7 @@ std::string Publication::read_credential(const CredentialFile& file) const {
 }
 
 void Publication::write_credential(const CredentialFile& file, const std::string& credential) {
+    unknown_.claim_file(file.name);
     directory_.write(file.name, encrypt_credential(credential, jose::Secret{file.key}));
 }
 
@@ -172,17 +185,22 @@ void Publication::write_page(const std::vector<Site>& sites) {
         if (!site.logo.empty() && !description.find("logo")) description.set("logo", site.logo);
         if (!site.organisation.empty()) description.set("organisation", site.organisation);
     }
+    // The proof of an unknown certificate can begin with a pin that the node has lost too.
+    const auto before = unknown_.listed().empty() ? Json{} : directory_.read_json("site.json");
+    for (const Json& pin : base::loose::items_or_none(base::loose::member_or_null(before, "pins")))
+        if (std::ranges::count(pins, pin) == 0) pins.push_back(pin);
     description.set("pins", std::move(pins));
     directory_.write_json("site.json", description);
     directory_.write("index.html", make_check_page(description));
 }
 
-std::string Publication::write_withdrawals(const std::string& address) {
-    std::string unknown;
+void Publication::write_withdrawals(const std::string& address) {
     if (const auto before = base::parse_json(directory_.read("withdrawn.json")))
         for (const Json& entry : list_of(*before, "revokedCredential"))
             if (withdrawn_.emplace(text_of(entry, "id"), number_of(entry, "revokedAt")).second)
-                unknown = text_of(entry, "id");
+                summary_.kept[text_of(entry, "id")] =
+                    "stays withdrawn, but this node does not know that. If the ledger has the "
+                    "certificate, withdraw it again.";
 
     Json::Array revoked;
     for (const auto& [id, time] : withdrawn_)
@@ -190,16 +208,35 @@ std::string Publication::write_withdrawals(const std::string& address) {
     directory_.write_json("withdrawn.json", Json::object({{"id", address + "/withdrawn.json"},
                                                           {"issuer", address + "/issuer.json"},
                                                           {"revokedCredential", revoked}}));
-    return unknown;
+}
+
+void Publication::write_outdated() {
+    bool is_disputed = false;
+    for (const auto& id : outdated_before_) {
+        if (unknown_.listed().contains(id)) outdated_.insert(id);
+        if (!is_behind_ || is_withdrawn(id) || !outdated_.insert(id).second) continue;
+        is_disputed = true;
+        summary_.kept[id] =
+            "stays out of date, because this node lacks the change that made it so. "
+            "After a restore, repeat that change, or withdraw the certificate.";
+    }
+    auto list = directory_.read_json("outdated.json");
+    if (list.members() == nullptr) list = Json::object({{"block", 0}});
+    if (!is_disputed && (is_behind_ || outdated_ != outdated_before_)) {
+        const auto height = request_height(node_);
+        list.set("block", height);
+        list.set("block_id", request_block_id(node_, height));
+    }
+    list.set("outdated", Json::Array(outdated_.begin(), outdated_.end()));
+    directory_.write_json("outdated.json", list);
 }
 
 void Publication::write_lists() {
-    const Json::Array outdated(outdated_.begin(), outdated_.end());
-    const auto block = outdated_ == outdated_before_
-                           ? outdated_block_
-                           : std::max(outdated_block_, request_height(node_));
-    directory_.write_json("outdated.json",
-                          Json::object({{"block", block}, {"outdated", outdated}}));
+    for (const auto& [id, hash] : unknown_.listed()) {
+        issued_.emplace(id, hash);
+        summary_.kept[id] = "stays on the site, but this node does not know it. If a restore has "
+                            "lost it, only `jotchain site --withdraw ID` can withdraw it.";
+    }
     for (const char digit : std::string_view{"0123456789abcdef"}) {
         auto hashes = Json::object();
         for (const auto& [id, hash] : issued_)

@@ -15,6 +15,7 @@
 
 #include "certificates/site_directory.hpp"
 #include "certificates/sites.hpp"
+#include "certificates/unknown_certificates.hpp"
 #include "client/node.hpp"
 #include "client/records.hpp"
 
@@ -47,6 +48,7 @@ class Publication {
         std::int64_t complete_until = INT64_MAX;  // a height below all that are `postponed`
         std::map<std::string, Reasons> left_out;  // by Site::record_action
         Reasons postponed;                        // a later run can sign them
+        Reasons kept;                             // the site knows more about them than the node
         std::map<std::string, int> invalid_keys;  // numbers of listed certificates by thumbprint
         std::vector<std::int64_t> false_pins;     // heights
         std::vector<std::string> undelivered;     // if there is one, no file was deleted
@@ -56,10 +58,12 @@ class Publication {
     /// `wallet` may be null, as for RecordReader, unless a site is that of a declared certificate.
     Publication(client::Node node, jose::Signer* wallet, SiteDirectory& directory);
 
+    /// Withdraws a certificate that only the site knows.  Call it before `write`.  Throws
+    /// UsageError.
+    void withdraw_unknown(const std::string& id);
     /// Call it once, with sites that have one address.  The withdrawals are written before the
     /// certificates are read, so that no record, pin or lost role can prevent their publication.
-    /// Throws RefusedError if the user may not read the private values or sign, or if the node does
-    /// not know a withdrawal that the directory has.
+    /// Throws RefusedError if the user may not read the private values or sign.
     Summary write(const std::vector<Site>& sites);
 
     // The rest is for TranscriptPublisher and RecordPublisher.
@@ -74,7 +78,9 @@ class Publication {
     void add_withdrawal(const std::string& id, std::int64_t time) { withdrawn_.emplace(id, time); }
     void add_outdated(const std::string& id) { outdated_.insert(id); }
     [[nodiscard]] bool is_withdrawn(const std::string& id) const { return withdrawn_.contains(id); }
-    [[nodiscard]] bool is_outdated(const std::string& id) const { return outdated_.contains(id); }
+    [[nodiscard]] bool is_outdated(const std::string& id) const {
+        return outdated_.contains(id) || (is_behind_ && was_outdated(id));
+    }
     /// According to the last run.
     [[nodiscard]] bool was_outdated(const std::string& id) const;
 
@@ -84,24 +90,26 @@ class Publication {
     [[nodiscard]] SiteDirectory& directory() const { return directory_; }
     /// The ids of block 0 and the pins.
     [[nodiscard]] const std::set<std::string>& trusted() const { return trusted_; }
+    UnknownCertificates& unknown() { return unknown_; }
     Summary& summary() { return summary_; }
 
   private:
     void write_page(const std::vector<Site>& sites);
-    /// Returns the id of a withdrawal that only the directory has, or an empty text.
-    std::string write_withdrawals(const std::string& address);
+    void write_withdrawals(const std::string& address);
+    void write_outdated();
     void write_lists();
 
     client::Node node_;
     std::string network_;
     jose::Signer* wallet_;
     SiteDirectory& directory_;
+    UnknownCertificates unknown_;
     std::map<std::string, std::string> issued_;      // hashes by id
     std::map<std::string, std::int64_t> withdrawn_;  // times by id
     std::set<std::string> trusted_;
     std::set<std::string> outdated_;
     std::set<std::string> outdated_before_;
-    std::int64_t outdated_block_ = 0;  // the height at which that list has last changed
+    bool is_behind_ = false;  // the node lacks the block at which that list has last changed
     Summary summary_;
 };
 

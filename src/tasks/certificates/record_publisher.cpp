@@ -30,6 +30,12 @@ std::optional<Json> find_signer_key(const Node& node, const std::string& kid, co
     return jwk;
 }
 
+std::optional<CredentialFile> find_credential_file(const ListedRecord& issued) {
+    const auto link = base::loose::text_or_empty(issued.value, "link");
+    const auto dot = link.find('.');
+    return CredentialFile::of_link(issued.key, link.substr(0, dot), link.substr(dot + 1));
+}
+
 }  // namespace
 
 std::set<std::string> write_signer_keys(const Publication& publication,
@@ -85,14 +91,15 @@ void RecordPublisher::read_withdrawals() {
     };
     publication_.read(declared_.issued_collection(), select_own(), add,
                       Publication::Values::only_public);
+    reserved_ = publication_.unknown().reserve_indexes(name_status_list(site_), indexes_);
 }
 
 void RecordPublisher::write_status_list() {
-    std::map<std::int64_t, TokenStatus> statuses;
+    auto statuses = reserved_;
     for (const auto& [id, index] : indexes_) {
         const bool is_outdated =
             is_published_ ? publication_.is_outdated(id) : publication_.was_outdated(id);
-        if (!publication_.is_withdrawn(id))
+        if (!publication_.is_withdrawn(id) && !reserved_.contains(index))
             statuses[index] = is_outdated ? TokenStatus::suspended : TokenStatus::valid;
     }
     const auto name = name_status_list(site_);
@@ -109,8 +116,14 @@ void RecordPublisher::publish(const std::set<std::string>& signers) {
     auto selection = select_own();
     selection.where = {{"state", "issued"}};
     publication_.read(declared_.issued_collection(), selection, [&](ListedRecord record) {
+        if (const auto file = find_credential_file(record))
+            publication_.unknown().claim_file(file->name);
+        if (publication_.is_withdrawn(record.key)) return;
         if (!is_certificate_id(record.key))
             leave_out(record.key, "Its id is not valid.");
+        else if (reserved_.contains(number_of(record.value, "index")))
+            leave_out(record.key, "A lost certificate has its place in the status list. Withdraw "
+                                  "it, and issue it again.");
         else if (indexes_.contains(record.key))  // Otherwise it is newer than the status list.
             issued.push_back(std::move(record));
     });
@@ -166,20 +179,18 @@ void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std:
     if (has_changed || !content.is_as_signed(issued.stored) ||
         !certifiable_.contains(text_of(issued.stored, "record")))
         publication_.add_outdated(issued.key);
-    else if (!is_undelivered && !write_credential(issued, content, signers))
-        return;
-    else if (find_expiry(issued.stored, declared_.contract()).value_or(INT64_MAX) <=
-             publication_.node().clock().now().seconds)
-        ++publication_.summary().expired;
+    if (!publication_.is_outdated(issued.key)) {
+        if (!is_undelivered && !write_credential(issued, content, signers)) return;
+        if (find_expiry(issued.stored, declared_.contract()).value_or(INT64_MAX) <=
+            publication_.node().clock().now().seconds)
+            ++publication_.summary().expired;
+    }
     publication_.list(issued.key, declared_.issued_collection() + '/' + issued.key);
 }
 
 bool RecordPublisher::write_credential(const ListedRecord& issued, const ShownContent& content,
                                        const std::set<std::string>& signers) {
-    const auto link = base::loose::text_or_empty(issued.value, "link");
-    const auto dot = link.find('.');
-    const auto file =
-        CredentialFile::of_link(issued.key, link.substr(0, dot), link.substr(dot + 1));
+    const auto file = find_credential_file(issued);
     if (!file) return leave_out(issued.key, "Its link is not valid.");
     auto credential = publication_.read_credential(*file);
     const auto reveals_key = [this](const auto& source) {

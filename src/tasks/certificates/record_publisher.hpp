@@ -43,6 +43,7 @@ class RecordPublisher {
     std::map<std::string, std::int64_t> indexes_;  // in the status list, by id
     SourceRecords records_;
     std::set<std::string> certifiable_;  // keys of the issuer's records that meet `while`
+    UnknownCertificates::Statuses reserved_;
     bool is_published_ = false;
 };
 

@@ -59,15 +59,21 @@ void SiteDirectory::write_json(const std::string& name, const base::Json& value)
     write(name, base::write_json(value) + '\n');
 }
 
-void SiteDirectory::delete_unused() {
+std::vector<std::string> SiteDirectory::list_unused() const {
+    std::vector<std::string> names;
     for (const auto& entry : std::filesystem::directory_iterator{path_}) {
         const auto name = entry.path().filename().string();
         const bool is_ours = has_name_form(name, "certificate-", 64, ".jwe") ||
                              has_name_form(name, "key-", 43, ".json") ||
                              (name.starts_with("status-") && name.ends_with(".jwt")) ||
                              has_name_form(name, ".new-", 16, "");
-        if (is_ours && !used_.contains(name) && std::filesystem::remove(entry.path())) ++deleted_;
+        if (is_ours && !used_.contains(name)) names.push_back(name);
     }
+    return names;
+}
+
+void SiteDirectory::remove(const std::string& name) {
+    if (std::filesystem::remove(path_ / name)) ++deleted_;
 }
 
 }  // namespace certificates

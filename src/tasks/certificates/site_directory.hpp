@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/json.hpp"
 
@@ -26,8 +27,10 @@ class SiteDirectory {
     /// or is kSignerKeysFile.
     void write(const std::string& name, std::string_view text);
     void write_json(const std::string& name, const base::Json& value);
-    /// Deletes the certificates, keys and status lists for which `write` was not called.
-    void delete_unused();
+    /// Returns the certificates, keys and status lists for which `write` was not called.
+    [[nodiscard]] std::vector<std::string> list_unused() const;
+    /// Deletes the file if it exists.
+    void remove(const std::string& name);
 
     [[nodiscard]] int written() const { return written_; }
     [[nodiscard]] int deleted() const { return deleted_; }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "archive/bytes.hpp"
 #include "archive/deflate.hpp"
 #include "base/base64url.hpp"
 #include "base/loose_json.hpp"
@@ -36,6 +37,33 @@ Json describe_statuses(const std::map<std::int64_t, TokenStatus>& statuses) {
     }
     const auto packed = archive::compress_as_zlib(std::string(bytes.begin(), bytes.end()));
     return Json::object({{"bits", 2}, {"lst", base::base64url(packed)}});
+}
+
+std::map<std::int64_t, TokenStatus> read_statuses(std::string_view token) try {
+    constexpr std::size_t kZlibHeaderBytes = 2;
+    const auto claims = read_jwt_part(token, 1);
+    const auto list =
+        base::loose::text_or_empty(base::loose::member_or_null(claims, "status_list"), "lst");
+    const auto packed = base::base64url_decode(list).value_or("");
+    if (packed.size() <= kZlibHeaderBytes) return {};
+    auto rest = std::string_view{packed}.substr(kZlibHeaderBytes);
+    std::map<std::int64_t, TokenStatus> statuses;
+    std::int64_t index = 0;
+    for (const char byte : archive::Inflater{}.unpack(rest, kStatusIndexEnd / 4))
+        for (int shift = 0; shift < 8; shift += 2, ++index)
+            if (const auto status =
+                    to_token_status((static_cast<unsigned char>(byte) >> shift) & 3);
+                status != TokenStatus::invalid)
+                statuses[index] = status;
+    return statuses;
+} catch (const archive::Error&) {
+    return {};
+}
+
+TokenStatus to_token_status(std::int64_t number) {
+    for (const auto status : {TokenStatus::valid, TokenStatus::suspended})
+        if (number == static_cast<std::int64_t>(status)) return status;
+    return TokenStatus::invalid;
 }
 
 std::string sign_status_list(jose::Signer& signer, const std::string& issuer,

@@ -20,6 +20,11 @@ inline constexpr std::int64_t kStatusIndexEnd = std::int64_t{1} << 26;
 /// given is invalid.  Requires: all indexes are from 0 to below kStatusIndexEnd.
 base::Json describe_statuses(const std::map<std::int64_t, TokenStatus>& statuses);
 
+/// Returns the indexes in the token of a list that are not invalid.  A damaged token has none.
+std::map<std::int64_t, TokenStatus> read_statuses(std::string_view token);
+/// An unknown number means `invalid`.
+TokenStatus to_token_status(std::int64_t number);
+
 /// Returns the token of a list at `uri`.  It is `previous` if that differs only in its time, and is
 /// less than a day old.  It expires after 30 days, so that nobody can serve an old one permanently.
 std::string sign_status_list(jose::Signer& signer, const std::string& issuer,

@@ -93,6 +93,7 @@ void TranscriptPublisher::add_issued(const ListedRecord& record) {
         summary.left_out[site_.record_action][record.key] = reason;
     };
     if (!is_certificate_id(record.key)) return leave_out("Its id is not valid.");
+    if (publication_.is_withdrawn(record.key)) return;
     if (!write_key(value)) return leave_out("Its key does not belong to its sender.");
     if (lacks_private_value(value)) return summary.undelivered.push_back(record.key);
     IssuedCredential credential;

@@ -13,8 +13,10 @@
 #include "lang/parser.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/signed_writes.hpp"
+#include "registers/period.hpp"
 #include "registers/sentence.hpp"
 #include "tables/preview_json.hpp"
+#include "templates/catalog.hpp"
 
 namespace design {
 
@@ -119,8 +121,22 @@ Json compile_draft(const client::Node& node, const std::string& source,
     return answer;
 }
 
+/// The template gets the time zone of the other contracts, so that the days of reports stay.
+api::Response answer_template(const tables::TableCall& call, const Json& name) {
+    const auto* found = templates::find_built_in(name.string() != nullptr ? *name.string() : "");
+    if (found == nullptr || found->sources.size() != 1) return refuse_design_body("a DesignSource");
+    const auto tick = start_time_limit(call);
+    const auto zone = registers::choose_utc_offset(
+        client::list_of(call.node.get("/v1/contracts"), "contracts"), {});
+    const auto& file = found->sources.front();
+    const auto source = client::compile_template(file.path, file.text, zone, lang::kGeneration);
+    return api::json_response(
+        Json::object({{"compiled", compile_draft(call.node, source.text, tick)}}));
+}
+
 api::Response answer_compiler(const tables::TableCall& call) {
     const auto json = base::parse_json(call.body).value_or(Json{});
+    if (base::has_members(json, {"template"})) return answer_template(call, *json.find("template"));
     std::string source;
     std::vector<Edit> edits;
     try {

@@ -19,6 +19,7 @@
 #include "statement_files/proven_heads.hpp"
 #include "statement_files/prover.hpp"
 #include "statements/check.hpp"
+#include "statements/incidents.hpp"
 #include "statements/refusal.hpp"
 
 namespace statement_files {
@@ -38,6 +39,21 @@ bool has_owned_collection(const Json::Array& contracts, const std::vector<std::s
             if (!loose::part_or_null(contract, {"collections", name, "owned"}).is_null())
                 return true;
     return false;
+}
+
+/// A failure of the ledger concerns each of its collections.
+void add_incidents(std::vector<std::string>& names, const Json::Array& contracts) {
+    const std::string name = statements::kIncidents;
+    const auto declares_them = [&](const Json& contract) {
+        return loose::text_or_empty(contract, "name") == name &&
+               !loose::part_or_null(contract, {"collections", name}).is_null();
+    };
+    if (std::ranges::none_of(contracts, declares_them) || std::ranges::binary_search(names, name))
+        return;
+    if (names.size() == statements::kCollectionsMax)
+        throw UsageError{"A statement is about at most 64 collections, and one of them is " + name +
+                         '.'};
+    names.insert(std::ranges::lower_bound(names, name), name);
 }
 
 /// Leaves out the times, which can depend on the proof.
@@ -66,6 +82,7 @@ Subject choose_subject(NodeSource& source, const Order& order) {
                          "statement can have no owner."};
     if (is_owned && !order.owner && !order.has_all_owners)
         subject.owner = source.find_organisation();
+    add_incidents(subject.collections, contracts);
     return subject;
 }
 
@@ -119,6 +136,7 @@ Json MadeStatement::summarise() const {
     using Kind = statements::Fate::Kind;
     std::map<Kind, std::int64_t> lacking;
     for (const auto& found : findings.collections) {
+        if (found.name == statements::kIncidents && findings.collections.size() > 1) continue;
         rows += found.rows;
         changes += found.changes;
         disclosed += found.disclosed;

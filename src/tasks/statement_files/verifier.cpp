@@ -9,6 +9,7 @@
 #include "statement_files/disk_bytes.hpp"
 #include "statement_files/proven_heads.hpp"
 #include "statements/check.hpp"
+#include "statements/incidents.hpp"
 #include "statements/refusal.hpp"
 #include "statements/workbook_comparison.hpp"
 
@@ -92,6 +93,32 @@ void add_sightings(const std::vector<HeadProof>& proofs, Verdict& verdict) {
     }
 }
 
+/// It follows the other checks, so that only a valid statement can explain a conflict.
+void compare_with_earlier(const Contents& contents, const VerifierOptions& options,
+                          Verdict& verdict) {
+    const auto trails = contents.subject.list_trails();
+    const auto earlier = read_earlier(trails, options);
+    const auto time = earlier.trusted.proof.block.header.iat;
+    auto proven = verdict.findings.proven;
+    add_old_heads(earlier, "the earlier statement", proven);
+    verdict.earlier = time;
+    const auto& names = contents.subject.collections;
+    for (const auto& name : names)
+        if (earlier.heads.contains(name)) verdict.continued.insert(name);
+    const auto added = names.size() > 1 ? verdict.continued.count(statements::kIncidents) : 0;
+    if (verdict.continued.size() == added)
+        throw Refusal{"the earlier statement is about none of these collections."};
+    try {
+        for (const auto& name : trails)
+            statements::open_trail(contents, proven, name).authenticate(proven.old_heads);
+    } catch (const Refusal& conflict) {
+        std::string text = conflict.what();
+        for (const auto& found : verdict.findings.collections)
+            text += statements::explain_lost_block(found.incidents, time);
+        throw Refusal{text};
+    }
+}
+
 Verdict verify_contents(const Contents& contents, const VerifierOptions& options) {
     const auto trails = contents.subject.list_trails();
     std::vector proofs{check_head_proof(contents, contents.proof, trails, options)};
@@ -104,20 +131,12 @@ Verdict verify_contents(const Contents& contents, const VerifierOptions& options
         add_old_heads(proof, part.name, proven);
     }
     Verdict verdict{{}, proofs.front().trusted.proof, proofs.front().trusted.proves_network};
-    if (!options.earlier.empty()) {
-        const auto earlier = read_earlier(trails, options);
-        add_old_heads(earlier, "the earlier statement", proven);
-        verdict.earlier = earlier.trusted.proof.block.header.iat;
-        for (const auto& name : contents.subject.collections)
-            if (earlier.heads.contains(name)) verdict.continued.insert(name);
-        if (verdict.continued.empty())
-            throw Refusal{"the earlier statement is about none of these collections."};
-    }
     std::optional<statements::WorkbookComparison> workbook;
     if (contents.workbook) workbook.emplace(contents);
     verdict.findings = statements::check(
         contents, proven,
         {.workbook = workbook ? &*workbook : nullptr, .reports_rows = options.reports_rows});
+    if (!options.earlier.empty()) compare_with_earlier(contents, options, verdict);
     add_sightings(proofs, verdict);
     return verdict;
 }

@@ -47,7 +47,15 @@ std::string Model::find_next_number(const std::string& organisation) const {
     const auto prefix = declared.is_owned ? organisation + "-N" : "N";
     const auto used = std::ranges::count_if(
         histories, [&](const auto& one) { return one.first.starts_with(prefix); });
-    return fmt::format("{}{:04}", prefix, used + 1);
+    const int skipped =
+        skipped_numbers.contains(organisation) ? skipped_numbers.at(organisation) : 0;
+    return fmt::format("{}{:04}", prefix, used + skipped + 1);
+}
+
+int Model::skip_numbers(const std::string& organisation, int count) {
+    skipped_numbers[organisation] += count;
+    const auto key = find_next_number(organisation);
+    return std::stoi(key.substr(key.find('N') + 1));
 }
 
 Values Model::show(const Version& record) const {

@@ -75,6 +75,7 @@ struct Model {
     std::vector<Secret> secrets = {};
     Values serials = {{"T1", "1"}, {"T2", "2"}};  // of the tools
     int unique_numbers = 0;
+    std::map<std::string, int> skipped_numbers = {};  // by organisation
     int today = 0;
     std::int64_t height = 0;  // the next version is in this block or just before it
 
@@ -83,6 +84,8 @@ struct Model {
     /// Returns the last version, or an empty one.
     [[nodiscard]] Version find(const std::string& key) const;
     [[nodiscard]] std::string find_next_number(const std::string& organisation) const;
+    /// Returns the running number that follows.
+    int skip_numbers(const std::string& organisation, int count);
     /// Returns what a reader of the record and of its tool sees now.
     [[nodiscard]] Values show(const Version& record) const;
     [[nodiscard]] bool is_locked(const Version& record) const;

@@ -178,6 +178,11 @@ Refusal Product::change_tool(const Act& act, const std::string& serial) const {
                                 {"revision", revision}}));
 }
 
+Refusal Product::skip_numbers(const Act& act, int next) const {
+    return submit(act, "skip_items_numbers",
+                  Json::object({{"continue_at", next}, {"reason", "A restore"}}));
+}
+
 Refusal Product::call(const Act& act, const std::string& action, Json arguments) const {
     arguments.set("id", act.key);
     return submit(act, action, std::move(arguments));

@@ -39,6 +39,7 @@ class Product {
     Refusal import_row(const Act& act, const Values& values) const;
     /// `verb` is `sign` or `unsign`.
     Refusal sign(const Act& act, const std::string& verb, const std::string& sign_off) const;
+    Refusal skip_numbers(const Act& act, int next) const;
     Refusal certify(const Act& act) const;
     Refusal change_tool(const Act& act, const std::string& serial) const;
     /// Calls an action that takes the key as `id`.

@@ -289,6 +289,18 @@ bool run_certify(const Step& step) {
                         product.certify(act));
 }
 
+bool run_skip_numbers(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto record = draw_record(step);
+    if (!record || !model.declared.is_numbered) return false;
+    auto act = draw_act(step, *record);
+    if (!model.declared.is_owned) act.user = "founder";
+    const int next = model.skip_numbers(act.organisation, step.dice.between("count", 1, 20));
+    story.push_back(fmt::format("{} skips to the number {}", act.user, next));
+    return check_answer(step.world, "a skip of numbers", Expected::accepted,
+                        product.skip_numbers(act, next));
+}
+
 bool run_wait(const Step& step) {
     const int days = std::stoi(step.dice.pick<std::string>("days", {"1", "2", "10", "20", "400"}));
     step.world.story.push_back(fmt::format("{} days pass", days));
@@ -323,6 +335,7 @@ std::vector<StepKind> list_record_steps() {
             {"erase", 8, run_erase},
             {"change a tool", 4, run_change_tool},
             {"certify", 6, run_certify},
+            {"skip numbers", 5, run_skip_numbers},
             {"wait", 8, run_wait},
             {"audit", 4, run_audit}};
 }

@@ -106,7 +106,7 @@ def ask_setup(body: dict | None = None) -> dict:
 
 
 assert [(one["name"], one["needs_organisation"]) for one in ask_setup()["templates"]] == [
-    ("university", False), ("calibration", True), ("custody", True), ("membership", False),
+    ("university", False), ("calibration", True), ("custody", True), ("incidents", False), ("membership", False),
     ("notary", False), ("none", False)]
 choices = {"name": "labs", "token": Wallet("alice").wallet_token(sub="organisation.alpha"), "template": "calibration",
            "organisation": {"id": "alpha", "name": "Alpha Labs"}}

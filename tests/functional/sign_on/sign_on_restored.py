@@ -77,6 +77,22 @@ def test_a_restore_finds_those_who_came_after_the_backup() -> None:
     late.sign_in().submit(sample("L1"))
 
 
+def test_a_rollback_ends_all_sessions_once() -> None:
+    first = node.status()["restore"]
+    early.sign_in()
+    node.kill()
+    (node.home / "restored.json").touch()
+    office.start_again("--member", mine=False)  # such a node keeps the file
+    assert reason_of(early.renew()) == ("session_ended", "unknown")
+    early.sign_in()
+    office.start_again("--alone", "--only-member")
+    assert "access_token" in early.renew()[1]
+    wait_for("the longer period", lambda: node.status()["restore"]["ended"] > first["ended"])
+    assert node.status()["restore"]["began"] == first["began"]
+    node.cli("incident", "--restore", "The machine was rolled back.")
+    wait_for("the entry", lambda: "restore" not in node.status())
+
+
 def test_an_unused_wallet_is_revoked_and_comes_back() -> None:
     early.sign_in()
     node.kill()

@@ -30,6 +30,7 @@ assert not [event for event in witness.events()[start:] if event["event"] in ("m
 
 far.start("--member", mine=False)
 wait_for("the end of the recovery", lambda: not (witness.home / "restored.json").exists())
+assert not (witness.home / "restore_notice").exists()  # its peers had everything
 assert "final after" in witness.cli("submit", "--final", course(3))
 wait_for_same_head([witness, near, far])
 assert "C001" in near.records("courses")

@@ -4,7 +4,13 @@ import {apiPath} from "jotchain/transport";
 import type {CodedText, Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useEffect, useRef, useState} from "preact/hooks";
-import {contracts, describeCollection, isDeclared, namesCompiler} from "../state/descriptions";
+import {
+  contracts,
+  describeCollection,
+  isDeclared,
+  nameSkipAction,
+  namesCompiler,
+} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {type PageProps, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
@@ -78,13 +84,18 @@ function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
   );
 }
 
+const cannotSkipNumbers = ({collections, functions}: Contract): boolean =>
+  Object.keys(collections).some(
+    (name) => describeCollection(name).number && !functions.includes(nameSkipAction(name)),
+  );
+
 function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const [entered, setEntered] = useState<Edits>(new Map());
   const [ticks, setTicks] = useState<Ticks>({});
   const edits = [...entered.values()].toSorted((a, b) => rankEdit(a) - rankEdit(b));
   useLeaveWarning(edits.length > 0 && t.designer.leave);
   // The first generation of the compiler is not named.  A new version corrects its faults.
-  const isOld = hasFaults || !namesCompiler(contract);
+  const isOld = hasFaults || !namesCompiler(contract) || cannotSkipNumbers(contract);
   const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
   const isComplete = sent.length > 0 && edits.every(isCompleteEdit);
   const answer = useAnswer(edits, async (signal) => ({

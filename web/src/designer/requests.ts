@@ -179,6 +179,10 @@ export async function compile(
   return (await ask("compile", toBlob({source, edits}), signal)).compiled!;
 }
 
+export async function compileTemplate(template: string): Promise<Compiled> {
+  return (await ask("compile", toBlob({template}), new AbortController().signal)).compiled!;
+}
+
 export async function checkCells(
   request: Spellings & {member: string; schema: Schema; cells: string[]},
   signal: AbortSignal,

@@ -15,6 +15,7 @@ import {Backups} from "./backups";
 import {BlockPage} from "./block";
 import {BlockList} from "./block_list";
 import type {NodeStatus} from "./documents";
+import {Incidents} from "./incidents";
 import {Advice, Figures, Peers, PrivateValues, ThisNode, Torrents} from "./status";
 
 const STATUS_MS = 3000;
@@ -50,6 +51,7 @@ function Overview() {
     <BlockList/>
     <ThisNode node={node}/>
     <Backups/>
+    <Incidents/>
     {node.private && <PrivateValues held={node.private} copies={node.organisation_copies}/>}
     <Torrents torrents={node.torrents}/>
   </>;

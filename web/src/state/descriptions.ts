@@ -168,6 +168,9 @@ const owns = (contract: Contract, name: string): boolean => !!memberOf(contract.
 /** Whether the compiler that made the contract has recorded its generation. */
 export const namesCompiler = (contract: Contract): boolean => !!partOf(contract, "compiler");
 
+/** The action that lets the running numbers of a collection skip ahead. */
+export const nameSkipAction = (collection: string): string => `skip_${collection}_numbers`;
+
 /** Describes an action of a contract that declares collections.  Others have no description. */
 export function describeAction(name: string): ActionDescription | undefined {
   const contract = current.value.find(({functions}) => functions.includes(name));
@@ -252,6 +255,9 @@ function listLabels(contract: Contract): Map<string, string> {
       .map(([key, label]) => [decodeKey(key), textOf(label).trim()] as const)
       .filter(([key, label]) => label && isOwn(key)),
   );
+  for (const name of Object.keys(contract.collections))
+    if (!labels.has(nameSkipAction(name)) && contract.functions.includes(nameSkipAction(name)))
+      labels.set(nameSkipAction(name), t.verbs.skip(labels.get(name) ?? inWords(name)));
   for (const name of contract.functions) {
     const {verb, collection = "", sign} = describeAction(name) ?? {};
     if (!verb || labels.has(name)) continue;

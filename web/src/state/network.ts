@@ -32,6 +32,7 @@ type Status = {
   };
   cannot_save?: {cause: "no_miner" | "disk" | "clock"; miners: string[]};
   attachments?: {only_here: number};
+  restore?: {began: number; ended: number};
   sign_on?: {waiting: number};
   backups?: {has_place: boolean; last?: number; problem?: string};
   listens_locally: boolean; survival?: Survival;

@@ -3,6 +3,7 @@ import type {Texts} from ".";
 import accountTexts from "./de_account";
 import auditTexts from "./de_audit";
 import backupTexts from "./de_backups";
+import incidentTexts from "./de_incidents";
 import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
 import formTexts from "./de_forms";
@@ -22,6 +23,7 @@ const texts: Texts = {
   ...accountTexts,
   ...auditTexts,
   ...backupTexts,
+  ...incidentTexts,
   ...designerTexts,
   ...fileTexts,
   ...formTexts,
@@ -39,13 +41,14 @@ const texts: Texts = {
   locale: "de",
   labels: {
     id: "ID", name: "Name", description: "Beschreibung", by: "Von", state: "Status",
-    owner: "Organisation", witness: "Zeuge", reason: "Grund",
+    owner: "Organisation", witness: "Zeuge", reason: "Grund", continue_at: "Fortsetzen mit",
   },
   verbs: {
     create: (thing) => `${thing} anlegen`,
     update: (thing) => `${thing} korrigieren`,
     delete: (thing) => `${thing} löschen`,
     erase: (thing) => `${thing}: private Werte löschen`,
+    skip: (list) => `${list}: Nummern überspringen`,
     recompute: (thing) => `${thing} neu berechnen`,
     sign: (thing) => `${thing} abzeichnen`,
     unsign: (thing) => `${thing}: Abzeichnung zurücknehmen`,

@@ -11,6 +11,7 @@ const texts = {
     update: (thing: string) => `Correct ${thing}`,
     delete: (thing: string) => `Delete ${thing}`,
     erase: (thing: string) => `Erase private values of ${thing}`,
+    skip: (list: string) => `Skip numbers of ${list}`,
     recompute: (thing: string) => `Recalculate ${thing}`,
     sign: (thing: string) => `Sign ${thing}`,
     unsign: (thing: string) => `Withdraw sign-off of ${thing}`,

@@ -10,6 +10,7 @@ import type {DesignerTexts} from "./en_designer";
 import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
 import type {GridTexts} from "./en_grid";
+import type {IncidentTexts} from "./en_incidents";
 import type {InvitationTexts} from "./en_invitation";
 import type {MailTexts} from "./en_mail";
 import type {MemberTexts} from "./en_members";
@@ -23,7 +24,7 @@ import type {NodeSentences} from "./coded_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
   RegisterTexts & SignOnTexts & TransferTexts;
-export type Texts = BackupTexts &
+export type Texts = BackupTexts & IncidentTexts &
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */

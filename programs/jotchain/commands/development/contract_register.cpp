@@ -13,7 +13,6 @@
 #include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
 #include "client/node.hpp"
-#include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/records.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -52,17 +51,6 @@ void register_single_functions(const ContractRegisterOptions& options, const Sou
     for (const auto& action : source.contract.actions)
         payloads.push_back(lang::payload(action, source.text));
     register_functions(options.common, std::move(payloads));
-}
-
-/// Returns the id of an open change that registers exactly this source, or an empty text.
-std::string find_contract_proposal(const Node& node, const ComparedContract& contract) {
-    const OpenChanges changes{node};
-    for (const auto& change : changes.all())
-        for (const Json& review : changes.list_contracts(change))
-            if (review.find("verified") && flag_of(review, "verified") &&
-                text_of(review, "source_id") == text_of(contract.draft.payload, "source"))
-                return change.id;
-    return {};
 }
 
 void check_registration(const ContractRegisterOptions& options,

@@ -465,6 +465,14 @@ void show_status(const cli::CommonOptions& common) {
     }
     if (const auto network = find_network(common); network.find("contract_notices"))
         for (const auto& text : texts_of(network, "contract_notices")) print_error("note: " + text);
+    if (const Json* restore = status.find("restore"))
+        print_error(
+            "note: A restore may have lost the changes from " +
+            base::readable_time({number_of(*restore, "began")}) + " to " +
+            base::readable_time({number_of(*restore, "ended")}) +
+            ". Check running numbers, certificates, withdrawals, erasures and revoked wallets. "
+            "An admin then records it on the page Home, or with `jotchain incident --restore "
+            "DESCRIPTION`.");
     for (const auto& text : advice) print_error("error: " + text);
     if (!advice.empty()) throw ExitCode{1};
 }

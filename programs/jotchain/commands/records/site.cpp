@@ -24,6 +24,7 @@ struct SiteOptions {
     cli::CommonOptions common;
     std::string directory;
     std::string address;
+    std::vector<std::string> withdrawn;
     bool no_record = false;
 };
 
@@ -42,6 +43,8 @@ void print_publication(const SiteOptions& options, const certificates::SiteDirec
     for (const auto& [id, reason] : summary.postponed)
         print_error(
             fmt::format("warning: The certificate {} is not signed in this run. {}", id, reason));
+    for (const auto& [id, fate] : summary.kept)
+        print_error(fmt::format("warning: The certificate {} {}", base::quote_json(id), fate));
     for (const auto& [kid, count] : summary.invalid_keys)
         print_error(fmt::format("warning: The key {} is revoked or replaced, and has signed {} of "
                                 "the listed certificates. If it was stolen, withdraw them.",
@@ -80,8 +83,9 @@ void publish_site(const SiteOptions& options) {
                                           text_of(node.get("/v1/network"), "id")};
     sites = certificates::choose_sites(std::move(sites), options.address, directory);
     if (!wallet && !options.no_record) wallet = open_wallet(options.common);
-    auto summary =
-        certificates::Publication{options.common.node(), wallet.get(), directory}.write(sites);
+    certificates::Publication publication{node, wallet.get(), directory};
+    for (const auto& id : options.withdrawn) publication.withdraw_unknown(id);
+    auto summary = publication.write(sites);
     print_publication(options, directory, summary, sites);
     if (!summary.undelivered.empty())
         throw RefusedError{"The site is not complete, and no file was deleted. Run this command "
@@ -115,6 +119,8 @@ void add_site(cli::CommandLine& line) {
     command.add_text("directory", options.directory, "directory of the site").required();
     command.add_text("--address", options.address,
                      "address of the site, if the ledger has several");
+    command.add_list("--withdraw ID", options.withdrawn,
+                     "withdraw a certificate that the ledger has lost in a restore");
     command.add_flag(
         "--no-record", options.no_record,
         "do not record the publication, which needs the role publisher or one that issues");

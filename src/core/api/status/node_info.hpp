@@ -139,6 +139,12 @@ struct HistoryInfo {
     std::optional<InvalidOldBlock> failure;
 };
 
+/// The period whose changes a restore may have lost.
+struct RestoreInfo {
+    base::Time began;
+    base::Time ended;
+};
+
 /// A note for a magnet link in which all peers have loopback addresses.
 inline constexpr const char* kLocalLinkNote =
     "This link works only on this machine. To invite others, start the node with --listen 0.0.0.0.";
@@ -183,6 +189,7 @@ struct NodeInfo {
     Task task = Task::mine;  // for which it uses the wallet
     base::Time started;
     std::vector<PeerInfo> peers;
+    std::optional<RestoreInfo> restore;  // until the ledger records it
     std::optional<HistoryInfo> history;  // nullopt if the node has validated all its blocks
     std::vector<TorrentInfo> torrents;
     std::vector<DownloadInfo> downloads;

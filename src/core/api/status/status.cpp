@@ -208,6 +208,9 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
                                           {"web_seeds", info.tls.web_seeds}}));
     if (const auto days = days_until_disk_is_full(info)) document.set("disk_full_days", *days);
     if (info.backups) document.set("backups", backup_status(*info.backups, view.now));
+    if (info.restore)
+        document.set("restore", Json::object({{"began", info.restore->began.seconds},
+                                              {"ended", info.restore->ended.seconds}}));
     if (info.history) document.set("history", history_status(info));
     if (const auto own = find_own_wallet(view, info)) document.set("member", own->name);
     if (view.pauses.has(engine::Pause::second_copy))

@@ -15,6 +15,7 @@
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/formulas.hpp"
 #include "lang/registers/generated_actions.hpp"
+#include "lang/registers/numbers.hpp"
 #include "lang/registers/readers.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/refusals.hpp"
@@ -100,11 +101,12 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
     // The generated actions come first, as their collections usually do.
     auto functions = out.parse(diagnostics);
     std::ranges::move(file.functions, std::back_inserter(functions));
-    SourceWriter months;
-    write_month_function(functions, file, months);
-    std::ranges::move(months.parse(diagnostics), std::back_inserter(functions));
+    SourceWriter last;
+    write_month_function(functions, file, last);
+    write_skip_actions(functions, file, last);
+    std::ranges::move(last.parse(diagnostics), std::back_inserter(functions));
     file.functions = std::move(functions);
-    return collections + out.text() + months.text();
+    return collections + out.text() + last.text();
 } catch (const SourceWriter::TooLong& error) {
     diagnostics.push_back({error.position, "the rules of this contract need too much code",
                            "use fewer or smaller types with limits"});

@@ -2,12 +2,15 @@
 // Turns the declarations of a contract into ordinary functions and actions.  They are written as
 // source and then parsed, so the checker and the generator treat them like all others.
 #pragma once
+#include <cstddef>
 #include <string>
 #include <vector>
 
 #include "lang/types.hpp"
 
 namespace lang {
+
+inline constexpr std::size_t kActionsMax = 64;  // of a file; each becomes a program of its own
 
 /// Sets the types of the collections.
 void resolve_collections(File& file, TypeTable& types);

@@ -8,7 +8,10 @@
 #include <string_view>
 
 #include "base/json.hpp"
+#include "contract/contract.hpp"
 #include "lang/ownership.hpp"
+#include "lang/registers/expansion.hpp"
+#include "lang/registers/reasons.hpp"
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/storage_functions.hpp"
 #include "lang/types.hpp"
@@ -22,6 +25,8 @@ constexpr std::size_t kPatternBytesMax = 40;
 constexpr std::size_t kPaddedDigitsMax = 12;
 /// A higher number in a first import could leave none for later records.
 constexpr std::string_view kSuppliedNumberMax = "999_999_999_999";
+/// A skip cannot be undone, so this limits the harm of a typing error.
+constexpr int kSkippedMax = 10'000;
 constexpr std::string_view kYearField = "{year}";
 
 constexpr std::string_view kDigitParserBody = R"(if (len(digits) > 15) { return 0; }
@@ -76,6 +81,17 @@ std::string write_pattern_terms(std::string_view part) {
     return part.empty() ? "" : " + " + base::quote_json(part);
 }
 
+/// Admins may skip numbers.  An organisation counts for itself and may have no admin, so there it
+/// is the staff who can create records without a condition.
+std::string write_skip_callers(const Collection& collection) {
+    const auto& rights = collection.declared.value().rights;
+    const auto create = std::ranges::find(rights, "create", &Right::verb);
+    if (!collection.is_owned || create == rights.end() || create->condition) return " by admin";
+    const auto roles =
+        create->roles.empty() ? "" : fmt::format(" by {}", fmt::join(create->roles, ", "));
+    return roles + (create->needs_own_key ? " with own key" : "");
+}
+
 class NumberWriter {
   public:
     NumberWriter(const Collection& collection, const MemberRules& member, const File& file,
@@ -94,6 +110,28 @@ class NumberWriter {
         write_speller();
         write_numberer();
         write_check();
+    }
+
+    void write_skip(const std::string& name) {
+        out_.set_origin(member_.position);
+        out_.open_function(
+            fmt::format("action {}(continue_at: int(2..{}), reason: string(1..200)){} gas 650_000",
+                        name, kSuppliedNumberMax, write_skip_callers(collection_)),
+            collection_.name, true);
+        if (collection_.is_owned)
+            out_.add(fmt::format(R"(require(organisation != "", "{}");)", kOnlyStaffRefusal));
+        write_blank_reason_check(out_);
+        read_present_range();
+        out_.add(fmt::format(
+            R"(require(continue_at > last + 1 && continue_at <= last + 1 + {0}, )"
+            R"("the next number is " + text(last + 1) + ", and you can skip 1 to {0} numbers");)",
+            kSkippedMax));
+        out_.add("if (first == 0) { first = last + 1; }");
+        out_.add(index_ + "[range] = { first, last: continue_at - 1 };");
+        out_.add(fmt::format(R"(emit("Skipped numbers", {{ first: {0}(year, last + 1), )"
+                             "last: {0}(year, continue_at - 1), reason }});",
+                             speller_));
+        out_.close();
     }
 
   private:
@@ -123,6 +161,12 @@ class NumberWriter {
         out_.close();
     }
 
+    void read_present_range() {
+        out_.add(pattern_.has_year() ? "let year = slice(text(today), 0, 4);"
+                                     : R"(let year = "";)");
+        read_range();
+    }
+
     [[nodiscard]] std::string write_deletion_test() const {
         return fmt::format("exists({}[{}])", index_, write_note_key(collection_, "key"));
     }
@@ -130,9 +174,7 @@ class NumberWriter {
     void write_numberer() {
         const bool is_text = find_field(collection_.type, member_.name)->type.is(Type::Kind::text);
         open(name_numberer(collection_, file_) + (is_text ? "(): string" : "(): int"));
-        out_.add(pattern_.has_year() ? "let year = slice(text(today), 0, 4);"
-                                     : R"(let year = "";)");
-        read_range();
+        read_present_range();
         out_.add(R"(let key = "";)");
         // An earlier pattern can have made the same key from another number.
         out_.open(fmt::format(R"(while (key == "" || exists({}[key]) || {}))", collection_.name,
@@ -241,6 +283,20 @@ void write_number_functions(Collection& collection, const File& file, SourceWrit
     if (member == nullptr) return;
     NumberWriter{collection, *member, file, out}.run();
     collection.numberer = name_numberer(collection, file);
+}
+
+void write_skip_actions(const std::vector<Function>& functions, const File& file,
+                        SourceWriter& out) {
+    if (file.generation < 4) return;
+    auto actions = static_cast<std::size_t>(std::ranges::count_if(functions, &Function::is_action));
+    for (const auto& collection : file.collections) {
+        const auto name = "skip_" + collection.name + "_numbers";
+        if (collection.numberer.empty() || collection.is_foreign || actions >= kActionsMax ||
+            !contract::is_name(name) || std::ranges::count(functions, name, &Function::name) > 0)
+            continue;
+        NumberWriter{collection, *find_number(collection), file, out}.write_skip(name);
+        ++actions;
+    }
 }
 
 void write_digit_parser(const File& file, SourceWriter& out) {

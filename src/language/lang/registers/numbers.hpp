@@ -5,11 +5,13 @@
 // the pattern has one.  The index has `{first, last}` under the SHA-256 of COLLECTION+ORGANISATION-
 // YEAR: the first number that the contract has given, or 0, and the highest one in use.  A caller
 // can supply any free number until the contract has given one, as a first import does.  Every
-// number from `first` to `last` was given, so a free one among them is for the action that took it.
+// number from `first` to `last` was given or skipped, so a free one among them is for the action
+// that took it, or for a lost record that is entered again.
 //
 // The pattern is not part of that text, so a new pattern continues the numbers.
 #pragma once
 #include <string>
+#include <vector>
 
 #include "lang/cursor.hpp"
 #include "lang/registers/source_writer.hpp"
@@ -29,6 +31,11 @@ std::string name_number_check(const Collection& collection, const File& file);
 
 /// Writes both functions, and sets `numberer`, if the collection has a running number.
 void write_number_functions(Collection& collection, const File& file, SourceWriter& out);
+/// Writes the actions `skip_COLLECTION_numbers`.  No source may become invalid through them.  So
+/// the description does not list them, and one is left out if `functions` leave no room or have its
+/// name.
+void write_skip_actions(const std::vector<Function>& functions, const File& file,
+                        SourceWriter& out);
 /// Writes `__parse_digits`, if the file needs it.
 void write_digit_parser(const File& file, SourceWriter& out);
 

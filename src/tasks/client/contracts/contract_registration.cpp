@@ -11,6 +11,7 @@
 #include "client/client.hpp"
 #include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
+#include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
 #include "ledger/approvals.hpp"
@@ -53,6 +54,16 @@ Json make_upload_action(const jose::PublicKey& key, const char* kind, const std:
 }
 
 }  // namespace
+
+std::string find_contract_proposal(const Node& node, const ComparedContract& contract) {
+    const OpenChanges changes{node};
+    for (const auto& change : changes.all())
+        for (const Json& review : changes.list_contracts(change))
+            if (review.find("verified") && flag_of(review, "verified") &&
+                text_of(review, "source_id") == text_of(contract.draft.payload, "source"))
+                return change.id;
+    return {};
+}
 
 Json::Array upload_contract(const Node& node, jose::Signer& signer, const Source& source,
                             const ComparedContract& contract) {

@@ -10,6 +10,9 @@
 
 namespace client {
 
+/// Returns the id of an open change that registers exactly this source, or an empty text.
+std::string find_contract_proposal(const Node& node, const ComparedContract& contract);
+
 /// Uploads the parts that the signer has not uploaded yet, and waits until blocks have them.
 /// Returns the actions of the change: they retire the single functions that would be cut off, and
 /// register the contract.

@@ -9,7 +9,7 @@ import {formatDate, parseDate} from "./date";
 import {type InputProps, type ValueType, makeAttributes} from "./value_type";
 
 const isInstant = (text: string): boolean => !findFormatMismatch("instant", text);
-const writeInstant = (time: Date): string => time.toJSON()?.replace(/\.\d+/, "") ?? "";
+export const writeInstant = (time: Date): string => time.toJSON()?.replace(/\.\d+/, "") ?? "";
 
 /** Names the time zone.  `time` counts seconds since 1970. */
 export const formatInstant = (time: number): string =>

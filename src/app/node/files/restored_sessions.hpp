@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <string>
+
+#include "store/data_dir.hpp"
+
+namespace node {
+
+/// Deletes all sessions if `restored.json` is new, because the disk does not know which of them
+/// have ended.  Call it before anything reads them.
+///
+/// A node that does not vote keeps that file.  So `restored.seen` has the time of its last change.
+void end_restored_sessions(const store::DataDir& dir, const std::string& home);
+
+}  // namespace node
