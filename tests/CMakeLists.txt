@@ -168,7 +168,7 @@ set_tests_properties(sim_attacks sim_scenarios sim_scenarios_version_1 simulated
     second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
     status_problems readme_commands package_mixed package_upgrades package_installs source_installs
-    archive_other_releases server_releases PROPERTIES COST 1000)
+    archive_other_releases server_releases bad_days_lone PROPERTIES COST 1000)
 set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTIES COST 100)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
 # after the other.

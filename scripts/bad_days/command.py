@@ -21,11 +21,16 @@ def parse_options() -> argparse.Namespace:
                         help="version of the network (default: 3)")
     parser.add_argument("--closed", action="store_true",
                         help="a closed network of two organisations, whose writers also attach files and erase values")
+    parser.add_argument("--lone", action="store_true",
+                        help="one node that loses its disk in each fault, and must get back all that it reported as "
+                             "backed up; this needs restic")
     parser.add_argument("--program", type=pathlib.Path, default=ROOT / "build/release/jotchain", metavar="PATH",
                         help="program to test (default: build/release/jotchain)")
     options = parser.parse_args()
     if not 1 <= options.faults <= 1000:
         parser.error("--faults must be from 1 to 1000.")
+    if options.lone and options.protocol_version != 3:
+        parser.error("--lone needs protocol version 3.")
     if options.closed and options.protocol_version == 1:
         parser.error("--closed needs protocol version 2 or 3.")
     if not options.program.is_file() or not os.access(options.program, os.X_OK):
@@ -36,5 +41,8 @@ def parse_options() -> argparse.Namespace:
 def main() -> int:
     options = parse_options()
     sys.argv[1:] = [str(options.program.resolve())]  # harness.py reads this when it is imported
+    if options.lone:
+        from .lone import run_lone_series
+        return 0 if run_lone_series(options.seed, options.faults) else 1
     from .series import run_series
     return 0 if run_series(options.seed, options.faults, options.protocol_version, options.closed) else 1

@@ -2,7 +2,9 @@ jot_module(client
     USES base jose oisc wire text templates contract ledger chain vouchers lang registers workbench api store wallet
         log http os
     TESTS_USE testnet test_node)
-jot_module(backup USES base jose text chain chain_store api store wallet log attachments webhooks client os)
+jot_module(backup
+    USES base jose text chain chain_store api store wallet log attachments webhooks client os private_data
+    TESTS_USE testnet)
 jot_module(tables
     USES base jose text csv sheets contract registers ledger api read_model log http client templates lang os
     TESTS_USE test_node)

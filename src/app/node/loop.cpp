@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "api/status/backup_status.hpp"
 #include "api/status/protocol_advice.hpp"
 #include "chain/genesis.hpp"
 #include "node/command_event.hpp"
@@ -309,10 +310,12 @@ void Loop::check_clock() {
 }
 
 void Loop::update_circumstances() {
-    if (exchange_)
-        exchange_->set_circumstances({node_.disk.exists(store::kBackedUpFile),
-                                      !abandoned_file_.empty(),
-                                      read_backup_time(node_.options.home)});
+    if (!exchange_) return;
+    const auto info = node_.api.info();
+    const auto sent = info && info->backups ? info->backups->sent : std::nullopt;
+    exchange_->set_circumstances({node_.disk.exists(store::kBackedUpFile), !abandoned_file_.empty(),
+                                  read_backup_time(node_.options.home),
+                                  static_cast<std::uint64_t>(sent ? sent->private_bytes : 0)});
 }
 
 void Loop::share_bases() {

@@ -26,7 +26,7 @@ void Deposits::sweep(const Item& deposit, const Situation& situation) {
     if ((bytes_of(deposit.depositor) > kept_limit() && is_kept()) ||
         situation.now.seconds >= deposit.origin.received.seconds + kDepositSeconds ||
         must_delete(deposit.id, deposit.origin, *situation.tip, *situation.final, situation.now))
-        store_.erase(deposit);
+        store_.erase_with_note(deposit);
 }
 
 std::vector<wire::PrivateItem> Deposits::find(const ValueId& id, const wire::ReaderId& reader) {

@@ -61,6 +61,7 @@ class Exchange {
     void set_circumstances(const Circumstances& circumstances) {
         circumstances_ = circumstances;
         store_.count_since(circumstances.backup_time);
+        values_.confirm_sent(circumstances.sent_bytes);
     }
     /// Sets how many bytes of deposits this node keeps for one wallet.
     void set_deposit_limit(std::int64_t bytes) { deposits_.set_limit(bytes); }

@@ -52,6 +52,12 @@ void Store::erase(const Item& item) {
     count(item, -1);
 }
 
+void Store::erase_with_note(const Item& item) {
+    const auto key = log_.read({item.line.offset, 2 * sizeof(base::Hash)});
+    if (base::hash_from_hex(key)) log_.append(std::string{kDeletionPrefix} + key);
+    erase(item);
+}
+
 void Store::count(const Item& item, std::int64_t sign) {
     totals_.add(item, sign);
     if (item.needs_copy && since_ && item.origin.received >= *since_ &&

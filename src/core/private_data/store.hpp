@@ -16,6 +16,7 @@
 #include <optional>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 
 #include "hash_index/index.hpp"
 #include "ledger/state.hpp"
@@ -25,6 +26,9 @@ namespace private_data {
 
 inline constexpr const char* kLogFile = "private.log";
 inline constexpr const char* kIndexFolder = "private_index";
+inline constexpr std::string_view kSealPrefix = " seal ";
+/// The key of a deleted line follows.  This line counts as erased too.
+inline constexpr std::string_view kDeletionPrefix = " deleted ";
 
 /// The key does not decrypt the log.  Nothing in the log was changed.
 class WrongKey : public std::runtime_error {
@@ -63,6 +67,8 @@ class Store {
     /// Changes what the index says about an item, but not its line.
     void update(const Item& before, const Item& after);
     void erase(const Item& item);
+    /// Also notes the deletion at the end of the log, where the continuous backup finds it.
+    void erase_with_note(const Item& item);
 
     /// Begins to count the values that need a copy and were received since this time.
     void count_since(std::optional<base::Time> time);

@@ -11,8 +11,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::string_view kSealPrefix = " seal ";
-
 Json json_of(std::uint64_t number) { return static_cast<std::int64_t>(number); }
 
 }  // namespace
@@ -94,7 +92,9 @@ void Store::read_lines(std::uint64_t offset) {
     });
     log_.truncate(end);
     log_.for_each(offset, [&](const Line& line, std::string_view text) {
-        if (text.starts_with(kSealPrefix) || text.find_first_not_of(' ') == text.npos) return true;
+        if (text.starts_with(kSealPrefix) || text.starts_with(kDeletionPrefix) ||
+            text.find_first_not_of(' ') == text.npos)
+            return true;
         const auto content = Content::decrypt(text, *keys_);
         if (auto item = content ? content->describe() : std::nullopt) {
             item->line = line;

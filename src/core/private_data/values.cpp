@@ -79,9 +79,22 @@ void Values::confirm(const Item& value, const Copy& copy, bool counts) {
     }
     auto confirmed = value;
     confirmed.copy = copy;
-    confirmed.is_only_here = confirmed.needs_copy = !counts;
+    confirmed.is_only_here = confirmed.needs_copy = !counts && !is_sent(value);
     store_.update(value, confirmed);
-    set_due(value.id, !counts);
+    set_due(value.id, confirmed.needs_copy);
+}
+
+/// A sweep of many values takes minutes, so it does not wait for one.
+void Values::confirm_sent(std::uint64_t bytes) {
+    if (std::exchange(sent_bytes_, bytes) >= bytes) return;
+    std::erase_if(due_, [this](const ValueId& id) {
+        const auto value = find(id);
+        if (!value || !value->needs_copy || !is_sent(*value)) return false;
+        auto confirmed = *value;
+        confirmed.is_only_here = confirmed.needs_copy = false;
+        store_.update(*value, confirmed);
+        return true;
+    });
 }
 
 bool Values::needs_copy(const ValueId& id) const {
@@ -119,13 +132,15 @@ void Values::check_copy(const Item& value, const std::optional<ledger::PrivateVa
     const auto& copy = checked.copy;
     const bool is_old = has_old_copy(value, now);
     if (is_old && !used) checked.copy.reset();  // No node confirms a value that is not used.
-    checked.is_only_here = !copy || (used ? !check.counts(*copy, *used) : value.is_only_here);
+    const bool has_copy = copy && (used ? check.counts(*copy, *used) : !value.is_only_here);
+    checked.is_only_here = !has_copy && !is_sent(value);
     checked.needs_copy = used && checked.is_only_here;
     store_.update(value, checked);
     set_due(value.id, used && (checked.is_only_here || is_old));
     if (!used || used->organisations.empty()) return;
     auto& counts = restricted_in_sweep_;
-    auto& saved = copy && check.needs_backup(*copy) ? counts.need_backup : counts.with_second_node;
+    auto& saved =
+        !has_copy || check.needs_backup(*copy) ? counts.need_backup : counts.with_second_node;
     ++(checked.is_only_here ? counts.only_here : saved);
 }
 
@@ -143,7 +158,7 @@ void Values::sweep(const Item& value, const Situation& situation,
     const bool is_removed = known && known->is_removed_at(tip.header().iat);
     if ((!known || is_removed) && !circumstances.keeps(value.id, tip) &&
         must_delete(value.id, value.origin, tip, *situation.final, situation.now)) {
-        store_.erase(value);
+        store_.erase_with_note(value);
         due_.erase(value.id);
         return;
     }

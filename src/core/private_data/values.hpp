@@ -21,6 +21,7 @@ struct Circumstances {
     /// It has left a chain whose transactions are not all submitted again.  They need their values.
     bool has_abandoned_transactions = false;
     std::optional<base::Time> backup_time = {};  // the last backup has all earlier values
+    std::uint64_t sent_bytes = 0;  // of the log, which the place of the backups has confirmed
 
     /// Returns true if the value must stay, whatever `must_delete` says.
     [[nodiscard]] bool keeps(const ValueId& id, const chain::ValidBlock& tip) const {
@@ -31,7 +32,7 @@ struct Circumstances {
 /// Counts the values of organisations by what would remain after the loss of this disk.
 struct RestrictedCopies {
     std::int64_t with_second_node = 0;
-    std::int64_t need_backup = 0;  // only the key of this node opens their deposit
+    std::int64_t need_backup = 0;  // their copy is a backup, or a deposit for this node
     std::int64_t only_here = 0;
     std::int64_t erased_by_others = 0;  // and not yet deleted; they also count above while kept
 };
@@ -49,6 +50,8 @@ class Values {
              const std::optional<Copy>& copy, bool needs_copy);
     /// Takes a new confirmation, unless the node relies on another copy that is as good.
     void confirm(const Item& value, const Copy& copy, bool counts);
+    /// The values in these first bytes of the log have their second copy at the place of backups.
+    void confirm_sent(std::uint64_t bytes);
 
     /// A sweep looks at each value once.  It deletes those whose time has come, and checks the
     /// copies of the others.
@@ -77,9 +80,11 @@ class Values {
   private:
     void check_copy(const Item& value, const std::optional<ledger::PrivateValue>& used,
                     base::Time now, CopyCheck& check);
+    [[nodiscard]] bool is_sent(const Item& value) const { return value.line.end() <= sent_bytes_; }
     void set_due(const ValueId& id, bool is_due);
 
     Store& store_;
+    std::uint64_t sent_bytes_ = 0;
     std::set<ValueId> due_;  // some of them
     ValueId last_taken_;
     base::Height sweep_height_;  // becomes `deleted_up_to_` at the end of the current sweep

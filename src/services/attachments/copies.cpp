@@ -7,6 +7,8 @@ namespace attachments {
 
 namespace {
 
+constexpr const char* kBackupKeeper = "backup";
+
 /// An upload is nobody else's business until a block names it.
 Verb describe_holding(const std::optional<FileRow>& row) {
     if (!row || !row->is_stored || !row->is_named) return Verb::lacks;
@@ -54,6 +56,15 @@ void Copies::note_answer(FileRow& row, const Members::Heard& heard) {
         fetches_.add_offer(row, heard.peer);
 }
 
+void Copies::confirm_sent(const Paths& paths) {
+    if (sent_ && *sent_ == paths) return;
+    if (paths)
+        index_.review_incomplete();
+    else
+        index_.forget_keeper(kBackupKeeper);
+    sent_ = paths;
+}
+
 bool Copies::review_due() {
     using enum FileKind;
     bool has_found = false;
@@ -69,6 +80,11 @@ bool Copies::review_due() {
 
 void Copies::review_row(FileRow row) {
     if (!row.is_stored) inventory_.compare_with_folder(row);
+    // A file of the cache can be dropped once it has a copy, and no node can fetch it from a
+    // backup.
+    if (row.is_stored && row.is_wanted && sent_ && *sent_ &&
+        (*sent_)->contains(relative_path(row.file)))
+        confirm_copy(row, kBackupKeeper, inventory_.now());
     const auto whom = review(row, inventory_.now(), members_.is_anyone_present());
     index_.put(row, inventory_.now());
     if (whom == Ask::nobody) return;
@@ -90,7 +106,8 @@ std::int64_t Copies::count(const FileRow& row) {
     std::erase_if(keepers, [&](const auto& entry) {
         return now - entry.second > kAnswerSeconds || !members_.find_present(entry.first);
     });
-    const bool counts_keeper = has_copy(row, now) && !keepers.contains(row.keeper);
+    const bool counts_keeper =
+        has_copy(row, now) && row.keeper != kBackupKeeper && !keepers.contains(row.keeper);
     return std::ssize(keepers) + (counts_keeper ? 1 : 0);
 }
 

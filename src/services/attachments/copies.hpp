@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
+#include <memory>
+#include <optional>
+#include <set>
 #include <string>
 
 #include "attachments/fetches.hpp"
@@ -21,6 +24,9 @@ class Copies {
           fetches_{fetches} {}
 
     void handle(const Members::Heard& heard);
+    using Paths = std::shared_ptr<const std::set<std::string>>;
+    /// These files have their second copy at the place of the backups.  Null means none.
+    void confirm_sent(const Paths& paths);
     /// Asks for a batch of the rows that are due.  Returns true if there were any.
     bool review_due();
     /// Returns the number of other nodes that are known to keep the file, and asks all members, so
@@ -42,6 +48,7 @@ class Copies {
     Seeds& seeds_;
     Fetches& fetches_;
     std::map<base::TorrentId, Watched> watched_;
+    std::optional<Paths> sent_;
 };
 
 }  // namespace attachments

@@ -72,6 +72,11 @@ std::vector<FileId> FileFolder::list(int subfolder) const {
     return files;
 }
 
+fs::file_time_type FileFolder::find_change_time(int subfolder) const {
+    std::error_code is_missing;
+    return fs::last_write_time(home_ + '/' + subfolder_path(subfolder), is_missing);
+}
+
 std::vector<std::string> FileFolder::list_damaged(int subfolder) const {
     const auto relative = subfolder_path(subfolder) + '/';
     std::vector<std::string> paths;

@@ -2,6 +2,7 @@
 // The folder `attachments/` of a data directory.  docs/SPEC.md describes it.
 #pragma once
 #include <cstdint>
+#include <filesystem>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -36,6 +37,8 @@ class FileFolder {
     [[nodiscard]] bool contains(const FileId& file) const;
     /// Requires: the number is below kSubfolders.
     [[nodiscard]] std::vector<FileId> list(int subfolder) const;
+    /// Returns a time that changes with the result of `list`.
+    [[nodiscard]] std::filesystem::file_time_type find_change_time(int subfolder) const;
     /// Returns the relative paths of the files that wait for their repair.
     [[nodiscard]] std::vector<std::string> list_damaged(int subfolder) const;
     [[nodiscard]] std::int64_t free_bytes() const;

@@ -56,10 +56,11 @@ class BackupWriter {
           output_{output} {}
 
     BackupResult write(const Contents& contents) {
-        manifest_.created = now();
+        position_.time = manifest_.created = now();
         const auto provisional = disk_.open(disk::join(store::kSnapshotFolder, "blocks.log"));
         const auto log = disk_.open("blocks.log");
         copy_segments(contents.has_segments);
+        position_.final = position_.height;
         if (log || provisional)
             add(output_.write("blocks.log", [&](const Sink& to) {
                 if (log) copy_block_records(*log, "blocks.log", to);
@@ -71,11 +72,17 @@ class BackupWriter {
         copy_small_files();
         if (contents.has_machine_config) copy_file(kMachineConfigCopy, store::kServiceConfigFile);
         output_.write_lists(manifest_);
-        return {manifest_, damaged_};
+        return {manifest_, damaged_, position_};
     }
 
   private:
     void add(BackupFile file) { manifest_.files.push_back(std::move(file)); }
+
+    void note_block(const chain::BlockToken& token) {
+        if (token.header.height < manifest_.height) return;
+        position_.height = manifest_.height = token.header.height;
+        position_.block = token.id;
+    }
 
     /// Returns null if the file does not exist.
     std::unique_ptr<os::File> open_if_exists(const std::string& path) const {
@@ -127,7 +134,7 @@ class BackupWriter {
                 header.entries_root != chain::merkle_root(block->entries))
                 return false;
             parent = block->token.id;
-            manifest_.height = std::max(manifest_.height, header.height);
+            note_block(block->token);
         } while (!text.empty());
         return true;
     }
@@ -141,8 +148,7 @@ class BackupWriter {
         while (const auto lines = records.next()) {
             to(chain_store::make_record_frame(*lines) + *lines);
             const auto first_line = std::string_view{*lines}.substr(0, lines->find('\n'));
-            if (const auto token = chain::parse_block_token(first_line))
-                manifest_.height = std::max(manifest_.height, token->header.height);
+            if (const auto token = chain::parse_block_token(first_line)) note_block(*token);
         }
         if (records.skipped_bytes() > 0 || !records.is_rest_unfinished())
             damaged_.emplace_back(name);
@@ -168,20 +174,10 @@ class BackupWriter {
     }
 
     void copy_private_values() {
-        constexpr std::size_t kPartBytes = 256 * 1024;
         const auto from = open_if_exists(home_ + "/private.log");
         if (!from) return;
         add(output_.write("private.log", [&](const Sink& to) {
-            for (std::string text; os::read_some(*from, kPartBytes, text);) {
-                std::string kept;
-                std::size_t at = 0;
-                for (std::size_t end = 0; (end = text.find('\n', at)) != text.npos; at = end + 1) {
-                    const auto line = std::string_view{text}.substr(at, end + 1 - at);
-                    if (std::ranges::count(line, ' ') == 1) kept += line;  // KEY JWE
-                }
-                to(kept);
-                text.erase(0, at);
-            }
+            position_.values = copy_private_lines(*from, {}, Deletions::omit, to);
         }));
     }
 
@@ -208,6 +204,7 @@ class BackupWriter {
     store::SystemDisk disk_;
     Output& output_;
     BackupManifest manifest_;
+    Position position_;
     std::vector<std::string> damaged_;
 };
 

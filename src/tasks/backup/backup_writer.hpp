@@ -5,13 +5,24 @@
 
 #include "backup/backup_manifest.hpp"
 #include "backup/output.hpp"
+#include "backup/private_lines.hpp"
 
 namespace backup {
+
+/// Says where a backup or an increment ends, and so where the next increment begins.
+struct Position {
+    base::Time time = {};
+    base::Height height = {};
+    base::BlockId block = {};  // at this height
+    base::Height final = {};   // the blocks up to this one cannot be replaced
+    LogPosition values = {};
+};
 
 struct BackupResult {
     BackupManifest manifest;
     std::vector<std::string>
         damaged_files;  // of the data directory; the backup lacks their content
+    Position position = {};
 };
 
 struct Contents {

@@ -96,6 +96,7 @@ void ChildProcess::exchange(std::string_view& unsent) {
     };
     std::array files{watch(input_, unsent.empty() ? 0 : POLLOUT), watch(output_, POLLIN),
                      watch(errors_, POLLIN)};
+    if (call_.stop.stop_requested()) fail(" was stopped");
     if (SteadyClock::now() > deadline_)
         fail(" has made no progress for " + base::duration_text(call_.patience.count()));
     if (::poll(files.data(), files.size(), 200) < 0 && errno != EINTR)

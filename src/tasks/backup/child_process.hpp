@@ -3,6 +3,7 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,6 +30,7 @@ class ChildProcess {
         std::string folder;
         std::chrono::seconds patience;       // in which it must take or give some bytes
         std::vector<std::string> secrets{};  // that no error may repeat
+        std::stop_token stop{};              // ends the waiting with an error
     };
 
     explicit ChildProcess(Call call);

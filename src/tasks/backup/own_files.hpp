@@ -16,6 +16,8 @@ inline constexpr const char* kRunFile = "backup.run";
 /// It exists from when a check finds damage at the place until all data there passes one.
 inline constexpr const char* kCorruptFile = "backup.corrupt";
 inline constexpr const char* kRunLockFile = "backup.lock";
+inline constexpr const char* kTurnLockFile = "backup.turn";
+inline constexpr const char* kCacheFolder = "backup.cache";
 inline constexpr const char* kSshKeyFile = "backup.ssh";
 inline constexpr const char* kSshPublicKeyFile = "backup.ssh.pub";
 inline constexpr const char* kSshHostsFile = "backup.hosts";

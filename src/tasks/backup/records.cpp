@@ -8,6 +8,7 @@
 #include "backup/backup_key.hpp"
 #include "backup/own_files.hpp"
 #include "backup/place.hpp"
+#include "backup/sent_files.hpp"
 #include "base/loose_json.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -133,6 +134,9 @@ bool is_run_due(const std::string& home, base::Time now) {
     if (!time || *time > now || precedes_sheet(home, run)) return true;
     const auto seconds = now.seconds - time->seconds;
     if (find_run_problem(run) == BackupProblem::failed) return seconds >= kRetrySeconds;
+    if (const auto place = read_place(home);
+        place && !read_base(home, *place) && find_run_problem(run) != BackupProblem::corrupt)
+        return true;
     return seconds >= kRunSeconds || !read_last_backup(home);
 }
 

@@ -33,7 +33,8 @@ void clear_corruption(const std::string& home);
 
 /// Records the end of an attempt to take a backup to the place.
 void note_run(const std::string& home, api::BackupProblem problem, base::Time now);
-/// Returns true a day after the last attempt, an hour after a failed one, and for a new sheet.
+/// Returns true a day after the last attempt, an hour after a failed one, for a new sheet, and if
+/// the increments have no base.
 bool is_run_due(const std::string& home, base::Time now);
 
 }  // namespace backup

@@ -45,7 +45,7 @@ Snapshots remove_unreadable(const Repository& repository, const std::function<vo
     auto lost = repository.list();
     std::erase_if(lost, is_readable);
     repository.forget(lost);
-    repository.forget_all_increments();
+    repository.forget_increments({});
     repository.prune();
     return lost;
 }

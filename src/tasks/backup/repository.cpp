@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/repository.hpp"
 
+#include <fcntl.h>
+#include <sys/file.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <initializer_list>
+#include <thread>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -19,7 +23,6 @@ using client::RefusedError;
 namespace {
 
 constexpr const char* kStreamName = "jotchain.backup";
-constexpr std::chrono::seconds kAnswerTimeMax{120};
 constexpr int kSilentWorkFactor = 12;
 constexpr std::int64_t kCheckedParts = 30;  // daily backups read all data once in a month
 constexpr std::size_t kDumpPieceBytes = 1 << 20;
@@ -101,12 +104,25 @@ bool reports_no_space(const ProgramError& error) {
     return mentions_any(error, {"no space left", "quota exceeded", "Insufficient Storage"});
 }
 
+os::File wait_for_turn(const std::string& home, const std::stop_token& stop) {
+    os::File lock{home + '/' + kTurnLockFile, O_RDWR | O_CREAT | O_NOFOLLOW, 0600};
+    const auto deadline = std::chrono::steady_clock::now() + kPatienceDefault;
+    while (::flock(lock.descriptor(), LOCK_EX | LOCK_NB) != 0) {
+        if (stop.stop_requested() || std::chrono::steady_clock::now() > deadline)
+            throw RefusedError{
+                "Another process of this node is still using the place. Wait for its end."};
+        std::this_thread::sleep_for(std::chrono::milliseconds{100});
+    }
+    return lock;
+}
+
 Repository::Repository(std::string home, Place place, std::string password,
-                       std::chrono::seconds patience)
+                       std::chrono::seconds patience, std::stop_token stop)
     : home_{std::move(home)},
       place_{std::move(place)},
       password_{std::move(password)},
-      patience_{patience} {
+      patience_{patience},
+      stop_{std::move(stop)} {
     if (place_.kind() == Place::Kind::sftp && !std::filesystem::exists(home_ + '/' + kSshKeyFile))
         make_ssh_key(home_);
 }
@@ -127,7 +143,8 @@ ChildProcess::Call Repository::make_call(std::vector<std::string> arguments,
                             list_harmless_variables(),
                             home_,
                             patience_,
-                            {password}};
+                            {password},
+                            stop_};
     call.environment.push_back("RESTIC_REPOSITORY=" + add_rest_login(place_));
     call.environment.push_back("RESTIC_PASSWORD=" + password);
     for (const auto& [name, value] : place_.login) {
@@ -139,9 +156,9 @@ ChildProcess::Call Repository::make_call(std::vector<std::string> arguments,
 }
 
 std::string Repository::ask(std::vector<std::string> arguments, const std::string& password,
-                            std::string_view input) const try {
+                            std::string_view input, std::chrono::seconds time_max) const try {
     auto call = make_call(std::move(arguments), password);
-    call.patience = std::min(patience_, kAnswerTimeMax);
+    call.patience = std::min(patience_, time_max);
     ChildProcess restic{std::move(call)};
     restic.write(input);
     return restic.finish();
@@ -165,7 +182,14 @@ std::string Repository::ask(std::vector<std::string> arguments, const std::strin
 void Repository::work(std::vector<std::string> arguments) const {
     auto call = make_call(std::move(arguments), password_);
     call.patience *= kSilentWorkFactor;
-    ChildProcess{std::move(call)}.finish();
+    const auto turn = wait_for_turn(home_);
+    try {
+        ChildProcess{call}.finish();
+    } catch (const ProgramError& error) {
+        if (!mentions_any(error, {"already locked"})) throw;
+        open({});  // The node was stopped during an increment.
+        ChildProcess{call}.finish();
+    }
 }
 
 void Repository::open(const std::vector<std::string>& earlier) const {
@@ -186,9 +210,27 @@ void Repository::open_or_create(const std::vector<std::string>& earlier) const t
     ask({"init"}, password_);
 }
 
-Snapshots Repository::list() const {
-    return parse_snapshots(
-        ask({"snapshots", "--json", "--no-lock", "--tag", kSnapshotTag}, password_));
+/// restic reads all snapshots for this, and there can be thousands of increments.
+std::string Repository::list_tagged(const char* tag) const {
+    return ask({"snapshots", "--json", "--no-lock", "--tag", tag}, password_, {}, patience_);
+}
+
+Snapshots Repository::list() const { return parse_snapshots(list_tagged(kSnapshotTag)); }
+
+Increments Repository::list_increments() const {
+    return parse_increments(list_tagged(kIncrementTag));
+}
+
+/// Each increment adds a snapshot and a file to the index.  With `--force`, restic reads none of
+/// the snapshots.  With a cache, it does not download the index again.
+void Repository::store_increment(const Increment& increment, const Output::Fill& fill) const {
+    auto call = make_call({"backup", "--stdin", "--stdin-filename", kStreamName, "--force",
+                           "--cache-dir", kCacheFolder, "--tag", write_tags(increment)},
+                          password_);
+    std::erase(call.arguments, "--no-cache");
+    ChildProcess restic{std::move(call)};
+    fill([&restic](std::string_view bytes) { restic.write(bytes); });
+    restic.finish();
 }
 
 std::unique_ptr<ChildProcess> Repository::begin_backup(const Snapshot& snapshot) const {
@@ -203,7 +245,7 @@ std::unique_ptr<ChildProcess> Repository::begin_restore(const Snapshot& snapshot
 }
 
 void Repository::mark_as_damaged(const Snapshot& snapshot) const {
-    ask({"tag", "--add", kDamagedTag, "--tag", write_tags(snapshot)}, password_);
+    work({"tag", "--add", kDamagedTag, "--tag", write_tags(snapshot)});
 }
 
 void Repository::run_check(const std::string& option) const try {
@@ -244,15 +286,11 @@ void Repository::forget(const Snapshots& snapshots) const {
     }
 }
 
-void Repository::forget_all_increments() const {
-    const auto listed =
-        base::parse_json(
-            ask({"snapshots", "--json", "--no-lock", "--tag", kIncrementTag}, password_))
-            .value_or(base::Json{});
-    Snapshots increments;
-    for (const auto& item : base::loose::items_or_none(listed))
-        increments.push_back({.id = base::loose::text_or_empty(item, "id")});
-    forget(increments);
+bool Repository::forget_increments(const Snapshots& kept) const {
+    Snapshots needless;
+    for (const auto& one : find_needless(list_increments(), kept)) needless.push_back({one.id});
+    forget(needless);
+    return !needless.empty();
 }
 
 // By default, restic leaves some unused data, which may have erased values.
@@ -265,7 +303,7 @@ void Repository::remove_password(const std::string& password) const try {
         base::parse_json(ask({"key", "list", "--json"}, password)).value_or(base::Json{});
     for (const auto& key : base::loose::items_or_none(keys))
         if (base::loose::member_or_null(key, "current") == base::Json{true})
-            ask({"key", "remove", base::loose::text_or_empty(key, "id")}, password_);
+            work({"key", "remove", base::loose::text_or_empty(key, "id")});
 } catch (const WrongPasswordError&) {
     // That sheet was replaced before the repository had learned of it.
 }

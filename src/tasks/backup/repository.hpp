@@ -4,17 +4,21 @@
 #pragma once
 #include <chrono>
 #include <memory>
+#include <stop_token>
 #include <string>
 #include <vector>
 
 #include "backup/backup_key.hpp"
 #include "backup/child_process.hpp"
+#include "backup/increments.hpp"
+#include "backup/output.hpp"
 #include "backup/place.hpp"
 #include "backup/snapshots.hpp"
 
 namespace backup {
 
 inline constexpr std::chrono::seconds kPatienceDefault{1'800};
+inline constexpr std::chrono::seconds kAnswerTimeMax{120};
 
 /// A check has found that files of the repository are changed or missing.
 class DamageError : public client::RefusedError {
@@ -26,12 +30,16 @@ class DamageError : public client::RefusedError {
 bool reports_damage(const ProgramError& error);
 bool reports_no_space(const ProgramError& error);
 
+/// restic fails if it finds a lock, and a check or a prune needs the repository alone.  So these
+/// and the increments take turns.  The turn ends when the file is closed.  Throws RefusedError.
+[[nodiscard]] os::File wait_for_turn(const std::string& home, const std::stop_token& stop = {});
+
 /// All functions throw RefusedError.
 class Repository {
   public:
     /// `home` has the key for ssh.  restic must make progress within `patience`.
     Repository(std::string home, Place place, std::string password,
-               std::chrono::seconds patience = kPatienceDefault);
+               std::chrono::seconds patience = kPatienceDefault, std::stop_token stop = {});
 
     [[nodiscard]] const Place& place() const { return place_; }
     /// Returns a repository with the same password in another directory.
@@ -44,9 +52,12 @@ class Repository {
     void open_or_create(const std::vector<std::string>& earlier) const;
     /// Writes nothing, not even a lock.
     [[nodiscard]] Snapshots list() const;
+    [[nodiscard]] Increments list_increments() const;
 
     /// The input of the result becomes a snapshot.
     [[nodiscard]] std::unique_ptr<ChildProcess> begin_backup(const Snapshot& snapshot) const;
+    /// Requires: the caller has the turn.
+    void store_increment(const Increment& increment, const Output::Fill& fill) const;
     /// The output of the result is the content of the snapshot.
     [[nodiscard]] std::unique_ptr<ChildProcess> begin_restore(const Snapshot& snapshot) const;
     void mark_as_damaged(const Snapshot& snapshot) const;
@@ -63,7 +74,8 @@ class Repository {
 
     /// Removes the snapshots, but not their data.
     void forget(const Snapshots& snapshots) const;
-    void forget_all_increments() const;
+    /// Removes the increments that these backups do not need.  Returns true if there were any.
+    bool forget_increments(const Snapshots& kept) const;
     /// Deletes all data that no snapshot has.  It needs room to rewrite packs that are partly used.
     void prune() const;
     /// Needs room only for the index.
@@ -76,8 +88,10 @@ class Repository {
                                                const std::string& password) const;
     /// For a command that needs only a few requests.
     std::string ask(std::vector<std::string> arguments, const std::string& password,
-                    std::string_view input = {}) const;
-    /// For a command that shows no progress.
+                    std::string_view input = {},
+                    std::chrono::seconds time_max = kAnswerTimeMax) const;
+    [[nodiscard]] std::string list_tagged(const char* tag) const;
+    /// For a command that shows no progress, and needs the repository alone.
     void work(std::vector<std::string> arguments) const;
     void run_check(const std::string& option) const;
 
@@ -85,6 +99,7 @@ class Repository {
     Place place_;
     std::string password_;
     std::chrono::seconds patience_;
+    std::stop_token stop_;
 };
 
 }  // namespace backup

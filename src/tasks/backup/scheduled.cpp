@@ -12,11 +12,13 @@
 
 #include "backup/backup_key.hpp"
 #include "backup/full_place.hpp"
+#include "backup/increment_restore.hpp"
 #include "backup/local_place.hpp"
 #include "backup/records.hpp"
 #include "backup/repair.hpp"
 #include "backup/restore.hpp"
 #include "backup/scratch_folder.hpp"
+#include "backup/sent_files.hpp"
 #include "backup/stream.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -130,6 +132,7 @@ void expire_after_failure(const std::string& home, const Repository& repository,
     free_space(repository, [&](const Repository& writable) {
         check_stored_data(home, writable, round);
         writable.forget(overdue);
+        if (repository.place().days > 0) writable.forget_increments(writable.list());
     });
 } catch (const ProgramError&) {
     throw RefusedError{std::string{failure.what()} +
@@ -168,6 +171,7 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
         count_as_expired(overdue);
         result.backup = store_snapshot(home, repository, added, contents);
     }
+    note_base(home, place, added, result.backup);
     check_stored_data(home, repository, added.number);
     note_backup_elsewhere(home, result.backup.manifest);
     if (is_shared) result.problem = BackupProblem::shared;
@@ -179,21 +183,22 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
     const auto expired = find_expired(snapshots, added.time, added.days);
     repository.forget(expired);
     count_as_expired(expired);
+    const bool has_forgotten = added.days > 0 && snapshots.size() > kWholeSeries &&
+                               repository.forget_increments(snapshots);
     // A failed run can have left data of backups that it has removed.
-    if (result.expired > 0 ||
+    if (result.expired > 0 || has_forgotten ||
         (added.days > 0 && read_backup_info(home).last_run == BackupProblem::failed))
         prune_place(repository);
     retire_sheets(home, repository, key, snapshots);
     return result;
 }
 
-BackupManifest restore_and_discard(const Repository& repository, const Snapshot& snapshot) try {
+BackupManifest restore_and_discard(const Repository& repository, const Snapshots& all,
+                                   const Snapshot& snapshot) try {
     const ScratchFolder folder;
     RestoredHome restored{folder.path()};
-    const auto restic = repository.begin_restore(snapshot);
-    auto manifest =
-        unpack_stream(std::bind_front(&ChildProcess::read, restic.get()),
-                      "the backup at " + repository.place().location, restored.output());
+    auto [manifest, lost] = unpack_backup(repository, all, snapshot, {}, restored.output());
+    if (lost) throw RefusedError{describe_lost_increments(*lost) + " Run `jotchain backups run`."};
     restored.complete(manifest, manifest.contains("wallet.jwe"));
     return manifest;
 } catch (const RefusedError&) {
@@ -210,7 +215,12 @@ void set_place(const std::string& home, Place place, std::string_view code) {
     const auto before = read_place(owner.home()).value_or(Place{});
     if (!place.location.empty()) {
         const auto key = require_key(owner.home());
-        Repository{owner.home(), place, key.password}.open_or_create(key.earlier);
+        const Repository repository{owner.home(), place, key.password};
+        repository.open_or_create(key.earlier);
+        // The same location can have a new disk.
+        if (const auto base = read_base(owner.home(), before);
+            base && std::ranges::count(repository.list(), base->name, name_backup) == 0)
+            forget_base(owner.home());
     } else {
         place.location = before.location;
         place.login = before.login;
@@ -290,6 +300,7 @@ RepairResult repair_backups(const std::string& home) {
         // Without a network, the node could not replace what a repair removes.
         require_network(own, home);
         result.was_damaged = true;
+        forget_base(own);
         result.removed = repair_repository(repository, [&] {
             store_snapshot(own, repository, describe_next(repository.list(), place, key), contents);
         });
@@ -305,10 +316,11 @@ BackupManifest try_restore(const std::string& home) {
     const auto lock = require_run_lock(own);
     const auto key = require_key(own);
     const Repository repository{own, place, key.password};
-    const auto newest = choose_snapshot(repository.list(), name_sheet(key.password), {});
+    const auto all = repository.list();
+    const auto newest = choose_snapshot(all, name_sheet(key.password), {});
     if (newest.is_damaged) throw RefusedError{api::describe_backup_problem(BackupProblem::damaged)};
     try {
-        return restore_and_discard(repository, newest);
+        return restore_and_discard(repository, all, newest);
     } catch (const DamageError& error) {
         report_corruption(own, error);
     }

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "backup/backup_key.hpp"
+#include "backup/increment_restore.hpp"
 #include "backup/repository.hpp"
 #include "backup/restore.hpp"
 #include "backup/sealed_file.hpp"
@@ -25,11 +26,9 @@ namespace backup {
 
 namespace {
 
-Restored restore_stream(const Source& source, const std::string& name, const std::string& home,
-                        std::string_view code, Restored result, bool needs_passphrase) {
-    RestoredHome restored{home};
+Restored complete_restore(RestoredHome& restored, const std::string& name, std::string_view code,
+                          Restored result, bool needs_passphrase) {
     auto& output = restored.output();
-    result.manifest = unpack_stream(source, name, output);
     const auto sheet = read_own_file(output.folder(), kSheetFile).value_or("");
     if (auto passphrase = wallet::decrypt_passphrase(sheet, code)) {
         result.passphrase = std::make_shared<client::PassphraseText>(std::move(*passphrase));
@@ -58,10 +57,13 @@ Restored restore_from_place(Place place, const std::string& home, std::string_vi
     place.days = std::min(snapshots.back().days, kDaysMax);
     place.writer = make_writer_name();
     place.since = client::now();
-    const auto restic = repository.begin_restore(chosen);
-    return restore_stream(std::bind_front(&ChildProcess::read, restic.get()),
-                          "the backup at " + place.location, own, code,
-                          {{}, nullptr, place, chosen.is_damaged}, day.empty());
+    RestoredHome restored{own};
+    const auto [manifest, lost] =
+        unpack_backup(repository, snapshots, chosen, day, restored.output());
+    return complete_restore(
+        restored, "the backup at " + place.location, code,
+        {manifest, nullptr, place, chosen.is_damaged, lost ? describe_lost_increments(*lost) : ""},
+        day.empty());
 }
 
 }  // namespace
@@ -83,8 +85,10 @@ Restored restore_with_code(const std::string& source, const std::string& home,
                                  " is neither a place with backups nor a downloaded file."};
     const client::InputFile file{source};
     Unsealer unsealer{code, std::bind_front(&client::InputFile::read_piece, &file), source};
-    return restore_stream(std::bind_front(&Unsealer::read, &unsealer), source, home, code, {},
-                          true);
+    RestoredHome restored{home};
+    const auto manifest =
+        unpack_stream(std::bind_front(&Unsealer::read, &unsealer), source, restored.output());
+    return complete_restore(restored, source, code, {manifest, nullptr, {}}, true);
 }
 
 }  // namespace backup

@@ -16,6 +16,7 @@ struct Restored {
     client::Passphrase passphrase;
     Place place;               // its location is empty for a file
     bool was_damaged = false;  // the node had damaged files when it made the backup
+    std::string warning = {};  // about increments that could not be applied
 };
 
 /// Returns true for a place and for a file, and false for a directory of `jotchain backup`.  Throws

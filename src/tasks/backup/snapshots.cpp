@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 #include <ranges>
+#include <utility>
 
 #include "base/hash.hpp"
 #include "base/loose_json.hpp"
@@ -16,6 +17,10 @@ namespace {
 
 constexpr int kAlwaysKept = 3;
 constexpr std::int64_t kTagNumberMax = std::int64_t{1} << 37;  // as a time, it is in the year 6325
+
+std::string day_of(const Snapshot& snapshot) { return name_day(snapshot.time); }
+
+}  // namespace
 
 std::string find_tag(const std::vector<std::string>& tags, const std::string& name) {
     for (const auto& tag : tags)
@@ -30,9 +35,13 @@ std::int64_t find_number_tag(const std::vector<std::string>& tags, const std::st
     return number > kTagNumberMax ? -1 : number;
 }
 
-std::string day_of(const Snapshot& snapshot) { return base::utc_text(snapshot.time).substr(0, 10); }
+std::string name_day(base::Time time) { return base::utc_text(time).substr(0, 10); }
 
-}  // namespace
+base::Json parse_restic_list(std::string_view json) {
+    auto list = base::parse_json(json);
+    if (!list) throw client::RefusedError{"The list of snapshots from restic cannot be read."};
+    return std::move(*list);
+}
 
 std::string write_tags(const Snapshot& snapshot) {
     return std::string{kSnapshotTag} + ",number=" + std::to_string(snapshot.number) +
@@ -41,10 +50,9 @@ std::string write_tags(const Snapshot& snapshot) {
 }
 
 Snapshots parse_snapshots(std::string_view json) {
-    const auto list = base::parse_json(json);
-    if (!list) throw client::RefusedError{"The list of snapshots from restic cannot be read."};
+    const auto list = parse_restic_list(json);
     Snapshots snapshots;
-    for (const auto& item : base::loose::items_or_none(*list)) {
+    for (const auto& item : base::loose::items_or_none(list)) {
         const auto tags = base::loose::list_texts(item, "tags");
         const Snapshot snapshot{base::loose::text_or_empty(item, "id"),
                                 find_number_tag(tags, "number"),

@@ -7,11 +7,11 @@
 #include <vector>
 
 #include "base/id.hpp"
+#include "base/json.hpp"
 
 namespace backup {
 
 inline constexpr const char* kSnapshotTag = "jotchain";
-inline constexpr const char* kIncrementTag = "jotchain-increment";
 inline constexpr const char* kDamagedTag = "damaged";
 
 /// All but the id is in the tags of the snapshot.
@@ -26,6 +26,14 @@ struct Snapshot {
 };
 /// The oldest comes first.
 using Snapshots = std::vector<Snapshot>;
+
+/// Throws RefusedError.
+base::Json parse_restic_list(std::string_view json);
+/// These return the value of the tag NAME=VALUE, or else an empty text and -1.
+std::string find_tag(const std::vector<std::string>& tags, const std::string& name);
+std::int64_t find_number_tag(const std::vector<std::string>& tags, const std::string& name);
+/// Returns a text such as 2031-05-04, in UTC.
+std::string name_day(base::Time time);
 
 /// Returns the value for `restic backup --tag`.
 std::string write_tags(const Snapshot& snapshot);

@@ -119,7 +119,9 @@ def test_an_index_a_snapshot_and_the_header_of_a_pack_are_repaired() -> None:
 def test_a_full_disk_loses_its_overdue_backups_but_not_the_three_good_ones() -> None:
     return_to_first_backup()
     backups("run")
+    increment = add_snapshot("jotchain-increment,base=expired")
     backups("run")
+    assert not increment.exists()
     good = list_ids()
     fill_disk()
     assert "no space left" in backups("run", day=100, code=1)

@@ -121,10 +121,16 @@ export function Survival(): JSX.Element | null {
   return (
     <section class="survival">
       <h2>{t.survival.title}</h2>
-      <Note kind={kind} title={t.survival[gaps.length > 0 ? "no" : "yes"](founder)}>
-        {gaps.map((gap) => t.survival.gaps[gap]).join(" ")}{" "}
-        {witnesses === 2 && t.survival.twoWitnesses}
-      </Note>
+      {survival.backed_up ? (
+        <Note kind="good" title={t.survival.backedUp}>
+          {t.survival.backedUpDetails}
+        </Note>
+      ) : (
+        <Note kind={kind} title={t.survival[gaps.length > 0 ? "no" : "yes"](founder)}>
+          {gaps.map((gap) => t.survival.gaps[gap]).join(" ")}{" "}
+          {witnesses === 2 && t.survival.twoWitnesses}
+        </Note>
+      )}
       {request ? (
         <>
           <p>

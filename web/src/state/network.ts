@@ -43,7 +43,7 @@ export type NextStep = {
   wallets: string[]; roles: string[]; organisation?: string;
 };
 type Survival = {
-  founder: string; witnesses: number; next?: NextStep;
+  founder: string; witnesses: number; next?: NextStep; backed_up?: true;
   gaps: ("mining" | "finality" | "values" | "files" | "admins")[];
 };
 export type Backup = {time: number; values_since: number};

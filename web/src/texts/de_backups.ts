@@ -29,6 +29,7 @@ const texts: BackupTexts = {
       failed: ["Die tägliche Sicherung ist fehlgeschlagen.", ASK_OPERATOR],
       damaged: ["Der letzten Sicherung fehlen beschädigte Dateien.", TELL_OPERATOR],
       corrupt: ["Die gespeicherten Sicherungen sind beschädigt.", ASK_OPERATOR],
+      behind: ["Die neuesten Änderungen fehlen in den Sicherungen.", ASK_OPERATOR],
       shared: ["Eine Kopie dieses Knotens schreibt in dieselben Sicherungen.", TELL_OPERATOR],
     },
     download: "Sicherung herunterladen",

@@ -48,6 +48,9 @@ const texts: InvitationTexts = {
 
   survival: {
     title: "Wenn ein Knoten verloren geht",
+    backedUp: "Die Sicherungen würden diesen Knoten zurückbringen.",
+    backedUpDetails:
+      "Jede Änderung ist binnen einer Minute dort. Verwahren Sie das Wiederherstellungsblatt gut.",
     yes: (name) => `Das Netzwerk würde den Verlust von „${name}“ überstehen.`,
     no: (name) => `Das Netzwerk hängt vom Knoten „${name}“ ab.`,
     gaps: {

@@ -147,7 +147,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     copyStates: {
       second_node: "Ein weiterer Knoten, der sie lesen darf, hat sie auch.",
       backup:
-        "Andere Knoten haben sie verschlüsselt. Um sie zurückzuholen, brauchen Sie eine " +
+        "Es gibt eine verschlüsselte Kopie. Um sie zurückzuholen, brauchen Sie eine " +
         "Sicherung dieses Knotens.",
       once: "Einige gibt es nur auf diesem Knoten.",
     },

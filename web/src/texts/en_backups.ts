@@ -26,6 +26,7 @@ const texts = {
       failed: ["The daily backup has failed.", ASK_OPERATOR],
       damaged: ["The last backup lacks damaged files.", "Tell the person who runs this node."],
       corrupt: ["The stored backups are damaged.", ASK_OPERATOR],
+      behind: ["The latest changes have not reached the backups.", ASK_OPERATOR],
       shared: [
         "A copy of this node writes to the same backups.",
         "Tell the person who runs this node.",

@@ -45,6 +45,8 @@ const texts = {
 
   survival: {
     title: "If a node is lost",
+    backedUp: "The backups would bring this node back.",
+    backedUpDetails: "Each change reaches them within a minute. Keep the recovery sheet safe.",
     yes: (name: string) => `The network would survive the loss of “${name}”.`,
     no: (name: string) => `The network depends on the node “${name}”.`,
     gaps: {

@@ -101,7 +101,7 @@ const texts = {
     copies: "Copies of the organisation’s own values",
     copyStates: {
       second_node: "Another node that may read them has them too.",
-      backup: "Other nodes have them encrypted. To get them back, you need a backup of this node.",
+      backup: "They have an encrypted copy. To get them back, you need a backup of this node.",
       once: "Some exist only on this node.",
     },
 

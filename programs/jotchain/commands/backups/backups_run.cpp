@@ -24,7 +24,8 @@ void run_backups(const BackupsRunOptions& options) {
     const auto result = backup::run_backup(options.common.home,
                                            {if_due, std::chrono::seconds{options.timeout_seconds}});
     if (!result) return;
-    const auto& [manifest, damaged] = result->backup;
+    const auto& manifest = result->backup.manifest;
+    const auto& damaged = result->backup.damaged_files;
     if (options.common.json)
         print_json(
             base::Json::object({{"bytes", manifest.total_bytes()},

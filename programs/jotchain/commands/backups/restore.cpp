@@ -79,6 +79,7 @@ backup::BackupManifest restore_with_sheet(const RestoreOptions& options) {
     const auto restored =
         backup::restore_with_code(options.folder, options.common.home, code.bytes, options.day);
     print_error("The backup is from " + base::readable_minute(restored.manifest.created) + '.');
+    if (!restored.warning.empty()) print_error("warning: " + restored.warning);
     if (restored.was_damaged)
         print_error("warning: It lacks files that were damaged on the node. If no other node has "
                     "them, restore an earlier backup with --day.");

@@ -298,6 +298,7 @@ class ServerSetup {
                 backup::restore_with_code(options_.restore_source, home_, code_->bytes);
             print("The backup is from " + base::readable_minute(restored.manifest.created) +
                   ". Later changes return only from other nodes.");
+            if (!restored.warning.empty()) print_error("warning: " + restored.warning);
             if (restored.was_damaged)
                 print_error("warning: The node had damaged files when it made this backup.");
         }

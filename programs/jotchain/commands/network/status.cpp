@@ -225,10 +225,9 @@ std::vector<std::string> describe_private_values(const Json& status) {
     for (const auto& name : texts_of(*held, "reads")) reads += (reads.empty() ? "" : ", ") + name;
     std::vector<std::string> lines{count(number_of(*held, "values"), "value") +
                                    "; this node may read " + (reads.empty() ? "none" : reads)};
-    for (const auto& [copies, text] :
-         {std::pair{"second_node", "have a copy on a second node"},
-          {"backup", "depend on the backup of this node's key, which opens their other copies"},
-          {"once", "exist only once"}})
+    for (const auto& [copies, text] : {std::pair{"second_node", "have a copy on a second node"},
+                                       {"backup", "depend on the backup of this node"},
+                                       {"once", "exist only once"}})
         if (status.find("organisation_copies") && text_of(status, "organisation_copies") == copies)
             lines.push_back("values of " + text_of(status, "organisation") + ' ' + text);
     if (!flag_of(*held, "is_current"))
@@ -278,6 +277,8 @@ std::vector<std::string> describe_attachments(const Json& status) {
 std::vector<std::string> describe_survival(const Json& status) {
     const Json* survival = status.find("survival");
     if (survival == nullptr) return {};
+    if (survival->find("backed_up"))
+        return {"the backups would bring this node back after its loss"};
     const auto gaps = texts_of(*survival, "gaps");
     const auto founder = base::quote_json(text_of(*survival, "founder"));
     std::vector lines{gaps.empty() ? "the network would survive the loss of the node " + founder
@@ -326,6 +327,10 @@ std::string describe_backups(const Json& backups) {
                 ? "the last one that has left this machine is from " +
                       base::readable_minute({number_of(backups, "last")})
                 : "none has left this machine; " + advice) +
+           (backups.find("sent") != nullptr
+                ? fmt::format("; changes are sent up to block {}",
+                              number_of(*backups.find("sent"), "height"))
+                : "") +
            (problem != nullptr ? "; problem: " + text_of(backups, "problem") : "");
 }
 

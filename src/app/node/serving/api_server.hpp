@@ -49,6 +49,7 @@ class ApiServer {
     void publish(std::shared_ptr<const engine::View> view);
     /// Adds what this class knows to the information.
     void publish(api::NodeInfo info);
+    [[nodiscard]] std::shared_ptr<const api::NodeInfo> info() const { return info_.get(); }
     [[nodiscard]] std::shared_ptr<const engine::View> view() const { return view_.get(); }
     /// See HttpApi::addresses.  Empty while the API is closed.
     [[nodiscard]] std::vector<std::string> addresses() const;

@@ -2,11 +2,10 @@
 #include "node/serving/services.hpp"
 
 #include "attachments/file_keeper.hpp"
-#include "backup/records.hpp"
+#include "backup/continuous.hpp"
 #include "mail/mail_service.hpp"
 #include "node/peers/network.hpp"
 #include "node/vouching/voucher_service.hpp"
-#include "os/worker.hpp"
 #include "read_model/read_model.hpp"
 #include "webhooks/webhook_service.hpp"
 
@@ -14,23 +13,19 @@ namespace node {
 
 namespace {
 
-/// Commands write the files that describe the backups, so the node reads them again and again.
-class BackupWatch {
-  public:
-    explicit BackupWatch(const std::string& home) {
-        const auto read = [this, home](const std::stop_token&) {
-            info_.set(std::make_shared<api::BackupInfo>(backup::read_backup_info(home)));
-            return os::Worker::Pause{std::chrono::seconds{1}};
-        };
-        read({});
-        worker_.start({"backup_watch", read});
-    }
-    [[nodiscard]] std::shared_ptr<const api::BackupInfo> info() const { return info_.get(); }
-
-  private:
-    base::Latest<api::BackupInfo> info_;
-    os::Worker worker_;
-};
+std::shared_ptr<backup::ContinuousBackup> start_backups(
+    const std::string& home, const base::Latest<engine::View>& view,
+    const std::shared_ptr<attachments::FileKeeper>& files, const logging::Logger& log) {
+    const auto confirm_files = [files](const attachments::Copies::Paths& paths) {
+        files->use_parts([&paths](const auto& parts) { parts.copies.confirm_sent(paths); });
+    };
+    const auto warn = [&log](const std::string& text) {
+        log.write("backup", text, base::Json::object(), logging::Level::warning);
+    };
+    return std::make_shared<backup::ContinuousBackup>(
+        home, backup::ContinuousBackup::NodeAccess{[&view] { return view.get()->tip; },
+                                                   confirm_files, warn});
+}
 
 }  // namespace
 
@@ -58,7 +53,7 @@ Services::Services(const Options& options, Network& network, std::optional<base:
     services_.push_back({[hooks](const auto& next) { hooks->follow(next->tip); },
                          [hooks](auto& info) { info.webhooks = hooks->info(); }});
 
-    const auto backups = std::make_shared<BackupWatch>(options.home);
+    const auto backups = start_backups(options.home, view, files, log);
     services_.push_back(
         {[](const auto&) {}, [backups](auto& info) { info.backups = backups->info(); }});
 

@@ -361,7 +361,7 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (pending.empty() && sync.empty() && view.ready_peers > 0) add(late_leader_advice(view));
     for (auto& text : failed_leader_advice(view)) add(std::move(text));
     for (auto& text : deposit_advice(view)) add(std::move(text));
-    add(copies_advice(view));
+    if (!has_working_backups(info, view.now)) add(copies_advice(view));
     if (info.backups) add(backup_advice(*info.backups, view.now));
     for (const auto& outsider : outsiders_of(info))
         if (!outsider.problem.empty()) add(describe_problem(outsider));

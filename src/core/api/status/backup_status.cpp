@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "api/status/node_info.hpp"
+
 namespace api {
 
 namespace {
@@ -42,6 +44,10 @@ constexpr std::array kBackupProblems{
     BackupProblemRow{BackupProblem::corrupt, "corrupt",
                      "The stored backups are damaged, and new ones can share the damage. Run "
                      "`jotchain backups repair`."},
+    BackupProblemRow{
+        BackupProblem::behind, "behind",
+        "The latest changes have not reached the backups. The node keeps trying. Read its log, or "
+        "run `jotchain backups run`, which says what is wrong with the place."},
     BackupProblemRow{BackupProblem::shared, "shared",
                      "A copy of this node writes backups to the same place, so none has expired. "
                      "Stop that copy permanently, and run `jotchain backups run`."},
@@ -77,7 +83,13 @@ BackupProblem find_backup_problem(const BackupInfo& info, base::Time now) {
     // A backup from the future would hide that all later ones are missing.
     const auto age = now.seconds - info.last->seconds;
     if (age > seconds_max || age < -seconds_max) return BackupProblem::old;
+    if (info.is_behind) return BackupProblem::behind;
     return info.has_new_sheet ? BackupProblem::new_sheet : BackupProblem::none;
+}
+
+bool has_working_backups(const NodeInfo& info, base::Time now) {
+    return info.backups && info.backups->sent &&
+           find_backup_problem(*info.backups, now) == BackupProblem::none;
 }
 
 std::string backup_advice(const BackupInfo& info, base::Time now) {
@@ -87,6 +99,9 @@ std::string backup_advice(const BackupInfo& info, base::Time now) {
 base::Json backup_status(const BackupInfo& info, base::Time now) {
     auto status = base::Json::object({{"has_key", info.has_key}, {"has_place", info.has_place}});
     if (info.last) status.set("last", info.last->seconds);
+    if (info.sent)
+        status.set("sent", base::Json::object({{"height", info.sent->height.value},
+                                               {"time", info.sent->time.seconds}}));
     if (const auto problem = find_backup_problem(info, now); problem != BackupProblem::none)
         status.set("problem", name_of(problem));
     return status;

@@ -21,7 +21,17 @@ enum class BackupProblem : std::uint8_t {
     failed,
     damaged,  // files of the node
     corrupt,  // files at the place
+    behind,   // the increments
     shared
+};
+
+struct NodeInfo;
+
+/// What the place has confirmed with its last increment, or with the daily backup.
+struct SentChanges {
+    base::Time time = {};
+    base::Height height = {};
+    std::int64_t private_bytes = 0;  // of private.log
 };
 
 struct BackupInfo {
@@ -33,6 +43,9 @@ struct BackupInfo {
     /// which decides the exit status of `jotchain status`.
     std::optional<base::Time> expected_since = {};
     BackupProblem last_run = BackupProblem::none;
+    /// Only the node knows these two.  Nothing counts as sent while the daily backup is in doubt.
+    std::optional<SentChanges> sent = {};
+    bool is_behind = false;
 };
 
 std::string_view name_of(BackupProblem problem);
@@ -42,6 +55,8 @@ BackupProblem parse_backup_problem(std::string_view name);
 std::string describe_backup_problem(BackupProblem problem);
 
 BackupProblem find_backup_problem(const BackupInfo& info, base::Time now);
+/// Returns true if each change is at the place, or on its way there.
+bool has_working_backups(const NodeInfo& info, base::Time now);
 /// Returns an empty text unless the node expects backups, and they have a problem.
 std::string backup_advice(const BackupInfo& info, base::Time now);
 /// The member `backups` of the status.

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "api/status/advice.hpp"
+#include "api/status/backup_status.hpp"
 #include "base/time_text.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
@@ -81,10 +82,11 @@ std::vector<std::string> organisation_advice(const engine::View& view, const Nod
             "keep them for at least a week after the erasure. `jotchain change-log` shows who did "
             "it, and `jotchain statement` saves the values.",
             organisation.id, erased));
-    if (classify_copies(view) == "once" && view.private_values->full_keepers.empty())
+    if (classify_copies(view) == "once" && view.private_values->full_keepers.empty() &&
+        !has_working_backups(info, view.now))
         sentences.push_back(fmt::format(
             "Private values of {} exist only once, on this node. Run a second node of the "
-            "organisation{}.",
+            "organisation{}. One server is enough while `jotchain backups run` works.",
             organisation.id,
             view.private_values->circumstances.has_backup
                 ? ", or connect the node of any member, which keeps them encrypted"

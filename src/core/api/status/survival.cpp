@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "api/status/advice.hpp"
+#include "api/status/backup_status.hpp"
 #include "api/status/mining_advice.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
@@ -95,6 +96,12 @@ class RemainingNetwork {
         if (founder_.has_role("admin") && admins - 1 < ledger::approvals_needed(admins))
             gaps.emplace_back("admins");
         return gaps;
+    }
+
+    /// Returns true for one server with working backups, which needs no further step.
+    [[nodiscard]] bool relies_on_backups() const {
+        return is_at_founder_ && nodes_.empty() && list_idle_nodes().empty() &&
+               has_working_backups(info_, view_.now);
     }
 
     [[nodiscard]] std::optional<Json> choose_step() const {
@@ -290,7 +297,10 @@ std::optional<Json> describe_survival(const engine::View& view, const NodeInfo& 
     auto survival = Json::object({{"founder", founder->name},
                                   {"gaps", rest.list_gaps()},
                                   {"witnesses", std::ssize(view.tip->finality.voters)}});
-    if (auto step = rest.choose_step()) survival.set("next", std::move(*step));
+    if (rest.relies_on_backups())
+        survival.set("backed_up", true);
+    else if (auto step = rest.choose_step())
+        survival.set("next", std::move(*step));
     return survival;
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "api/status/backup_status.hpp"
 #include "base/loose_json.hpp"
 #include "chain/test_network.hpp"
 #include "ledger/members.hpp"
@@ -77,6 +78,14 @@ TEST_F(SurvivalTest, no_node_gets_a_role_until_three_run) {
     EXPECT_EQ(summarise(), "mining finality admins: invite 0");
     connect("bob");
     EXPECT_EQ(summarise(), "mining finality admins: promote 2 miner witness");
+}
+
+TEST_F(SurvivalTest, one_server_with_working_backups_needs_no_step) {
+    info.backups = std::make_shared<BackupInfo>(
+        BackupInfo{.last = view.now, .has_key = true, .has_place = true, .sent = SentChanges{}});
+    EXPECT_EQ(summarise(), "mining finality admins:  0");
+    connect("alice");
+    EXPECT_EQ(summarise(), "mining finality admins: invite 0");
 }
 
 TEST_F(SurvivalTest, two_witnesses_need_a_third) {

@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/increment_restore.hpp"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "backup/private_lines.hpp"
+#include "backup/stream.hpp"
+#include "base/time_text.hpp"
+#include "client/errors.hpp"
+#include "private_data/store.hpp"
+
+namespace backup {
+
+namespace {
+
+constexpr int kReadAttempts = 2;
+
+/// An increment waits in a folder of its own until its whole path is checked.
+struct UnpackedIncrement {
+    UnpackedIncrement(const std::string& path, const Source& source)
+        : folder{path}, manifest{unpack_stream(source, "An increment", folder)} {}
+
+    OutputFolder folder;
+    BackupManifest manifest;
+};
+using UnpackedIncrements = std::map<std::string, UnpackedIncrement>;  // by id
+
+Increments unpack_path(const IncrementSource& source, const std::string& folder,
+                       UnpackedIncrements& unpacked) {
+    const auto unpack = [&](const Increment& one) {
+        for (int attempt = 0; attempt < kReadAttempts && !unpacked.contains(one.id); ++attempt)
+            try {
+                unpacked.try_emplace(one.id, folder + '/' + one.id, source.open(one));
+            } catch (const client::RefusedError&) {
+                source.require_place();
+            }
+        return unpacked.contains(one.id);
+    };
+    for (std::set<std::string> damaged;;) {
+        auto path = find_path(source.series, damaged);
+        const auto bad = std::ranges::find_if_not(path, unpack);
+        if (bad == path.end()) return path;
+        damaged.insert(bad->id);
+    }
+}
+
+/// A node skips the blocks that its log has twice.
+void join_block_records(const std::vector<std::string>& paths, const Sink& to) {
+    for (const auto& text : paths)
+        if (const std::filesystem::path path{text}; std::filesystem::exists(path))
+            read_mapped(path.parent_path(), path.filename(), to);
+}
+
+}  // namespace
+
+std::optional<base::Time> apply_increments(const IncrementSource& source, OutputFolder& output,
+                                           BackupManifest& manifest) {
+    if (source.series.empty()) return std::nullopt;
+    OutputFolder work{output.folder() + "/increments"};
+    UnpackedIncrements unpacked;
+    const auto path = unpack_path(source, work.folder(), unpacked);
+    for (const auto& one : path) {
+        const auto& part = unpacked.at(one.id);
+        for (const auto& file : part.manifest.files)
+            if (!std::filesystem::exists(output.folder() + '/' + file.name))
+                manifest.files.push_back(output.write(file.name, [&](const Sink& to) {
+                    if (!file.name.ends_with(".log"))
+                        read_mapped(part.folder.folder(), file.name, to);
+                }));
+        manifest.created = std::max(manifest.created, part.manifest.created);
+        manifest.height = std::max(manifest.height, part.manifest.height);
+    }
+    const auto extend = [&](const std::string& name, const auto& join) {
+        if (!manifest.contains(name)) return;
+        std::vector<std::string> parts{output.folder() + '/' + name};
+        for (const auto& one : path) parts.push_back(work.folder() + '/' + one.id + '/' + name);
+        work.write(name, [&](const Sink& to) { join(parts, to); });
+        std::filesystem::rename(work.folder() + '/' + name, parts.front());
+    };
+    extend("blocks.log", join_block_records);
+    extend(private_data::kLogFile, join_private_lines);
+    const auto& newest = source.series.back();
+    return !path.empty() && path.back().id == newest.id ? std::nullopt : std::optional{newest.time};
+}
+
+UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& backups,
+                             const Snapshot& chosen, const std::string& day, OutputFolder& output) {
+    const auto open = [&repository](const auto& snapshot) -> Source {
+        const std::shared_ptr<ChildProcess> restic = repository.begin_restore({snapshot.id});
+        return [restic](std::size_t count) { return restic->read(count); };
+    };
+    UnpackedBackup result{
+        unpack_stream(open(chosen), "the backup at " + repository.place().location, output)};
+    const auto all = repository.list_increments();
+    result.lost_until = apply_increments({find_continuation(all, backups, chosen, day), open,
+                                          [&repository] { static_cast<void>(repository.list()); }},
+                                         output, result.manifest);
+    // A later daily backup is missing if its increments are there.
+    if (day.empty() && !all.empty() && all.back().time > result.manifest.created &&
+        std::ranges::count(backups, all.back().base, name_backup) == 0)
+        result.lost_until = all.back().time;
+    return result;
+}
+
+std::string describe_lost_increments(base::Time lost_until) {
+    return "The node has sent changes until " + base::readable_minute(lost_until) +
+           ", but some of them are missing or damaged. The restore ends before the first of these.";
+}
+
+}  // namespace backup

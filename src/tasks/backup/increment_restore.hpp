@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <functional>
+#include <optional>
+#include <string>
+
+#include "backup/increments.hpp"
+#include "backup/output_folder.hpp"
+#include "backup/repository.hpp"
+
+namespace backup {
+
+struct IncrementSource {
+    Increments series = {};  // see `find_continuation`
+    std::function<Source(const Increment&)> open = {};
+    /// Throws if the place does not answer, so that a lost connection is not taken for damage.
+    std::function<void()> require_place = [] {};
+};
+
+/// Applies the newest path that can be read to the files of a backup in `output`.  Advances the
+/// time and the height of the manifest, whose checksums then no longer hold for the two logs.
+/// Returns the time of the newest increment if that could not be applied.
+std::optional<base::Time> apply_increments(const IncrementSource& source, OutputFolder& output,
+                                           BackupManifest& manifest);
+
+struct UnpackedBackup {
+    BackupManifest manifest;
+    std::optional<base::Time> lost_until = {};  // the result of `apply_increments`
+};
+/// Writes one of the backups to `output`, with its increments up to the end of `day` unless that is
+/// empty.  Throws RefusedError.
+UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& backups,
+                             const Snapshot& chosen, const std::string& day, OutputFolder& output);
+
+std::string describe_lost_increments(base::Time lost_until);
+
+}  // namespace backup

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/increment_writer.hpp"
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <limits>
+#include <span>
+#include <utility>
+
+#include "backup/stream.hpp"
+#include "chain_store/block_records.hpp"
+#include "client/clock.hpp"
+#include "client/wallets/key_files.hpp"
+#include "private_data/store.hpp"
+
+namespace backup {
+
+using private_data::kLogFile;
+
+namespace {
+
+constexpr std::size_t kRepeatedIncrements = 7;
+constexpr std::int64_t kRepeatedBytesMax = 32 << 20;
+
+/// The result is not open if the file does not exist.
+os::File open_home_file(const std::string& home, const std::string& name) {
+    const auto path = home + '/' + name;
+    auto file = os::File::try_open(path, O_RDONLY);
+    if (!file.is_open() && errno != ENOENT) os::throw_errno(path);
+    return file;
+}
+
+/// Goes back to what the node still has, after a reorganisation or a compaction of the log.
+Position fit_position(Position position, const chain::ValidBlock& tip, const os::File& log) {
+    if (position.height > tip.height() || position.height < tip.first_height() ||
+        tip.id_at(position.height) != position.block)
+        position.height = std::clamp(position.final, tip.first_height(), tip.height());
+    if (!log.is_open() || !position.values.fits(log)) position.values = {};
+    return position;
+}
+
+bool has_new_transactions(const chain::ValidBlock& tip, base::Height sent) {
+    if (sent == tip.height()) return false;
+    return tip.last_transaction > sent ||
+           tip.summary_at(std::max(tip.finality.final, tip.first_height())).last_transaction >
+               tip.summary_at(sent).finality.final;
+}
+
+}  // namespace
+
+IncrementWriter::IncrementWriter(std::string home, Base base, GetTip get_tip)
+    : home_{std::move(home)},
+      base_{std::move(base)},
+      get_tip_{std::move(get_tip)},
+      path_{read_sent_path(home_, base_)} {
+    auto files = read_base_files(home_, base_);
+    for (const auto& one : path_) files.insert(one.files.begin(), one.files.end());
+    files_ = std::make_shared<const FileNames>(std::move(files));
+}
+
+const Position& IncrementWriter::position_after(std::size_t count) const {
+    return count == 0 ? base_.position : path_.at(count - 1).position;
+}
+
+Position IncrementWriter::find_confirmed() const {
+    return fit_position(position_after(path_.size()), *get_tip_(), open_home_file(home_, kLogFile));
+}
+
+bool IncrementWriter::has_changes() {
+    const auto tip = get_tip_();
+    const auto log = open_home_file(home_, kLogFile);
+    const auto sent = fit_position(position_after(path_.size()), *tip, log);
+    return has_new_transactions(*tip, sent.height) ||
+           (log.is_open() && has_private_changes(log, sent.values)) || !find_new_files().empty();
+}
+
+FileNames IncrementWriter::find_new_files() {
+    FileNames names;
+    // The first start of a node makes these keys, and a backup can be older.
+    if (!files_->contains(client::kDataKeysFile) &&
+        std::filesystem::exists(home_ + '/' + client::kDataKeysFile))
+        names.insert(client::kDataKeysFile);
+    const attachments::FileFolder folder{home_};
+    for (int number = 0; number < attachments::kSubfolders; ++number) {
+        auto& known = subfolders_.at(static_cast<std::size_t>(number));
+        const auto changed = folder.find_change_time(number);
+        const bool is_same = std::exchange(known.changed, changed) == changed;
+        if (is_same && known.is_sent) continue;
+        known.is_sent = false;
+        const auto count = names.size();
+        for (const auto& file : folder.list(number))
+            if (auto name = attachments::relative_path(file); !files_->contains(name))
+                names.insert(std::move(name));
+        // Two changes can have the same time, so only a second look settles it.
+        known.is_sent = is_same && names.size() == count;
+    }
+    return names;
+}
+
+/// Reduces `kept` by the number of increments that the next one repeats.
+SentIncrement IncrementWriter::plan_next(std::size_t& kept) const {
+    SentIncrement next;
+    const auto log = open_home_file(home_, kLogFile);
+    for (std::int64_t bytes = 0; kept >= kRepeatedIncrements; ++next.level) {
+        const auto first = kept - kRepeatedIncrements;
+        const auto repeated = std::span{path_}.subspan(first, kRepeatedIncrements);
+        for (const auto& one : repeated) bytes += one.bytes;
+        // The node can repeat only what it still has.
+        const auto can_repeat = [&](const SentIncrement& one) {
+            return one.level == next.level && one.position.final <= get_tip_()->height() &&
+                   one.position.values.fits(log) &&
+                   std::ranges::all_of(one.files, [this](const std::string& name) {
+                       return std::filesystem::exists(home_ + '/' + name);
+                   });
+        };
+        if (bytes > kRepeatedBytesMax || !position_after(first).values.fits(log) ||
+            !std::ranges::all_of(repeated, can_repeat))
+            break;
+        for (const auto& one : repeated) next.files.insert(one.files.begin(), one.files.end());
+        kept = first;
+    }
+    return next;
+}
+
+/// The node stores the values and files of a block before that block.  So the tip is read first.
+void IncrementWriter::write_changes(const Position& from, SentIncrement& next, Output& output) {
+    BackupManifest manifest{client::now(), {}, true, {}};
+    const auto tip = get_tip_();
+    const auto log = open_home_file(home_, kLogFile);
+    const auto sent = fit_position(from, *tip, log);
+    manifest.height = tip->height();
+    next.position = {manifest.created, tip->height(), tip->id(), tip->finality.final};
+    if (log.is_open())
+        manifest.files.push_back(output.write(kLogFile, [&](const Sink& to) {
+            next.position.values = copy_private_lines(log, sent.values, Deletions::copy, to);
+        }));
+    manifest.files.push_back(output.write("blocks.log", [&](const Sink& to) {
+        for (auto height = sent.height.next(); height <= tip->height(); height = height.next()) {
+            const auto lines = tip->text_at(height);
+            to(chain_store::make_record_frame(lines) + lines);
+        }
+    }));
+    next.files.merge(find_new_files());
+    for (const auto& name : std::exchange(next.files, {}))
+        if (const auto file = open_home_file(home_, name); file.is_open()) {
+            manifest.files.push_back(
+                output.copy(name, file, std::numeric_limits<std::int64_t>::max()));
+            next.files.insert(name);
+        }
+    output.write_lists(manifest);
+    next.bytes = manifest.total_bytes();
+}
+
+void IncrementWriter::write(const Store& store) {
+    auto kept = path_.size();
+    auto next = plan_next(kept);
+    const auto now = client::now();
+    next.name = make_writer_name();
+    next.order = std::max(now.seconds, path_.empty() ? 0 : path_.back().order + 1);
+    store({{}, base_.name, next.name, kept == 0 ? "" : path_[kept - 1].name, next.order, now},
+          [&](const Sink& to) {
+              StreamOutput output{to};
+              write_changes(position_after(kept), next, output);
+          });
+    if (!next.files.empty()) {
+        auto files = *files_;
+        files.insert(next.files.begin(), next.files.end());
+        files_ = std::make_shared<const FileNames>(std::move(files));
+    }
+    path_.resize(kept);
+    path_.push_back(std::move(next));
+    write_sent_path(home_, base_, path_);
+}
+
+}  // namespace backup

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/increments.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <ranges>
+#include <utility>
+
+#include "base/hash.hpp"
+#include "base/loose_json.hpp"
+
+namespace backup {
+
+namespace {
+
+Increments list_series(const Increments& all, const Snapshot& backup, const std::string& day) {
+    const auto name = name_backup(backup);
+    Increments series;
+    std::ranges::copy_if(all, std::back_inserter(series), [&](const Increment& one) {
+        return one.base == name && (day.empty() || name_day(one.time) <= day);
+    });
+    return series;
+}
+
+}  // namespace
+
+std::string name_backup(const Snapshot& backup) {
+    return backup.writer + '-' + std::to_string(backup.number) + '-' +
+           std::to_string(backup.time.seconds);
+}
+
+std::string write_tags(const Increment& increment) {
+    return std::string{kIncrementTag} + ",base=" + increment.base + ",name=" + increment.name +
+           ",after=" + increment.parent + ",order=" + std::to_string(increment.order) +
+           ",time=" + std::to_string(increment.time.seconds);
+}
+
+Increments parse_increments(std::string_view json) {
+    const auto list = parse_restic_list(json);
+    Increments increments;
+    for (const auto& item : base::loose::items_or_none(list)) {
+        const auto tags = base::loose::list_texts(item, "tags");
+        Increment one{.id = base::loose::text_or_empty(item, "id"),
+                      .base = find_tag(tags, "base"),
+                      .name = find_tag(tags, "name"),
+                      .parent = find_tag(tags, "after"),
+                      .order = find_number_tag(tags, "order"),
+                      .time = {find_number_tag(tags, "time")}};
+        if (std::ranges::count(tags, kIncrementTag) > 0 && base::hash_from_hex(one.id))
+            increments.push_back(std::move(one));
+    }
+    std::ranges::stable_sort(increments, {},
+                             [](const Increment& one) { return std::pair{one.order, one.time}; });
+    return increments;
+}
+
+Increments find_continuation(const Increments& all, const Snapshots& backups,
+                             const Snapshot& chosen, const std::string& day) {
+    for (const auto& backup : backups | std::views::reverse) {
+        if (backup.number > chosen.number || backup.writer != chosen.writer) continue;
+        auto series = list_series(all, backup, day);
+        if (!series.empty() && (backup.id == chosen.id || series.back().time >= chosen.time))
+            return series;
+        if (!series.empty()) break;
+    }
+    return {};
+}
+
+Increments find_path(const Increments& series, const std::set<std::string>& damaged) {
+    std::map<std::string, const Increment*> complete{{"", nullptr}};
+    const Increment* last = nullptr;
+    for (const auto& one : series)
+        if (!damaged.contains(one.id) && complete.contains(one.parent) &&
+            complete.emplace(one.name, &one).second)
+            last = &one;
+    Increments path;
+    for (; last != nullptr; last = complete.at(last->parent)) path.push_back(*last);
+    std::ranges::reverse(path);
+    return path;
+}
+
+Increments find_needless(const Increments& all, const Snapshots& kept) {
+    std::set<std::string> needed;
+    for (std::size_t age = 0; const auto& backup : kept | std::views::reverse) {
+        const bool is_recent = ++age <= kWholeSeries;
+        for (auto series = list_series(all, backup, ""); !series.empty();) {
+            for (const auto& one : is_recent ? series : find_path(series)) needed.insert(one.id);
+            const auto day = name_day(series.back().time);
+            std::erase_if(series, [&](const Increment& one) { return name_day(one.time) == day; });
+        }
+    }
+    auto needless = all;
+    std::erase_if(needless, [&needed](const Increment& one) { return needed.contains(one.id); });
+    return needless;
+}
+
+}  // namespace backup

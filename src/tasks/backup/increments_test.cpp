@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/increments.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+
+#include "backup/increment_restore.hpp"
+#include "backup/increment_writer.hpp"
+#include "backup/stream.hpp"
+#include "chain/test_network.hpp"
+#include "chain_store/block_records.hpp"
+#include "client/errors.hpp"
+#include "client/user_files.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
+#include "private_data/store_fixture.hpp"
+#include "store/system_disk.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace backup {
+
+namespace {
+
+Source read_from(std::string_view text) {
+    return [text](std::size_t count) mutable {
+        std::string part{text.substr(0, count)};
+        text.remove_prefix(part.size());
+        return part;
+    };
+}
+
+class ContinuedBackup : public testing::Test {
+  protected:
+    ContinuedBackup() {
+        open_store();
+        for (int number = 1; number <= 20; ++number) add_value(number);
+        store_->close();
+        client::write_text(home_ / "blocks.log", make_record(*tip_));
+        StreamOutput output{[this](std::string_view bytes) { daily_ += bytes; }};
+        note_base(home_.path(), place_, {}, write_backup(home_.path(), output, {}));
+        restart();
+    }
+
+    static std::string make_record(const chain::ValidBlock& block) {
+        const auto lines = block.text_at(block.height());
+        return chain_store::make_record_frame(lines) + lines;
+    }
+    static base::ValueId id_of(int number) { return {base::sha256(std::to_string(number))}; }
+
+    void open_store() {
+        store_.emplace(disk_, private_data::make_test_keys('k'), os::random_bytes,
+                       private_data::Store::Options{});
+    }
+    void restart() {
+        open_store();
+        writer_.emplace(home_.path(), read_base(home_.path(), place_).value(),
+                        [this] { return tip_; });
+    }
+    void add_value(int number) {
+        store_->add(private_data::Content::of_value(id_of(number), {}, "a secret", {}, true));
+        store_->write();
+    }
+    void delete_value(int number) {
+        store_->erase_with_note(store_->items().find_value(id_of(number)).value());
+        store_->write();
+    }
+    std::string add_file(int number) {
+        auto name = attachments::relative_path({id_of(number).hash, 4});
+        std::filesystem::create_directories(std::filesystem::path{home_ / name}.parent_path());
+        client::write_text(home_ / name, "scan");
+        return name;
+    }
+    void mine_transaction() {
+        const auto seq = ledger::last_seq(tip_->state, {net_.key("founder").id().hash}).seq + 1;
+        tip_ = net_.mine({net_.tx("founder", seq, {net_.set_roles("alice", {})})}).value();
+    }
+
+    void keep(Increment increment, const Output::Fill& fill) {
+        increment.id = increment.name;
+        fill([&](std::string_view bytes) { streams_[increment.id] += bytes; });
+        source_.series.push_back(increment);
+    }
+    /// Returns the bytes that were sent.
+    std::string& send() {
+        EXPECT_TRUE(writer_->has_changes());
+        writer_->write([this](const Increment& one, const Output::Fill& fill) { keep(one, fill); });
+        EXPECT_FALSE(writer_->has_changes());
+        return streams_.at(source_.series.back().id);
+    }
+
+    /// Returns false if the restore reports a loss.
+    bool restore() {
+        OutputFolder output{target_.emplace().path()};
+        manifest_ = unpack_stream(read_from(daily_), "daily", output);
+        source_.open = [this](const Increment& one) {
+            ++reads_;
+            return read_from(streams_.at(one.id));
+        };
+        const auto lost = apply_increments(source_, output, manifest_);
+        output.keep();
+        EXPECT_FALSE(std::filesystem::exists(*target_ / "increments"));
+        return !lost;
+    }
+    std::string read_restored(const std::string& name) {
+        return os::read_file(*target_ / name, 1 << 20).value_or("");
+    }
+    bool has_value(int number) {
+        return read_restored("private.log").contains(id_of(number).hex());
+    }
+
+    TemporaryFolder home_;
+    store::SystemDisk disk_{home_.path()};
+    std::optional<private_data::Store> store_;
+    chain::TestNetwork net_{{}, 3};
+    chain::ValidBlockPtr tip_ = net_.chain->tip();
+    Place place_{.location = "/mnt/place", .writer = "w"};
+    std::optional<IncrementWriter> writer_;
+
+    std::string daily_;
+    std::map<std::string, std::string> streams_;
+    IncrementSource source_;
+    std::optional<TemporaryFolder> target_;
+    BackupManifest manifest_;
+    int reads_ = 0;
+};
+
+TEST_F(ContinuedBackup, sends_only_the_changes_and_restores_them) {
+    const auto first_file = add_file(1);
+    send();
+    mine_transaction();
+    add_value(21);
+    delete_value(2);
+    const auto second_file = add_file(2);
+    restart();
+    const auto& sent = send();
+    EXPECT_FALSE(sent.contains(id_of(1).hex()));
+    ASSERT_TRUE(restore());
+    EXPECT_TRUE(has_value(1) && has_value(21) && !has_value(2));
+    EXPECT_EQ(read_restored(first_file) + read_restored(second_file), "scanscan");
+    EXPECT_EQ(read_restored("blocks.log"), make_record(*tip_->parent) + make_record(*tip_));
+    EXPECT_EQ(manifest_.height, tip_->height());
+}
+
+TEST_F(ContinuedBackup, sends_empty_blocks_only_with_a_change) {
+    const auto empty = tip_ = net_.mine({}).value();
+    restart();
+    EXPECT_FALSE(writer_->has_changes());
+    mine_transaction();
+    EXPECT_TRUE(send().contains(make_record(*empty)));
+}
+
+TEST_F(ContinuedBackup, goes_back_after_a_reorganisation) {
+    const auto common = tip_;
+    mine_transaction();
+    send();
+    tip_ = common;
+    EXPECT_LE(writer_->find_confirmed().height, common->height());
+}
+
+TEST_F(ContinuedBackup, does_not_take_a_lost_value_or_file_for_a_deleted_one) {
+    const auto file = add_file(1);
+    send();
+    std::filesystem::remove(home_ / file);
+    store_->erase(store_->items().find_value(id_of(1)).value());
+    for (int number = 21; number < 30; ++number) {
+        add_value(number);
+        send();
+    }
+    ASSERT_TRUE(restore());
+    EXPECT_TRUE(has_value(1));
+    EXPECT_EQ(read_restored(file), "scan");
+}
+
+TEST_F(ContinuedBackup, restores_many_increments_from_a_few) {
+    for (int number = 101; number <= 174; ++number) {
+        add_value(number);
+        if (number == 110) delete_value(101);
+        send();
+    }
+    ASSERT_TRUE(restore());
+    EXPECT_EQ(reads_, 1 + 1 + 2);  // 74 is 112 as an octal number
+    for (int number = 101; number <= 174; ++number) EXPECT_EQ(has_value(number), number != 101);
+}
+
+TEST_F(ContinuedBackup, ends_before_a_damaged_or_missing_increment_and_says_so) {
+    for (int number = 21; number <= 30; ++number) {
+        add_value(number);
+        if (auto& sent = send(); number == 28) sent.at(100) ^= 1;
+    }
+    EXPECT_FALSE(restore());
+    EXPECT_TRUE(has_value(27) && !has_value(28) && !has_value(30));
+    source_.series.erase(source_.series.begin() + 1);
+    EXPECT_FALSE(restore());
+    EXPECT_TRUE(has_value(21) && !has_value(23));
+    source_.require_place = [] { throw client::RefusedError{"no connection"}; };
+    EXPECT_THROW(restore(), client::RefusedError);
+    EXPECT_TRUE(std::filesystem::is_empty(target_->path()));
+}
+
+TEST_F(ContinuedBackup, repeats_what_the_place_has_not_confirmed) {
+    const auto before = writer_->find_confirmed().values.end;
+    add_value(21);
+    const auto lose_answer = [this](const Increment& one, const Output::Fill& fill) {
+        keep(one, fill);
+        throw client::RefusedError{"killed"};
+    };
+    EXPECT_THROW(writer_->write(lose_answer), client::RefusedError);
+    EXPECT_EQ(writer_->find_confirmed().values.end, before);
+    restart();
+    add_value(22);
+    send();
+    ASSERT_TRUE(restore());
+    EXPECT_TRUE(has_value(21) && has_value(22));
+}
+
+TEST_F(ContinuedBackup, notices_a_compacted_log_of_any_size) {
+    for (int number = 1; number <= 15; ++number) delete_value(number);
+    send();
+    store_->close();
+    restart();
+    for (int number = 21; number <= 60; ++number) add_value(number);
+    EXPECT_EQ(writer_->find_confirmed().values.end, 0);
+    send();
+    ASSERT_TRUE(restore());
+    for (int number = 1; number <= 60; ++number) EXPECT_EQ(has_value(number), number > 15);
+}
+
+TEST_F(ContinuedBackup, needs_a_new_base_for_another_place_or_chain) {
+    EXPECT_FALSE(read_base(home_.path(), {.location = "/mnt/other", .writer = "w"}));
+    client::write_text(home_ / "pinned.json", "{}");
+    EXPECT_FALSE(read_base(home_.path(), place_));
+}
+
+Snapshot make_daily(std::int64_t day, const char* writer = "old") {
+    return {std::to_string(day), day, {day * 86'400}, "sheet", writer};
+}
+
+Increment make_increment(std::int64_t day, std::int64_t seconds, const char* name,
+                         const char* parent = "") {
+    const auto time = day * 86'400 + seconds;
+    return {name, name_backup(make_daily(day)), name, parent, time, {time}};
+}
+
+std::string join_names(const Increments& increments) {
+    std::string names;
+    for (const auto& one : increments) names += one.name;
+    return names;
+}
+
+TEST(StoredIncrements, continue_a_backup_that_ran_meanwhile_but_not_that_of_a_restored_node) {
+    const Increments all{make_increment(1, 5, "a"), make_increment(1, 86'405, "b", "a")};
+    const auto find = [&all](const Snapshots& backups, const char* day = "") {
+        return join_names(find_continuation(all, backups, backups.back(), day));
+    };
+    EXPECT_EQ(find({make_daily(1)}), "ab");
+    EXPECT_EQ(find({make_daily(1)}, "1970-01-02"), "a");
+    EXPECT_EQ(find({make_daily(1), make_daily(2)}), "ab");
+    EXPECT_EQ(find({make_daily(1), make_daily(3)}), "");
+    EXPECT_EQ(find({make_daily(1), make_daily(2, "restored")}), "");
+}
+
+TEST(StoredIncrements, expire_with_their_base_or_when_another_repeats_them) {
+    const Increments all{make_increment(1, 1, "a"), make_increment(2, 1, "b"),
+                         make_increment(2, 2, "c"), make_increment(2, 86'400, "d"),
+                         make_increment(3, 1, "e"), make_increment(3, 2, "f")};
+    EXPECT_EQ(join_names(find_needless(all, {make_daily(2), make_daily(3), make_daily(4)})), "ab");
+}
+
+TEST(StoredIncrements, are_no_backups) {
+    std::string tags;
+    for (const char one : write_tags(make_increment(1, 1, "a")))
+        tags += one == ',' ? R"(",")" : std::string{one};
+    const auto json = R"([{"id":")" + std::string(64, 'a') + R"(","tags":[")" + tags + R"("]}])";
+    EXPECT_EQ(join_names(parse_increments(json)), "a");
+    EXPECT_THAT(parse_snapshots(json), testing::IsEmpty());
+}
+
+}  // namespace
+
+}  // namespace backup

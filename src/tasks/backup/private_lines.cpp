@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "backup/private_lines.hpp"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <string_view>
+#include <utility>
+
+#include "private_data/store.hpp"
+
+namespace backup {
+
+using private_data::kDeletionPrefix;
+
+namespace {
+
+constexpr std::size_t kLogPartBytes = 256 * 1024;
+constexpr std::size_t kLineKeyDigits = 2 * sizeof(base::Hash);
+
+void seek_log(const os::File& log, std::int64_t offset) {
+    if (::lseek(log.descriptor(), offset, SEEK_SET) < 0) os::throw_errno(private_data::kLogFile);
+}
+
+/// Visits the complete lines with their newlines, until the visitor returns false.
+void visit_log_lines(const os::File& log, std::int64_t offset,
+                     const std::function<bool(std::string_view)>& visit) {
+    seek_log(log, offset);
+    for (std::string text; os::read_some(log, kLogPartBytes, text);) {
+        std::size_t at = 0;
+        for (std::size_t end = 0; (end = text.find('\n', at)) != text.npos; at = end + 1)
+            if (!visit(std::string_view{text}.substr(at, end + 1 - at))) return;
+        text.erase(0, at);
+    }
+}
+
+bool is_value_line(std::string_view line) { return std::ranges::count(line, ' ') == 1; }  // KEY JWE
+
+void add_to_part(std::string& part, std::string_view line, const Sink& to) {
+    if (part.append(line).size() >= kLogPartBytes) to(std::exchange(part, {}));
+}
+
+}  // namespace
+
+bool LogPosition::fits(const os::File& log) const {
+    if (end == 0) return true;
+    if (seal.empty() || ::lseek(log.descriptor(), 0, SEEK_END) < end) return false;
+    seek_log(log, seal_offset);
+    std::string found;
+    os::read_some(log, seal.size(), found);
+    return found == seal;
+}
+
+LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions deletions,
+                               const Sink& to) {
+    std::string part;
+    visit_log_lines(log, from.end, [&](std::string_view line) {
+        if (line.starts_with(private_data::kSealPrefix) && base::is_utf8(line))
+            from = {from.end, from.end, std::string{line}};
+        else if (is_value_line(line) ||
+                 (deletions == Deletions::copy && line.starts_with(kDeletionPrefix)))
+            add_to_part(part, line, to);
+        from.end += std::ssize(line);
+        return true;
+    });
+    to(part);
+    // Otherwise a power failure could put other lines in front of this position.
+    return log.sync_data() ? from : LogPosition{};
+}
+
+bool has_private_changes(const os::File& log, const LogPosition& from) {
+    bool is_found = false;
+    visit_log_lines(log, from.end, [&is_found](std::string_view line) {
+        is_found = is_value_line(line) || line.starts_with(kDeletionPrefix);
+        return !is_found;
+    });
+    return is_found;
+}
+
+void join_private_lines(const std::vector<std::string>& paths, const Sink& to) {
+    const auto visit_all = [&paths](const auto& visit) {
+        for (std::int64_t number = 0; const auto& path : paths)
+            if (std::filesystem::exists(path))
+                visit_log_lines({path, O_RDONLY}, 0, [&](std::string_view line) {
+                    visit(line, ++number);
+                    return true;
+                });
+    };
+    std::map<std::string, std::int64_t, std::less<>> deleted;  // by the line with this number
+    visit_all([&](std::string_view line, std::int64_t number) {
+        if (line.starts_with(kDeletionPrefix))
+            deleted[std::string{line.substr(kDeletionPrefix.size(), kLineKeyDigits)}] = number;
+    });
+    std::string part;
+    visit_all([&](std::string_view line, std::int64_t number) {
+        const auto deletion = deleted.find(line.substr(0, kLineKeyDigits));
+        if (is_value_line(line) && (deletion == deleted.end() || deletion->second < number))
+            add_to_part(part, line, to);
+    });
+    to(part);
+}
+
+}  // namespace backup
