@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <optional>
 #include <set>
 #include <tuple>
 
@@ -227,6 +228,37 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     return contract;
 }
 
+// A transaction of 64 KiB encodes an action twice.  The signatures take more space with a larger
+// key.
+constexpr std::size_t kActionBytesWithAnyKey = 35'300;
+constexpr std::size_t kActionBytesMax = 36'200;
+
+std::size_t measure_largest_action(const Contract& contract) {
+    std::size_t bytes = 0;
+    for (const auto& action : contract.actions)
+        bytes = std::max(bytes, base::write_json(payload(action, {})).size());
+    return bytes;
+}
+
+/// Generation 4 writes more code.  Returns the contract of generation 3 if only that one fits.
+std::optional<Contract> fall_back(const std::expected<Contract, std::vector<Diagnostic>>& newest,
+                                  std::string_view source, OperandOrder order) {
+    const auto bytes = newest ? measure_largest_action(*newest) : SIZE_MAX;
+    if (bytes <= kActionBytesWithAnyKey) return std::nullopt;
+    auto older = compile(source, 3, order, {}, {});
+    if (!older || (newest && measure_largest_action(*older) >= std::min(bytes, kActionBytesMax)))
+        return std::nullopt;
+    auto warning =
+        newest ? Diagnostic{{}, "an action is too large for a transaction", "split its collection"}
+               : newest.error().front();
+    warning.message.insert(
+        0,
+        "this contract gets the code of release 0.4.0 with its known faults, because otherwise ");
+    warning.is_warning = true;
+    older->warnings.push_back(std::move(warning));
+    return std::move(*older);
+}
+
 }  // namespace
 
 int line_at(const std::vector<int>& lines, std::int64_t pc) {
@@ -238,16 +270,8 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
                                                          OperandOrder order,
                                                          const Lineage& lineage) {
     auto contract = compile(source, generation, order, lineage, {});
-    if (!contract && generation == 4)
-        if (auto older = compile(source, 3, order, {}, {})) {
-            auto warning = contract.error().front();
-            warning.message = "this contract gets the code of release 0.4.0 with its known faults, "
-                              "because otherwise " +
-                              warning.message;
-            warning.is_warning = true;
-            older->warnings.push_back(std::move(warning));
-            contract = std::move(older);
-        }
+    if (generation == 4)
+        if (auto older = fall_back(contract, source, order)) contract = std::move(*older);
     if (!contract) return contract;
     auto& warnings = contract->warnings;
     std::ranges::move(find_uncleared_members(contract->file), std::back_inserter(warnings));

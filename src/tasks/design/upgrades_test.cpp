@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <ranges>
 #include <sstream>
 #include <string>
 
@@ -68,6 +70,31 @@ TEST(Upgrades, a_register_keeps_its_authors_defaults_and_earlier_names) {
                 testing::ThrowsMessage<client::RefusedError>(testing::HasSubstr("an author")));
     EXPECT_FALSE(client::ComparedContract(user.node, compile_tools(5, 3, later + "3;"))
                      .difference.hazards.empty());
+}
+
+TEST(Upgrades, the_largest_table_of_generation_3_can_still_be_registered) {
+    const auto write_source = [](int count) {
+        std::string members;
+        for (int i = 0; i < count; ++i)
+            members += fmt::format("n{0}: int(0..9) default 1; check n{0} > 0 || exists(seen);", i);
+        return "contract shop version 1; collection tools { key id: int; " + members +
+               R"( create, update; sign seen "Seen" by admin, not author, locks; })";
+    };
+    const test_node::TestNode node;
+    const auto& user = node.user("founder");
+    const auto fits = [&](int count) {
+        const auto text = write_source(count);
+        const auto old = lang::compile(text, 3);
+        return old && std::ranges::all_of(old->actions, [](const auto& action) {
+                   return base::write_json(lang::payload(action, {})).size() < 35'000;
+               });
+    };
+    const auto counts = std::views::iota(1, 64);
+    const auto text = write_source(*std::ranges::partition_point(counts, fits) - 1);
+    EXPECT_THAT(lang::compile(text).value().warnings.at(0).message,
+                testing::HasSubstr("the code of release 0.4.0"));
+    user.register_source(text);
+    user.submit(R"([{"action":"create_tool","record":{"id":1}}])");
 }
 
 TEST(Upgrades, exactly_the_affected_templates_are_corrected) {
