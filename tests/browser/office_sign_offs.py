@@ -275,6 +275,7 @@ def mark_unsigned_value_and_invent_no_reason() -> None:
                                            "record": {"id": "P2", "holder": "H2", "plate": []}})
     officer.go("#records/permits/P2")
     officer.see("Plate empty", ".facts")
+    assert 'plate: "Van of H2" → (emptied)' in node.cli("history", "permits", "P2")
     officer.click("Restore revision 1")
     officer.see("Car of H1", "dialog")
     officer.click("Restore")

@@ -166,7 +166,7 @@ def follow_the_column(page: KeyboardPage) -> None:
 def restore_across_the_change(page: KeyboardPage) -> None:
     page.go("#records/nachweise/5")
     page.click("Wiederherstellen")
-    page.see("Ort gehört nicht mehr zum Register. Der Wert war „Werkstatt“.", "dialog")
+    page.see("Ort hatte damals einen anderen Typ. Der Wert war „Werkstatt“.", "dialog")
     page.fill("Ort", "Werkstatt")
     page.check_accessibility("restore_after_type_change")
     transfer.confirm_dialog(page)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Faults that random lives have found.  Their seeds change, so each has a fixed story here.
+// Faults that need a rare order of steps.  Seeds change, so each has a fixed story here.
 #include <gtest/gtest.h>
 
 #include <optional>
@@ -28,6 +28,27 @@ TEST(FoundFaults, an_erased_cell_stays_missing_after_a_change_of_type) {
     product.edit({.verb = design::Edit::Verb::remove, .member = {.name = "fee"}});
     ASSERT_EQ(product.update(act, {}), std::nullopt);
     EXPECT_TRUE(read_list(product, declared, 0).totals.at(fee.name).is_marked);
+}
+
+TEST(FoundFaults, an_erased_cell_of_a_required_column_needs_no_value_after_a_change_of_type) {
+    Register declared;
+    declared.columns.push_back(
+        {.id = "fee", .type = Type::integer, .is_private = true, .is_required = true});
+    declared.sign_offs.push_back({.name = "checked"});
+    const Product product{declared};
+    const Act act{"alice", "alpha", "R1"};
+    ASSERT_EQ(product.create(act, {{"fee", "9"}}), std::nullopt);
+    auto& fee = declared.column("fee");
+    fee.type = Type::decimal;
+    fee.name = product.begin_conversion(fee);
+    EXPECT_NE(product.update(act, {}, "fee"), std::nullopt) << "it has a value to convert";
+    ASSERT_EQ(product.call(act, "erase_item", Json::object({{"erased", Json::Array{"fee"}}})),
+              std::nullopt);
+    EXPECT_EQ(product.update(act, {}), std::nullopt);
+    product.edit({.verb = design::Edit::Verb::remove, .member = {.name = "fee"}});
+    EXPECT_EQ(product.update(act, {}), std::nullopt);
+    EXPECT_EQ(product.sign(act, "sign", "checked"), std::nullopt);
+    EXPECT_NE(product.create({"alice", "alpha", "R2"}, {}), std::nullopt);
 }
 
 TEST(FoundFaults, a_locked_record_stays_outdated_after_a_hand_over) {

@@ -103,8 +103,10 @@ Fate Model::fate_of(const Cell& cell) const {
                    : Fate::fading;
     if (!secret.lost_day) return Fate::kept;
     const int age = today - *secret.lost_day;
-    if (age < declared.history_days) return Fate::kept;
-    return age > declared.history_days + kGraceDays + 1 ? Fate::gone : Fate::fading;
+    // SPEC gives a reason a period of at least a week.
+    const int period = std::max(declared.history_days, secret.column.empty() ? 7 : 0);
+    if (age < period) return Fate::kept;
+    return age > period + kGraceDays + 1 ? Fate::gone : Fate::fading;
 }
 
 std::string Model::make_unique_number() {

@@ -61,13 +61,16 @@ export const keyArguments = (collection: string, stored: unknown) => Object.from
 export function listErasable(
   {params}: LedgerFunction, {collection, stored}: RecordName & {stored: unknown},
 ): string[] {
-  const {history, schema, removed} = describeCollection(collection);
+  const {entry, history, schema, removed} = describeCollection(collection);
   if (!history) return entriesOf(stored)
     .filter(([, value]) => findDigests(value).length > 0).map(([name]) => name);
   const names = propertyOf(params, "erased").items?.enum;
-  return names ? textsOf(names) : [...[...propertiesOf(schema)]
+  const all = names ? textsOf(names) : [...[...propertiesOf(schema)]
     .filter(([, member]) => listArguments(member).some((one) => one.isPrivate))
     .map(([name]) => name), ...removed];
+  // The contract erases the predecessors of a member with it.
+  const earlier = all.flatMap((name) => textsOf(memberOf(memberOf(entry, "predecessors"), name)));
+  return all.filter((name) => !earlier.includes(name));
 }
 
 /** Whether the function takes the id and the members of the record, as `update_book` does. */

@@ -5,7 +5,7 @@ import type {Collection, RecordName} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {isEmptyList} from "../registers/schema";
 import {makeTitle} from "../registers/titles";
-import {isHiddenCollection} from "../state/descriptions";
+import {isDeclared, isHiddenCollection} from "../state/descriptions";
 import {mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
@@ -122,6 +122,7 @@ function PersonData({search, records, collections}: Found & {search: ReferenceSe
     </Heading>
     {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
     {collections.filter(({members}) => members.some((member) => member.private))
+      .filter(({name}) => !isDeclared(name) || records.some((one) => one.collection === name))
       .map((one) => <HiddenNote collection={one.name}/>)}
     <div class="split">
       <div>

@@ -85,14 +85,15 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
   const {name, value, iat, height, actions = []} = version;
   const author = name ?? t.records.theNetwork;
   const differences = compareVersions(collection, older, value);
-  const isKept = describeCollection(collection).history &&
-    !actions.some((action) => describeAction(action.name)?.verb === "erase");
+  const isErasure = actions.some((action) => describeAction(action.name)?.verb === "erase");
+  const isKept = describeCollection(collection).history && !isErasure;
   const hasOldSecret = !isKept && differences.some(({name, member, before}) =>
     (member.isPrivate || privateNames.includes(name)) &&
     before !== undefined && !isSealed(before) && !isEmptyList(before));
   const words = value === undefined ? t.records.deletedRecord
     : older === undefined ? t.records.added
-    : differences.length ? <DifferencesInWords {...{differences, titles}}/> : t.records.savedAgain;
+    : differences.length ? <DifferencesInWords {...{differences, titles}}/>
+    : isErasure ? t.register.erasedEarlier : t.records.savedAgain;
   return <li>
     <Avatar name={author}/>
     <div>

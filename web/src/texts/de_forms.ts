@@ -140,7 +140,7 @@ const texts: FormTexts = {
     eraseTitle: (name) => `Die Daten von ${name} löschen?`,
     eraseEffect: (day) =>
       `Alle Stellen entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
-      `Verlauf, sodass Sie sie nach einem Irrtum neu eingeben können.`,
+      `Verlauf und in früheren Ständen, sodass Sie sie nach einem Irrtum neu eingeben können.`,
     untick: "Wählen Sie ab, was Sie aufbewahren müssen",
     eraseTicked: "Daten löschen",
     nothingTicked: "Nichts ist ausgewählt.",

@@ -77,6 +77,7 @@ const texts: RegisterTexts = {
       "Das löscht auch die früheren Werte und die privaten Gründe aller Änderungen. " +
       "Dazu gehören die Werte unter früheren Namen einer Spalte und die Gründe für Änderungen " +
       "anderer Spalten.",
+    erasedEarlier: "hat frühere private Werte gelöscht",
     erasedSince: (labels) => `Inzwischen gelöscht: ${labels}`,
     expiredSince: (labels) => `Nicht mehr aufbewahrt: ${labels}`,
     reasonForChange: "Grund der Änderung",

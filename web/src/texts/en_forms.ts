@@ -140,7 +140,7 @@ const texts = {
     eraseTitle: (name: string) => `Erase the data of ${name}?`,
     eraseEffect: (day: string) =>
       `All offices remove the private values from their computers on ${day}. Until then the ` +
-      `history shows them, so you can enter them again after a mistake.`,
+      `history and earlier days show them, so you can enter them again after a mistake.`,
     untick: "Untick what you must keep",
     eraseTicked: "Erase the data",
     nothingTicked: "Nothing is ticked.",

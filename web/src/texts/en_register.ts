@@ -79,6 +79,7 @@ const texts = {
       "This also erases the earlier values, and the private reasons of all changes. " +
       "That includes the values under earlier names of a column, and the reasons for changes " +
       "of other columns.",
+    erasedEarlier: "erased earlier private values",
     erasedSince: (labels: string): string => `Erased since: ${labels}`,
     expiredSince: (labels: string): string => `No longer kept: ${labels}`,
     reasonForChange: "Reason for the change",

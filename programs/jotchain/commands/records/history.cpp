@@ -8,6 +8,7 @@
 #include "base/loose_json.hpp"
 #include "base/time_text.hpp"
 #include "cli/common_options.hpp"
+#include "client/changes/change_log.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
@@ -69,6 +70,7 @@ void print_record_version(const Json& version, const Json& older, const register
     print(fmt::format("{}, block {}: {}", base::readable_time({time}), number_of(version, "height"),
                       what));
     print_reasons(version);
+    change.actions = list_action_names(version);
     change.print_members(&people);
     print_version_findings(version);
 }

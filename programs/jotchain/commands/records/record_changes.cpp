@@ -69,9 +69,10 @@ std::string show_changed_value(const Json& value, client::PartyNames* people) {
 }
 
 void print_changed_member(const std::string& name, const Json* before, const Json* after,
-                          client::PartyNames* people) {
+                          client::PartyNames* people, bool is_correction = false) {
     auto shown = after ? show_changed_value(*after, people) : "(removed)";
     if (before && before->find("...") && shown == "[]") shown = "(erased)";
+    if (is_correction && shown == "(erased)") shown = "(emptied)";
     print("  " + (contract::is_name(name) ? name : base::quote_json(name)) + ": " +
           (before ? show_changed_value(*before, people) + " → " : "") + shown);
 }
@@ -90,10 +91,13 @@ void RecordChange::print_members(client::PartyNames* people) const {
     const auto old = before.value_or(Json::object());
     if (!has_record_members(*after) || !has_record_members(old))
         return print_changed_member("value", before ? &old : nullptr, &*after, people);
+    const bool is_correction =
+        !actions.empty() &&
+        std::ranges::all_of(actions, [](const auto& one) { return one.starts_with("update_"); });
     for (const auto& [name, value] : *after->members())
         if (const Json* earlier = old.find(name);
             !earlier || *earlier != value || std::ranges::count(changed, name) > 0)
-            print_changed_member(name, earlier, &value, people);
+            print_changed_member(name, earlier, &value, people, is_correction);
     for (const auto& [name, value] : *old.members())
         if (!after->find(name)) print_changed_member(name, &value, nullptr, people);
 }

@@ -158,7 +158,7 @@ class StorageWriter {
         for (const auto& member : members_)
             if (member.is_counted()) move_counts(member, referrers);
         if (collection_.declared)
-            for (const auto& check : collection_.declared->checks) write_check(check);
+            for (const auto& check : collection_.declared->checks) write_check(check, true);
         out_.close();
         if (is_guarded) return write_guard();
         if (is_signed) write_sign_off_guard(collection_, file_, out_);
@@ -380,9 +380,33 @@ class StorageWriter {
         return test + (test.empty() ? condition : '(' + condition + ')');
     }
 
-    void write_check(const Condition& check) {
+    /// After a change of type, `check exists(room_2)` keeps a column required.  A record whose old
+    /// value was erased has none to convert, and must stay correctable.
+    [[nodiscard]] std::string exempt_erased(const Condition& check, std::string test,
+                                            bool is_written) const {
+        const auto& declared = *collection_.declared;
+        if (check.tokens.size() < 4) return test;
+        const auto& member = check.tokens[2].text;
+        if (spell(check.tokens) != "exists(" + member + ')' ||
+            declared.lineage.describe_predecessors().find(member) == nullptr)
+            return test;
+        const auto before = is_written ? "old" : name_ + "[key]";
+        auto lacked =
+            fmt::format("{} && !exists({}.{})", is_written ? "existed" : "exists(" + before + ')',
+                        before, member);
+        for (const auto& old : declared.members) {
+            if (old.successor != member) continue;
+            const Field& field = *find_field(collection_.type, old.name);
+            if (!field.type.is(Type::Kind::sealed)) return test;
+            lacked += " && !(" + write_presence_test(before, field) + ')';
+        }
+        return fmt::format("({}) || {}", test, lacked);
+    }
+
+    /// `is_written` says that the collection has the new record already.
+    void write_check(const Condition& check, bool is_written = false) {
         out_.set_origin(check.tokens.front().position);
-        auto test = write_check_test(check, "record");
+        auto test = exempt_erased(check, write_check_test(check, "record"), is_written);
         if (has_signed_writes(collection_, file_))
             test = exempt_transitions(check, collection_, test, write_check_test(check, "old"));
         if (check.message.empty())
