@@ -68,7 +68,7 @@ def main() -> None:
     source = FOLDER / "club.jot"
     source.write_text((ROOT / "src/testing/test_node/usual_register.hpp").read_text().split('R"(')[1].split(')";')[0])
     print(f"{f'median of {OPTIONS.edits} edits':20}{'delay, s':>10}{'bytes':>10}{'CPU, s':>10}")
-    medians = []
+    medians: list[list[float]] = []
     for rows in OPTIONS.rows:
         server = LoneServer(f"office{len(medians)}", source, "clerk,reads_people")
         server.speed_up_restic()

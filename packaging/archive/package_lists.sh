@@ -18,5 +18,5 @@ use_own_lists() {
 # is empty, -updates or -security.
 list_indexes() {
     apt-get indextargets --format "\$($2)" 'Created-By: Packages' 'Component: main' \
-        "Codename: $(. /etc/os-release && echo "$VERSION_CODENAME")$1"
+        "Codename: $(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)$1"
 }
