@@ -156,6 +156,16 @@ TEST(ChangedColumns, mark_totals_with_erased_or_outdated_cells) {
     EXPECT_THAT(dues.report(dues.height(), R"("of":["due"])"), Not(HasSubstr("missing")));
 }
 
+TEST(ChangedColumns, mark_totals_with_a_cell_that_was_erased_before_a_conversion) {
+    ChangingDues dues{"fee?: private int;", "id,fee\nA,10\nB,90"};
+    dues.user().submit(R"([{"action":"erase_due","id":"B","erased":["fee"]}])");
+    dues.change("fee_2?: private decimal(2); fee?: private int replaced by fee_2;");
+    dues.user().import_table("update_due", "id,fee_2,fee\nA,10.00,");
+    dues.change("fee_2?: private decimal(2); removed fee;");
+    EXPECT_EQ(dues.total("fee_2"), "10.00, lacking 0, missing 1");
+    EXPECT_THAT(dues.report(dues.height(), R"("of":["fee_2"])"), HasSubstr("Total;2;1;1;10.00;"));
+}
+
 TEST(ChangedColumns, do_not_miss_a_cell_that_a_correction_has_emptied) {
     const ChangingDues dues{"fee?: private decimal(2);", "id,fee\nA,10.00\nB,90.00"};
     dues.user().submit(R"([{"action":"update_due","record":{"id":"B","fee":[]},"revision":1}])");

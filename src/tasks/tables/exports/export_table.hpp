@@ -55,6 +55,10 @@ class ExportTable {
           description_{registers::CollectionDescription::parse(entry_)} {}
     void add(const client::ListedRecord& record);
     [[nodiscard]] bool has_erased_cells() const { return !erased_.empty(); }
+    /// Notes that a cell counts as erased if it is empty.
+    void mark_erased(const std::string& key, const std::string& column) {
+        erased_.emplace(key, column);
+    }
     /// Notes that a cell is not erased, but merely empty.
     void mark_emptied(const std::string& key, const std::string& column) {
         erased_.erase({key, column});

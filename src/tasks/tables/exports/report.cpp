@@ -8,11 +8,14 @@
 #include <set>
 #include <utility>
 
+#include <map>
 #include "base/loose_json.hpp"
+#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/records.hpp"
 #include "read_model/tally.hpp"
 #include "registers/action_description.hpp"
+#include "registers/columns.hpp"
 #include "tables/exports/export_labels.hpp"
 #include "tables/exports/sign_off_columns.hpp"
 #include "tables/record_comparison.hpp"
@@ -61,6 +64,32 @@ std::set<std::string> read_outdated_keys(const ExportTable& table, const ReportL
     reader.read({.at = layout.at, .only_outdated = true},
                 [&keys](const client::ListedRecord& record) { keys.insert(record.key); });
     return keys;
+}
+
+/// A conversion skips an erased cell, so only the change log shows that it has had a value.
+void find_cells_erased_earlier(ExportTable& table, const ReportLayout& layout,
+                               const client::Node& node) {
+    const registers::Columns columns{table.entry()};
+    std::map<std::string, std::string> successors;
+    for (const auto& member : layout.totals.of)
+        for (const auto& name : columns.earlier_names(member)) successors[name] = member;
+    if (successors.empty()) return;
+    const auto has_value = [](const Json& change, const char* side, const std::string& name) {
+        return !base::loose::items_or_none(base::loose::part_or_null(change, {side, name})).empty();
+    };
+    const auto path =
+        fmt::format("/v1/change-log?collection={}&action=erase_{}&limit=1000",
+                    table.collection().name, base::percent_encode(table.description().singular));
+    client::for_each_page([&](const std::string& after) {
+        auto page = node.get(path + after);
+        for (const Json& change : client::list_of(page, "changes")) {
+            if (layout.at && client::number_of(change, "height") > *layout.at) continue;
+            for (const auto& [name, member] : successors)
+                if (has_value(change, "before", name) && !has_value(change, "after", name))
+                    table.mark_erased(client::text_of(change, "key"), member);
+        }
+        return page;
+    });
 }
 
 /// A cell that a correction has emptied looks like an erased one.  Only the node knows which it is.
@@ -161,6 +190,7 @@ class TotalsSheet {
 
 Report make_report(ExportTable& table, const ReportLayout& layout, const client::Node& node) {
     const auto& group = layout.totals.group;
+    find_cells_erased_earlier(table, layout, node);
     find_emptied_cells(table, layout, node);
     std::optional<api::Totals> totals;
     if (group || !layout.totals.of.empty())
