@@ -128,9 +128,11 @@ Response present_one(const engine::Acceptance& accepted) {
     auto warning = accepted.warning;
     if (accepted.is_saved) json.set("private", *accepted.is_saved ? "saved" : "only_here");
     if (accepted.is_saved == false)
-        warning += std::string{warning.empty() ? "" : " "} +
-                   "Only this node has the private values. If its disk fails, they are lost. It "
-                   "copies them as soon as it reaches another member that may read them.";
+        warning +=
+            std::string{warning.empty() ? "" : " "} +
+            "Only this node has the private values so far. If it has a place for backups, it "
+            "sends them there within a minute. It also copies them to any other member that "
+            "may read them. If its disk fails before that, they are lost.";
     if (!warning.empty()) json.set("warning", warning);
     return document(202, "application/json", json);
 }

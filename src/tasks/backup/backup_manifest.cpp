@@ -113,10 +113,14 @@ std::string write_checksums(const std::vector<BackupFile>& files) {
 BackupManifest read_manifest(const std::string& folder) {
     namespace fs = std::filesystem;
     const auto path = folder + '/' + kManifestFile;
+    if (!fs::exists(folder))
+        throw RefusedError{folder +
+                           " does not exist. Check the path, and that its disk is mounted."};
     if (!fs::is_regular_file(fs::symlink_status(path)))
         throw RefusedError{folder + " is not a complete backup, because it has no file " +
                            kManifestFile +
-                           ". Pass a directory that `jotchain backup` has written."};
+                           ". Pass the place on the recovery sheet, or a directory that `jotchain "
+                           "backup` has written."};
     if (fs::file_size(path) > kManifestBytesMax) return parse_manifest("", path);
     return parse_manifest(os::read_file(path, kManifestBytesMax).value_or(""), path);
 }

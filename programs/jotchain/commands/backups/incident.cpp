@@ -43,10 +43,15 @@ statements::Incident choose_incident(const IncidentOptions& options, const Node&
         const auto status = node.get("/v1/status");
         const auto* notice = status.find("restore");
         if (notice == nullptr)
-            throw RefusedError{"This node knows of no restore that the ledger lacks. To record one "
-                               "anyway, pass its period with --from and --until."};
+            throw RefusedError{
+                "This node knows of no restore that the ledger lacks. After a restore, wait until "
+                "`jotchain status` names the period in doubt. To record one "
+                "anyway, pass its period with --from and --until."};
         return {true, {number_of(*notice, "began")}, {number_of(*notice, "ended")}};
     }
+    if (options.from.empty())
+        throw UsageError{
+            "--from must be given, unless --restore alone takes the period from the node."};
     const auto zone = find_utc_offset();
     const auto began = parse_incident_time("--from", options.from).first(zone);
     const auto ended = options.until.empty()

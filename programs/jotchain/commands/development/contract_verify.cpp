@@ -49,7 +49,8 @@ void verify_function(const ContractVerifyOptions& options) {
         throw RefusedError{"The node has started from a snapshot and does not have the source of " +
                            name + " yet. Try again later, or ask another node."};
     lang::Lineage lineage;
-    if (const auto* owner = function.find("contract"))
+    // That of a single function has no name.
+    if (const auto* owner = function.find("contract"); owner && owner->find("name"))
         lineage = lang::read_lineage(options.common.node().get(
             "/v1/contracts/" + base::percent_encode(text_of(*owner, "name"))));
     if (const auto mismatch = find_source_mismatch(function, lineage); !mismatch.empty())

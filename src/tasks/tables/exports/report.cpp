@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 #include <utility>
 
-#include <map>
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
