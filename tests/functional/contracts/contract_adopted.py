@@ -52,7 +52,7 @@ wait_for("the switch", lambda: node.get("/v1/network")["protocol_version"] == 2,
 assert "must be higher" in node.cli("contract", "register", source, "--adopt", code=1)
 write_counters(2, 18)
 refusal = node.cli("contract", "register", source, code=1)
-assert "takes over the collection counts" in refusal and "--adopt. The change then retires count_18." in refusal
+assert "takes over the table counts" in refusal and "--adopt. The change then retires count_18." in refusal
 node.cli("contract", "register", source, "--adopt")
 [change] = approve_all()
 assert {warning["code"] for warning in change["warnings"]} - {"proposer_alone"} == {"contract_takeover"}
