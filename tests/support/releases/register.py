@@ -2,6 +2,7 @@
 import json
 import os
 import pathlib
+import re
 import time
 import zipfile
 
@@ -71,6 +72,13 @@ def read_workbook(path):
         return {name: workbook.read(name) for name in workbook.namelist() if "sheet" in name or "Strings" in name}
 
 
+def read_without_signers(path):
+    """Returns the bytes of a CSV file without the columns that explain a sign-off, which must be its last ones."""
+    content = path.read_bytes()
+    added = re.search(rb"([,;]\w+\.(name|unsigned))*$", content.splitlines()[0])[0].count(b".")
+    return re.sub(rb'((?:"[^"]*"|[^"\r\n])*?)(?:[,;](?:"[^"]*"|[^",;\r\n]*)){%d}(\r?\n)' % added, rb"\1\2", content)
+
+
 def check_register(node, facts):
     """Starts the node without mining, and compares its answers and exports with those of the release."""
     node.start("--member", "--alone", mine=False)
@@ -80,7 +88,7 @@ def check_register(node, facts):
     for name, command in facts["exports"].items():
         old, new = pathlib.Path(name), pathlib.Path(f"{node.home.name}_{name}")
         node.cli(*command, "--out", new)
-        read = read_workbook if old.suffix == ".xlsx" else pathlib.Path.read_bytes
+        read = read_workbook if old.suffix == ".xlsx" else read_without_signers
         assert read(old) and read(new) == read(old), name
     assert ERASED_NAME not in node.cli("history", "members", ERASED)
     assert node.status()["storage"]["repairs"] == 0 and not node.event("damaged")
