@@ -7,7 +7,8 @@ from machines import CHROMIUM_FLAG, Machine  # isort: split
 
 from browser.designer import create_register, design_register
 from browser.devtools import Browser
-from browser.organisations import Tally, ask_to_join, found_network, let_in, take_invitation
+from browser.organisations import Tally, ask_to_join, found_network, let_in
+from browser.transfer import close_dialog
 from harness import FOLDER, wait_for
 from releases.packages import find_new_archive
 
@@ -38,7 +39,17 @@ print(tally)
 # The tally has the buttons.  The others are opening the link, New register, choosing the file, and two tick boxes.
 assert tally.commands == 1 and len(tally.steps) + 5 <= 10, tally
 
-sawmill, link = run_setup("sawmill.example.org", "--join", take_invitation(ada))
+forest.run("systemctl", "start", "jotchain-backup.service")
+ada.go("#home")
+ada.see("The backups would bring this node back.", ".survival")
+assert "Invite" not in ada.text(".survival")
+ada.go("#organisations")
+ada.click("Invite an organisation")
+ada.see("/#welcome/organisation/", "dialog")
+invitation = ada.text("dialog .copy code")
+close_dialog(ada)
+
+sawmill, link = run_setup("sawmill.example.org", "--join", invitation)
 ben, code = ask_to_join(browser, tally, link, "Holm Sawmill", "Ben Holm")
 let_in(ada, code, "clerk", "Tools")
 ben.see("Ben Holm", ".me")
