@@ -129,7 +129,9 @@ TEST(Upgrades, only_the_second_template_renames_withdraw) {
         const std::string text{templates::find_built_in(name)->sources.front().text};
         EXPECT_EQ(templates::avoid_taken_names(name, text, [](auto&) { return std::nullopt; }),
                   text);
-        EXPECT_EQ(templates::avoid_taken_names(name, text, [&](auto&) { return name; }), text);
+        EXPECT_EQ(
+            templates::avoid_taken_names(name, text, [&](auto&) { return std::optional{name}; }),
+            text);
         const auto second = client::compile_template(
             name, templates::avoid_taken_names(name, text, [](auto&) { return "other"; }), {}, 4);
         EXPECT_THROW(client::find_action(second, "withdraw"), client::UsageError);
