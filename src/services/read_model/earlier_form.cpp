@@ -64,6 +64,15 @@ EarlierForm::EarlierForm(const Collection& collection, const std::string& name,
         if (const auto present = follow_member(member, entries);
             present != now_.current_name(member) && now_.types.contains(present))
             old_members_.emplace(present, member);
+    // A column that was added later shows its default, also after its type has changed.
+    for (const Json& entry : entries | std::views::reverse)
+        for (const auto& [member, value] : loose::members_or_none(entry, "defaults"))
+            if (const auto present = follow_member(member, entries);
+                present != now_.current_name(member) && now_.types.contains(present) &&
+                !old_members_.contains(present)) {
+                then_.defaults.emplace(member, value);
+                old_members_.emplace(present, member);
+            }
 }
 
 Json EarlierForm::show(const Json& stored) const {

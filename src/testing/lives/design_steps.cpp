@@ -164,7 +164,11 @@ bool run_convert(const Step& step) {
     model.rename_column(old->id, product.begin_conversion(*next));
     for (const auto& record : records) {
         auto text = record.cell(old->id).show();
-        if (text.empty()) continue;
+        if (text.empty()) {
+            auto& cell = model.histories.at(record.key).back().cells[old->id];
+            cell.is_skipped = !cell.is_erased;
+            continue;
+        }
         if (old->type == Type::integer && next->type == Type::decimal) text += ".00";
         const auto act = draw_act_with_reason(step, record);
         const Values values{{old->id, text}};

@@ -171,7 +171,7 @@ void Model::erase(const Act& act, const std::string& id) {
     auto next = find(act.key);
     if (const auto cell = next.cell(id); cell.secret) {
         next.cells[id] = {.text = cell.text, .is_erased = true};
-        if (!declared.column(id).is_removed) next.signatures.clear();
+        if (!declared.column(id).is_removed && !cell.is_skipped) next.signatures.clear();
     }
     // Users are told that the reasons go too.  A value that has moved belongs to its new column.
     for (const auto& version : histories.at(act.key))
@@ -221,8 +221,9 @@ void Model::recompute(Version& record) const {
 }
 
 void Model::append(const Act& act, Version next) {
-    std::erase_if(next.cells,
-                  [&](const auto& one) { return declared.column(one.first).is_removed; });
+    std::erase_if(next.cells, [&](const auto& one) {
+        return declared.column(one.first).is_removed || one.second.is_skipped;
+    });
     const auto last = find(act.key);
     for (const auto& [id, cell] : last.cells)
         if (cell.secret && !holds(next, *cell.secret)) secrets.at(*cell.secret).lost_day = today;

@@ -36,6 +36,7 @@ struct Cell {
     bool is_erased = false;
     std::string author = {};
     std::size_t sign_offs_declared = 0;  // when the author wrote it
+    bool is_skipped = false;  // it was empty at a change of type, so the next write drops it
 
     [[nodiscard]] std::string show() const { return is_erased ? "" : text; }
 };

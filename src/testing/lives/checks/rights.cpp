@@ -16,7 +16,8 @@ Expected expect_action(const Model& model, const Version& record, bool changes_v
 
 Expected expect_erasure(const Model& model, const Version& record, const Column& column) {
     if (model.declared.declares_erase || !model.is_locked(record)) return Expected::accepted;
-    const bool lifts_lock = !column.is_removed && record.cell(column.id).secret;
+    const bool lifts_lock =
+        !column.is_removed && record.cell(column.id).secret && !record.cell(column.id).is_skipped;
     return lifts_lock ? Expected::refused : Expected::either;
 }
 
