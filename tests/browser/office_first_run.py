@@ -44,7 +44,11 @@ first.kill(signal.SIGINT)
 opener, opened = FOLDER / "opener", FOLDER / "opened"
 opener.write_text(f'#!/bin/sh\n(echo "$@"; ls -l /proc/$$/fd; env) >{opened}.new; mv {opened}.new {opened}\n')
 opener.chmod(0o700)
-node = Setup("office", "--api", "0.0.0.0", "--api-name", "office.test", env=ENV | {"BROWSER": str(opener)})
+reserved = socket.socket()  # so that no connection of another test gets the port before the node listens on it
+reserved.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+reserved.bind(("0.0.0.0", 0))
+node = Setup("office", "--api", "0.0.0.0", "--api-name", "office.test", "--api-port", str(reserved.getsockname()[1]),
+             env=ENV | {"BROWSER": str(opener)})
 (host, port), redirect = node.api.removeprefix("http://").split(":"), node.home / "setup.html"
 assert host.startswith("127.") and host + ":" not in first.api, "another user must not know the origin in advance"
 wait_for("the browser", opened.exists)
