@@ -39,7 +39,8 @@ struct PrivateData : testing::Test {
         chain::ValidBlockPtr old_tip = {};  // set while the node lags behind
         std::shared_ptr<const Snapshot> operator->() const { return exchange->snapshot(); }
         std::string log() { return disk::read_file(disk, kLogFile, SIZE_MAX).value(); }
-        bool has(const ValueId& value) { return log().contains(value.hex()); }
+        /// A space and the ciphertext follow the id.  The note of a deletion ends with the id.
+        bool has(const ValueId& value) { return log().contains(value.hex() + ' '); }
     };
 
     PrivateData() {

@@ -101,6 +101,7 @@ TEST_F(Findings, a_deleted_record_is_found_by_what_it_has_mentioned) {
     EXPECT_THAT(find("member=id&text=B1"), testing::IsEmpty());
 }
 
+// The contract refuses a public one itself.  Only the node sees a private one.
 TEST_F(Findings, white_space_is_neither_a_private_nor_a_public_reason) {
     for (const std::string action : {R"("delete_people")", R"("erase_people","erased":["phone"])"})
         for (const char* reason : {" ", R"(\t\n\u00a0\u200b)"})
@@ -109,7 +110,8 @@ TEST_F(Findings, white_space_is_neither_a_private_nor_a_public_reason) {
                     alice.submit(R"([{"id":"A","action":)" + action + R"(,"reason":")" + reason +
                                  R"("}])");
                 },
-                testing::ThrowsMessage<RefusedError>(testing::HasSubstr("only white space")));
+                testing::ThrowsMessage<RefusedError>(testing::HasSubstr(
+                    action.contains("erase") ? "a reason is required" : "only white space")));
 }
 
 }  // namespace client
