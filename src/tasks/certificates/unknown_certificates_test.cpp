@@ -18,7 +18,7 @@ namespace {
 
 std::string name_pass(int number) { return fmt::format("urn:uuid:{:036}", number); }
 
-/// Two of these stand for one office before and after a restore.
+/// Two of these represent one office before and after a restore.
 struct PassOffice {
     test_node::TestNode node{{R"(contract gate version 1;
 collection passes singular pass { key id: int; create, delete by clerk; }
