@@ -80,6 +80,11 @@ void Index::put(const base::Hash& key, std::string_view value) {
     ++unsaved_;
 }
 
+void Index::put_all(std::vector<std::pair<base::Hash, std::string>> entries) {
+    unsaved_ += entries.size();
+    version_.unsaved = version_.unsaved.put_all(std::move(entries));
+}
+
 void Index::save(std::string_view mark) {
     try {
         const auto number = ranges_.empty() ? 0 : ranges_.back().last + 1;

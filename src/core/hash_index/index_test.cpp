@@ -98,6 +98,35 @@ TEST_F(HashIndex, has_the_entries_of_the_last_or_the_interrupted_save_after_a_po
     }
 }
 
+TEST_F(HashIndex, skips_a_run_for_nearly_all_keys_that_it_lacks) {
+    change(3'000, 100'000);
+    base::Hash highest;
+    highest.fill(0xff);
+    for (const auto& key : {base::Hash{}, highest}) index->put(key, model[key] = "extremes");
+    index->save("");
+    const auto& version = index->version();
+    for (const auto& [key, value] : model) ASSERT_EQ(version.find(key), value);
+    for (const auto& [key, value] : model)
+        ASSERT_EQ(Cursor(version.narrowed_to(key), key).next().value().value, value);
+    std::size_t searched = 0;
+    for (int i = 0; i < 1'000; ++i)
+        searched += version.narrowed_to(base::sha256("absent" + std::to_string(i))).runs->size();
+    EXPECT_LT(searched, 50U);
+}
+
+TEST_F(HashIndex, never_takes_a_damaged_key_for_a_missing_one) {
+    for (const int searches_before : {1, 2, 100}) {
+        const auto key = base::sha256("key");
+        index->clear();
+        index->put(key, "12345678");
+        index->save("");
+        for (int i = 0; i < searches_before; ++i) ASSERT_EQ(index->version().find(key), "12345678");
+        disk.damage("runs-0-0", 7);
+        for (int i = 0; i < 5; ++i)
+            EXPECT_THROW(static_cast<void>(index->version().find(key)), ledger::DamagedFile);
+    }
+}
+
 TEST_F(HashIndex, keeps_its_entries_in_memory_while_the_disk_is_full) {
     for (std::uint64_t capacity = 0; capacity < 200'000; capacity += 5'000) {
         disk.set_capacity(capacity);

@@ -11,6 +11,9 @@ using ledger::kPageBytes;
 namespace {
 
 constexpr std::uint64_t kPartBytes = 1 << 20;
+/// A larger run gets no directory.  The sizes of runs fall geometrically, so the directories of an
+/// index take at most about 8 MiB.
+constexpr std::uint64_t kDirectoryKeysMax = 1 << 20;
 
 struct RunEnd {
     std::uint64_t count = 0;
@@ -27,13 +30,6 @@ ledger::CheckedBytes map_run(disk::Disk& disk, const ledger::DamageReporter& dam
     return {std::make_shared<const ledger::MappedPages>(
                 mapping, disk::Mapping{mapping, mapping.get() + end}, end, damage),
             {end}};
-}
-
-/// Returns where a key lies between 0 and 1.
-double fraction_of(const base::Hash& key) {
-    double fraction = 0;
-    for (std::size_t i = 6; i > 0; --i) fraction = (fraction + key[i - 1]) / 256;
-    return fraction;
 }
 
 }  // namespace
@@ -59,32 +55,67 @@ Entry Run::at(std::uint64_t position) const {
             value.find_first_not_of('\0') == value.npos ? std::string_view{} : value};
 }
 
+bool Run::may_have(const base::Hash& key) const {
+    return !has_directory_ || directory_->may_have(prefix_of(key));
+}
+
+std::optional<Entry> Run::find(const base::Hash& key) const {
+    if (!may_have(key)) return std::nullopt;
+    const auto position = search(key);
+    if (position < count_ && key_at(position) == key) return at(position);
+    check_neighbours(position);
+    return std::nullopt;
+}
+
+std::uint64_t Run::lower_bound(const base::Hash& key) const {
+    const auto position = search(key);
+    check_neighbours(position);
+    return position;
+}
+
 /// Hashes are spread evenly, so interpolation finds the page in two or three steps.  Later steps
 /// bisect, because a writer can choose hashes that lie close together.
-std::uint64_t Run::lower_bound(const base::Hash& key) const {
+std::uint64_t Run::search(const base::Hash& key) const {
     constexpr int kInterpolationsMax = 8;
-    const auto wanted = fraction_of(key);
-    std::uint64_t low = 0;
-    std::uint64_t high = count_;
-    double below = 0;
-    double above = 1;
-    for (int step = 0; low < high; ++step) {
+    make_directory_if_due();
+    const auto wanted = prefix_of(key);
+    auto [begin, end, lowest, highest] =
+        has_directory_ ? directory_->find_range(wanted) : KeyRange{.end = count_};
+    for (int step = 0; begin < end; ++step) {
         const auto share =
-            step < kInterpolationsMax && below < above ? (wanted - below) / (above - below) : 0.5;
-        const auto guess = static_cast<std::uint64_t>(share * static_cast<double>(high - low));
-        const auto middle = std::min(low + guess, high - 1);
-        if (const auto found = key_at(middle); found < key) {
-            low = middle + 1;
-            below = fraction_of(found);
+            step < kInterpolationsMax && lowest < highest
+                ? static_cast<double>(wanted - lowest) / static_cast<double>(highest - lowest)
+                : 0.5;
+        const auto guess = static_cast<std::uint64_t>(share * static_cast<double>(end - begin));
+        const auto middle = std::min(begin + guess, end - 1);
+        const auto found = key_at(middle);
+        if (found == key) return middle;
+        if (found < key) {
+            begin = middle + 1;
+            lowest = prefix_of(found);
         } else {
-            high = middle;
-            above = fraction_of(found);
+            end = middle;
+            highest = prefix_of(found);
         }
     }
-    // If the neighbours are intact, no damaged key has misled the search.
-    if (low > 0) static_cast<void>(at(low - 1));
-    if (low < count_) static_cast<void>(at(low));
-    return low;
+    return begin;
+}
+
+/// If the neighbours of its result are intact, no damaged key has misled a search.
+void Run::check_neighbours(std::uint64_t position) const {
+    if (position > 0) static_cast<void>(at(position - 1));
+    if (position < count_) static_cast<void>(at(position));
+}
+
+/// A directory is due when the searches have read about each page, so it needs few further reads
+/// from the disk.  One thread makes it, and the others search without it meanwhile.
+void Run::make_directory_if_due() const {
+    if (has_directory_ || count_ > kDirectoryKeysMax) return;
+    if (searches_++ != 2 * bytes_.size() / kPageBytes) return;
+    bytes_.forget_checks();  // The filter of a damaged key would hide its entry.
+    directory_ = std::make_unique<const KeyDirectory>(
+        count_, [this](std::uint64_t position) { return prefix_of(key_at(position)); });
+    has_directory_ = true;
 }
 
 std::uint64_t Run::check_part(std::uint64_t offset) const {

@@ -5,13 +5,16 @@
 // A page is compared only at its first use, but the system can read it from the disk again later.
 // So each entry also ends with a checksum: a wrong one could make its owner erase something else.
 #pragma once
+#include <atomic>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 
 #include "base/hash.hpp"
 #include "disk/disk.hpp"
+#include "hash_index/key_directory.hpp"
 #include "ledger/checked_bytes.hpp"
 
 namespace hash_index {
@@ -30,6 +33,9 @@ class Run {
     [[nodiscard]] std::uint64_t size() const { return count_; }
     /// The value is valid as long as the run.
     [[nodiscard]] Entry at(std::uint64_t position) const;
+    /// If it returns false, no key has the same first 8 bytes as `key`.
+    [[nodiscard]] bool may_have(const base::Hash& key) const;
+    [[nodiscard]] std::optional<Entry> find(const base::Hash& key) const;
     /// Returns the position of the first key that is not below `key`.
     [[nodiscard]] std::uint64_t lower_bound(const base::Hash& key) const;
     [[nodiscard]] const std::string& mark() const { return mark_; }
@@ -38,11 +44,18 @@ class Run {
 
   private:
     [[nodiscard]] base::Hash key_at(std::uint64_t position) const;
+    /// Like `lower_bound`, but a damaged key can mislead it.
+    [[nodiscard]] std::uint64_t search(const base::Hash& key) const;
+    void check_neighbours(std::uint64_t position) const;
+    void make_directory_if_due() const;
 
     std::size_t entry_bytes_;
     ledger::CheckedBytes bytes_;
     std::uint64_t count_ = 0;
     std::string mark_;
+    mutable std::atomic<std::uint64_t> searches_{0};  // without a directory
+    mutable std::atomic<bool> has_directory_{false};
+    mutable std::unique_ptr<const KeyDirectory> directory_;  // is set once, before the flag
 };
 
 /// Writes PATH.new, and renames it when it is complete.  It cannot continue after an exception.

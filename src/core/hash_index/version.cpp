@@ -9,9 +9,15 @@ namespace hash_index {
 std::string_view Version::find(const base::Hash& key) const {
     if (const auto* value = unsaved.find(key)) return *value;
     for (const auto& run : std::views::reverse(*runs))
-        if (const auto position = run->lower_bound(key); position < run->size())
-            if (const auto entry = run->at(position); entry.key == key) return entry.value;
+        if (const auto entry = run->find(key)) return entry->value;
     return {};
+}
+
+Version Version::narrowed_to(const base::Hash& key) const {
+    Runs candidates;
+    for (const auto& run : *runs)
+        if (run->may_have(key)) candidates.push_back(run);
+    return {unsaved, std::make_shared<const Runs>(std::move(candidates))};
 }
 
 Cursor::Cursor(Version version, const base::Hash& from)

@@ -20,6 +20,8 @@ struct Version {
 
     /// Returns an empty text if the key has no value.  The text is valid as long as the version.
     [[nodiscard]] std::string_view find(const base::Hash& key) const;
+    /// Leaves out runs.  The result is correct only for keys with the same first 8 bytes as `key`.
+    [[nodiscard]] Version narrowed_to(const base::Hash& key) const;
 };
 
 /// Reads the newest entry of each key, also of erased ones, in the order of the keys.
