@@ -4,12 +4,9 @@ the write rates of protocol versions 3 and 2, which is the cost of trails.  It n
 import argparse
 import pathlib
 import random
-import re
 import shutil
 import statistics
-import subprocess
 import sys
-import time
 
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("program", help="a release build of jotchain; it must be the first argument")
@@ -28,6 +25,7 @@ import harness  # noqa: E402
 from peers_tool import LoadError  # noqa: E402
 from peers_tool.networks import FLOOD_RATE, PENDING_MAX, TUNED  # noqa: E402
 from record_server import CLERK, Server  # noqa: E402
+from register_tool.command_cost import measure_command  # noqa: E402
 
 from load_tool.command import run  # noqa: E402
 
@@ -38,17 +36,9 @@ ROW = "{:36}{:>10}{:>12}  {}"
 
 def time_command(title: str, seconds_per_100_000: int, *arguments: object) -> str:
     """Prints the time and the peak memory.  Returns the output."""
-    begin, peak_kib = time.monotonic(), 0
-    process = subprocess.Popen([harness.JOTCHAIN, *map(str, arguments)], env=harness.ENV, text=True,
-                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    while process.poll() is None:  # the figure of wait4 would include the memory of this script
-        found = re.search(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{process.pid}/status").read_text())
-        peak_kib = int(found[1]) if found else peak_kib
-        time.sleep(0.01)
-    seconds, output = time.monotonic() - begin, process.communicate()[0]
-    assert process.returncode == 0, output
+    seconds, _, peak_bytes, output = measure_command(*arguments)
     target = seconds_per_100_000 * max(1, OPTIONS.changes / 100_000)
-    print(ROW.format(title, f"{seconds:.1f}", f"{peak_kib / 1024:.0f}",
+    print(ROW.format(title, f"{seconds:.1f}", f"{peak_bytes / 2**20:.0f}",
                      f"at most {target:g} s: {'met' if seconds <= target else 'missed'}"), flush=True)
     return output
 

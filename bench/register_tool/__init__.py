@@ -1,0 +1,1 @@
+"""The parts of usual_register.py."""

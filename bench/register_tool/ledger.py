@@ -1,0 +1,100 @@
+"""The register on the only node of a closed network, with the default settings and the proposed contract."""
+import contextlib
+import os
+import pathlib
+import signal
+import time
+from collections.abc import Callable
+from typing import Any
+
+import harness
+from jotchain import Client
+from wallets import Key
+
+from .command_cost import measure_command, read_memory
+from .workload import PAGE_ROWS, TARIFFS, Cost
+
+ROLES = "clerk,reads_members"
+
+
+class Ledger:
+    def __init__(self, program: str, folder: pathlib.Path, file: pathlib.Path) -> None:
+        harness.JOTCHAIN = program
+        self.node = node = harness.Node(str(folder / "node"))
+        node.create_network("Club", key="founder", founder="Anna", template="none", closed=True,
+                            organisation="club=Club", difficulty=None).start("--alone")
+        with contextlib.chdir(folder):
+            harness.jotchain("contract", "new", "--from", file, "--protocol-version", 3, "--key", "id", "--history",
+                             "--yes")
+            node.cli("contract", "register", "members.jot")
+        node.cli("organisation", "grant", "club", "--give", ROLES)
+        node.cli("roles", "Anna", "--give", ROLES)
+        self.wait_until_idle()
+
+    def wait_until_idle(self) -> None:
+        """The services of a node follow its chain, and must not work during the next step."""
+        def is_idle() -> bool:
+            before = self.read_cpu_seconds()
+            time.sleep(1)
+            return self.read_cpu_seconds() - before < 0.03
+
+        harness.wait_until_idle([self.node])
+        harness.wait_for("the node to be idle", is_idle)
+
+    def read_cpu_seconds(self) -> float:
+        fields = pathlib.Path(f"/proc/{self.node.process.pid}/stat").read_text().rpartition(")")[2].split()
+        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+    def time_command(self, *arguments: object) -> Cost:
+        before = self.read_cpu_seconds()
+        cost = measure_command(*arguments, "--home", self.node.home)
+        self.wait_until_idle()
+        return Cost(cost.seconds, f"CPU: node {self.read_cpu_seconds() - before:.1f} s, command "
+                                  f"{cost.cpu_seconds:.1f} s; the command needs {cost.peak_bytes / 2**20:.0f} MiB")
+
+    def time_request(self, send: Callable[[Any], bool]) -> Cost:
+        """`send` gets a client that is signed in, and returns whether the answer is right."""
+        client = Client(self.node.api, network=self.node.network)
+        client.sign_in(Key("founder"))
+        client.functions()
+        time.sleep(1)  # a clerk's pace, which stays within the default rates
+        begin = time.monotonic()
+        assert send(client)
+        return Cost(time.monotonic() - begin)
+
+    def import_rows(self, file: pathlib.Path) -> Cost:
+        return self.time_command("import", file, "--action", "members", "--yes", "--final")
+
+    correct_rows = import_rows
+
+    def edit_cell(self, key: str) -> Cost:
+        revision = self.node.get(f"/v1/state/members/{key}")["revision"]
+        action = {"action": "update_member", "record": {"id": key, "remarks": "Has left"}, "revision": revision}
+        return self.time_request(lambda client: "height" in client.submit_and_follow(action))
+
+    def list_page(self, town: str) -> Cost:
+        return self.time_request(lambda client: PAGE_ROWS == len(
+            client.list("members", private=True, where={"town": town}, sort="name", limit=PAGE_ROWS)["records"]))
+
+    def add_up(self, town: str) -> Cost:
+        return self.time_request(lambda client: len(TARIFFS) == len(
+            client.totals("members", private=True, group="tariff", of=["fee"], **{"ne.town": town})["groups"]))
+
+    def export_rows(self, file: pathlib.Path) -> Cost:
+        return self.time_command("export", "members", "--out", file)
+
+    def export_changes(self, file: pathlib.Path) -> Cost:
+        return self.time_command("change-log", "members", "--out", file)
+
+    def make_statement(self, file: pathlib.Path) -> Cost:
+        return self.time_command("statement", "members", "--disclose-all", "--out", file)
+
+    def measure_disk(self) -> dict[str, int]:
+        return {part.name: sum(file.stat().st_size for file in (part, *part.rglob("*")) if file.is_file())
+                for part in self.node.home.iterdir()}
+
+    def measure_heap(self) -> int:
+        return read_memory(self.node.process.pid, "RssAnon")
+
+    def stop(self) -> None:
+        self.node.kill(signal.SIGTERM)
