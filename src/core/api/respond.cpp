@@ -11,6 +11,7 @@
 #include "api/problems.hpp"
 #include "api/records/documents.hpp"
 #include "base/assert.hpp"
+#include "base/overloaded.hpp"
 #include "base/percent.hpp"
 #include "chain/genesis.hpp"
 
@@ -123,16 +124,16 @@ Response refused(const base::Refusal& why) {
 
 namespace {
 
-Response present_one(const engine::Acceptance& accepted) {
+Response present_acceptance(const engine::Acceptance& accepted, bool has_backups) {
     auto json = Json::object({{"id", accepted.id.hex()}, {"status", "pending"}});
     auto warning = accepted.warning;
     if (accepted.is_saved) json.set("private", *accepted.is_saved ? "saved" : "only_here");
-    if (accepted.is_saved == false)
+    if (accepted.is_saved == false && !has_backups)
         warning +=
             std::string{warning.empty() ? "" : " "} +
-            "Only this node has the private values so far. If it has a place for backups, it "
-            "sends them there within a minute. It also copies them to any other member that "
-            "may read them. If its disk fails before that, they are lost.";
+            "Only this node has the private values so far. It copies them to any other member "
+            "that may read them, and to its backups when those work. If its disk fails before "
+            "that, they are lost.";
     if (!warning.empty()) json.set("warning", warning);
     return document(202, "application/json", json);
 }
@@ -157,8 +158,12 @@ Response present_one(const base::Refusal& why) { return refused(why); }
 
 }  // namespace
 
-Response to_response(const engine::Answer& answer) {
-    return std::visit([](const auto& one) { return present_one(one); }, answer);
+Response to_response(const engine::Answer& answer, bool has_backups) {
+    return std::visit(base::Overloaded{[&](const engine::Acceptance& accepted) {
+                                           return present_acceptance(accepted, has_backups);
+                                       },
+                                       [](const auto& other) { return present_one(other); }},
+                      answer);
 }
 
 }  // namespace api

@@ -22,8 +22,9 @@ Response members_only();
 /// request can then share one response until the tip changes.
 bool depends_only_on_state(const Request& request);
 
-/// The response to a command, from the engine's answer.
-Response to_response(const engine::Answer& answer);
+/// The response to a command, from the engine's answer.  With working backups, a private value
+/// without a copy gives no warning, because it is on its way there.
+Response to_response(const engine::Answer& answer, bool has_backups = false);
 
 /// The error response for a broken rule, with the HTTP status of that rule.
 Response refused(const base::Refusal& why);

@@ -13,6 +13,10 @@ namespace backup {
 class ScratchFolder {
   public:
     ScratchFolder() {
+        std::error_code error;
+        path_ = std::filesystem::temp_directory_path(error) / "jotchain-backup-XXXXXX";
+        if (error)
+            throw std::system_error{error, "TMPDIR must name a directory for temporary files"};
         if (::mkdtemp(path_.data()) == nullptr) os::throw_errno(path_);
     }
     ~ScratchFolder() {
@@ -25,7 +29,7 @@ class ScratchFolder {
     [[nodiscard]] const std::string& path() const { return path_; }
 
   private:
-    std::string path_ = std::filesystem::temp_directory_path() / "jotchain-backup-XXXXXX";
+    std::string path_;
 };
 
 }  // namespace backup

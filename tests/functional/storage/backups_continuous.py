@@ -25,6 +25,11 @@ def wait_for_copies(transaction: str, state: str) -> None:
     wait_for(state, lambda: [node.get(transaction).get(name) for name in ("private", "files")] == [state] * 2, 60)
 
 
+def submit_text(key: str) -> dict[str, str]:
+    return server.sign_in().submit({"action": "write_note", "id": key, "text": "a secret"})
+
+
+assert "Only this node" in submit_text("unprotected")["warning"]
 first = write_note("first")
 wait_for("the warning", lambda: node.status().get("organisation_copies") == "once")
 advice = node.cli("status", code=1)
@@ -39,6 +44,7 @@ key_file, = (server.place / "keys").iterdir()
 key = key_file.read_bytes()
 key_file.unlink()
 os.mkfifo(key_file)
+assert "warning" not in submit_text("protected")
 second = write_note("second")
 wait_for("restic", server.is_sending, 60)
 wait_for_copies(write_note("third"), "only_here")

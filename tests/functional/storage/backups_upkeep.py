@@ -85,6 +85,10 @@ def test_a_trial_changes_nothing() -> None:
     assert (read_files(node.home), read_files(PLACE)) == before and not list(SCRATCH.iterdir())
 
 
+def test_a_missing_directory_is_named() -> None:
+    assert "TMPDIR must name a directory" in backups("try", code=3, TMPDIR=str(SCRATCH / "missing"))
+
+
 def test_a_damaged_pack_stays_a_failure_until_it_is_repaired() -> None:
     flip_bit(find_largest("data"))
     assert "backups repair" in backups("try", code=1) and not list(SCRATCH.iterdir())

@@ -20,8 +20,11 @@ namespace {
 /// Collects the answers of the engine, which can arrive in any order and on any thread.
 class BatchAnswers : public std::enable_shared_from_this<BatchAnswers> {
   public:
-    BatchAnswers(const api::SubmitBatch& batch, http::Respond respond)
-        : count_{batch.tokens.size()}, refusal_{batch.refusal}, respond_{std::move(respond)} {}
+    BatchAnswers(const api::SubmitBatch& batch, http::Respond respond, bool has_backups)
+        : count_{batch.tokens.size()},
+          refusal_{batch.refusal},
+          respond_{std::move(respond)},
+          has_backups_{has_backups} {}
 
     [[nodiscard]] bool has_refusal() const { return has_refusal_; }
 
@@ -51,7 +54,7 @@ class BatchAnswers : public std::enable_shared_from_this<BatchAnswers> {
         auto refusal = refusal_;
         for (const auto& [index, answer] : answers_) {
             if (std::holds_alternative<engine::Acceptance>(answer))
-                accepted += (index == 0 ? "" : ",") + api::to_response(answer).body;
+                accepted += (index == 0 ? "" : ",") + api::to_response(answer, has_backups_).body;
             else
                 refusal = api::to_response(answer);
         }
@@ -67,12 +70,14 @@ class BatchAnswers : public std::enable_shared_from_this<BatchAnswers> {
     std::atomic<bool> has_refusal_ = false;
     std::optional<api::Response> refusal_;  // of the transaction after those for the engine
     http::Respond respond_;
+    bool has_backups_;
 };
 
 }  // namespace
 
-void submit_batch(api::SubmitBatch batch, EventQueue& queue, http::Respond respond) {
-    const auto answers = std::make_shared<BatchAnswers>(batch, std::move(respond));
+void submit_batch(api::SubmitBatch batch, EventQueue& queue, http::Respond respond,
+                  bool has_backups) {
+    const auto answers = std::make_shared<BatchAnswers>(batch, std::move(respond), has_backups);
     if (batch.tokens.empty()) answers->respond();
     for (std::size_t i = 0; i < batch.tokens.size(); ++i) {
         if (queue.push(ApiCommand{std::move(batch.tokens[i]),

@@ -11,6 +11,7 @@ namespace node {
 ///
 /// The engine never sees the transactions after the first refusal.  Their sender signs their
 /// actions again, possibly with other numbers, so a late copy of the batch must not apply them.
-void submit_batch(api::SubmitBatch batch, EventQueue& queue, http::Respond respond);
+void submit_batch(api::SubmitBatch batch, EventQueue& queue, http::Respond respond,
+                  bool has_backups = false);
 
 }  // namespace node

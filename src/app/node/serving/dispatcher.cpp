@@ -16,6 +16,7 @@
 #include "api/records/entry_search.hpp"
 #include "api/records/old_blocks.hpp"
 #include "api/respond.hpp"
+#include "api/status/backup_status.hpp"
 #include "api/status/health.hpp"
 #include "attachments/file_api.hpp"
 #include "base/buckets.hpp"
@@ -160,11 +161,13 @@ struct Dispatcher::Impl {
     }
 
     [[nodiscard]] OnAnswer wait_if_accepted(TransactionWaits::Waiter waiter) const {
-        return [waits = waits, waiter = std::move(waiter)](engine::Answer answer) mutable {
+        auto respond = answer_with(waiter.respond);
+        return [waits = waits, waiter = std::move(waiter),
+                respond = std::move(respond)](engine::Answer answer) mutable {
             const auto* accepted = std::get_if<engine::Acceptance>(&answer);
-            if (accepted == nullptr) return answer_with(waiter.respond)(std::move(answer));
+            if (accepted == nullptr) return respond(std::move(answer));
             waiter.id = accepted->id;
-            waiter.respond_if_unknown = std::bind_front(answer_with(waiter.respond), answer);
+            waiter.respond_if_unknown = std::bind_front(respond, answer);
             waits->add(std::move(waiter));
         };
     }
@@ -291,7 +294,9 @@ struct Dispatcher::Impl {
                     if (!queue.push(ApiCommand{std::move(command), std::move(on_answer)}))
                         respond(busy());
                 },
-                [&](api::SubmitBatch& batch) { submit_batch(std::move(batch), queue, respond); },
+                [&](api::SubmitBatch& batch) {
+                    submit_batch(std::move(batch), queue, respond, has_backups());
+                },
                 [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
                 [&](api::LoginRequest what) { respond(ask_logins(what, request, *now->tip)); },
                 [&](api::SignOnRequest what) { ask_sign_on(what, request, respond); },
@@ -375,13 +380,19 @@ struct Dispatcher::Impl {
             });
     }
 
+    [[nodiscard]] bool has_backups() const {
+        return api::has_working_backups(*info.get(), options.clock->now());
+    }
+
     /// The response may explain why a contract failed.  For this, the source of the contract is
     /// compiled, which would take too long for the thread of the engine.
-    static OnAnswer answer_with(const http::Respond& respond) {
-        return [respond](engine::Answer answer) {
-            respond(http::Reply{std::function<api::Response()>{[answer = std::move(answer)] {
-                return api::answer_if_readable([&] { return api::to_response(answer); });
-            }}});
+    [[nodiscard]] OnAnswer answer_with(const http::Respond& respond) const {
+        return [respond, is_covered = has_backups()](engine::Answer answer) {
+            respond(http::Reply{
+                std::function<api::Response()>{[answer = std::move(answer), is_covered] {
+                    return api::answer_if_readable(
+                        [&] { return api::to_response(answer, is_covered); });
+                }}});
         };
     }
 

@@ -75,8 +75,8 @@ std::string vote_recovery_advice(const engine::View& view) {
     if (view.awaited.empty())
         return "This node was restored from a backup. It neither mines nor votes until it has the "
                "blocks and votes of every peer that it can reach, which takes at least 20 seconds. "
-               "Its log says what it waits for. At least one peer must be a member. If no other "
-               "node runs with a wallet, this one needs one start with --only-member.";
+               "If it takes longer, its log says what it waits for, and whether it needs a start "
+               "with --only-member.";
     std::string names;
     for (const auto& id : view.awaited | std::views::take(kNamesShownMax))
         names += (names.empty() ? "" : ", ") + name_of_wallet(view, id);
