@@ -6,6 +6,7 @@ import {SignedOutError, hasStatus, isAbsent} from "./errors.js";
 import {followTransaction} from "./follow.js";
 import {iterateRecords} from "./paging.js";
 import {prepareDryRun} from "./readers.js";
+import {omitRepeatedValues} from "./repeated_values.js";
 import {Session} from "./session.js";
 import {TaskQueue} from "./time.js";
 import {Transport, apiPath} from "./transport.js";
@@ -260,7 +261,8 @@ export class Client {
   async dryRun(actions, {wallet, each, signal} = {}) {
     wallet ??= (await this.#requireSession().validLogin()).wallet;
     const copy = structuredClone([actions].flat());  // The check must see what is sent.
-    const body = {wallet, each, actions: await prepareDryRun(this, wallet, copy)};
+    const needed = each ? copy : await omitRepeatedValues(this, wallet, copy);
+    const body = {wallet, each, actions: await prepareDryRun(this, wallet, needed)};
     return this.request("/v1/dry-run", {body, signal});
   }
 

@@ -23,7 +23,7 @@ async function hasRestrictedValues(client, {action, ...values}) {
 }
 
 /** @param {Client} client @param {string} sender a wallet or its key */
-async function findOrganisation(client, sender) {
+export async function findOrganisation(client, sender) {
   return (await client.member(sender).catch(ignoreAbsent))?.organisation;
 }
 
@@ -31,7 +31,7 @@ async function findOrganisation(client, sender) {
  * A digest counts too, because a contract cannot tell it from a new value.
  * @param {Schema | undefined} schema @param {unknown} value @returns {boolean}
  */
-function hasPrivateValues(schema, value) {
+export function hasPrivateValues(schema, value) {
   if (!schema || value === undefined) return false;
   if (schema.items?.properties?.["..."]) return !Array.isArray(value) || value.length > 0;
   if (Array.isArray(value)) return value.some((item) => hasPrivateValues(schema.items, item));

@@ -13,6 +13,7 @@ import {
   UnconfirmedError, VerificationError, isAbsent,
 } from "./errors.js";
 import {addDeclaredReaders, checkReaders, checkReceiver} from "./readers.js";
+import {omitRepeatedValues} from "./repeated_values.js";
 import {findRival} from "./rivals.js";
 import {READERS, Sealer} from "./schema.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
@@ -176,7 +177,8 @@ export async function signAndSubmit(client, wallet, actions, options) {
   for (;;) {
     const earlier = await log?.review(deadline, signal);
     if (typeof earlier === "object") return earlier;
-    const {sealed, disclosures} = await sealActions(client, wallet.keyId, actions, options);
+    const needed = await omitRepeatedValues(client, wallet.keyId, actions);
+    const {sealed, disclosures} = await sealActions(client, wallet.keyId, needed, options);
     const seq = options.seq ?? earlier ?? (await client.member(wallet.keyId)).next_seq;
     const accepted = await send(sealed, disclosures, seq).catch((error) => {
       if (!(orPropose && error instanceof ApiError && error.code === "needs_approval")) throw error;

@@ -29,6 +29,15 @@ await reviewer.submitAndFollow({
   id: "J1",
   revision: before.revision,
 });
+const withDonor = (donor) => ({
+  action: "update_sample",
+  record: {id: "J1", name: "Plasma", donor},
+  revision: before.revision + 1,
+  reason: "Again",
+});
+await assert.rejects(author.submit(withDonor("Another")), jot.RefusedError);
+assert.equal((await author.dryRun(withDonor("Donor of J1"))).status, "applied");
+await author.submitAndFollow(withDonor("Donor of J1"));
 const after = await reviewer.record("samples", "J1");
 await reviewer.submitAndFollow({
   action: "unsign_sample_checked",
@@ -41,7 +50,7 @@ assert.equal((await reviewer.record("samples", "J1")).checked, undefined);
 const {versions} = await reviewer.history("samples", "J1");
 assert.deepEqual(
   versions.map((version) => version.sign_offs?.checked.wallet),
-  [undefined, reviewer.login.wallet, undefined, undefined],
+  [undefined, reviewer.login.wallet, reviewer.login.wallet, undefined, undefined],
 );
 
 await Promise.all([author.signOut(), reviewer.signOut()]);

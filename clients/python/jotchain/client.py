@@ -10,6 +10,7 @@ from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
 from .errors import ApiError, InputError, SignedOutError, verify
 from .events import EventStream
 from .readers import add_declared_readers, check_receiver
+from .repeated_values import omit_repeated_values
 from .session import Session
 from .submission import Submission, sign_unique
 from .tokens import read_token
@@ -149,6 +150,7 @@ class Client:
     def dry_run(self, *actions, wallet=None, each=False):
         """Says what the actions would change.  With `each`, the run continues after a refusal."""
         wallet = wallet or self._require_session().login["wallet"]
+        actions = actions if each else omit_repeated_values(self, wallet, actions)
         actions = add_declared_readers(self, wallet, actions)
         check_receiver(self, wallet, actions)
         return self.request("/v1/dry-run", body={"wallet": wallet, "actions": [*actions], "each": each})

@@ -38,19 +38,28 @@ def _find_argument(values: Any, path: str | None) -> Any:
     return values
 
 
-def _has_private_values(schema: dict[str, Any], value: Any) -> bool:
+def has_private_values(schema: dict[str, Any], value: Any) -> bool:
     """A digest counts too, because a contract cannot tell it from a new value."""
     if "..." in schema.get("items", {}).get("properties", {}):
         return bool(value != [])
     if isinstance(value, list):
-        return any(_has_private_values(schema.get("items", {}), item) for item in value)
+        return any(has_private_values(schema.get("items", {}), item) for item in value)
     return isinstance(value, dict) and any(
-        _has_private_values(part, value[name]) for name, part in schema.get("properties", {}).items() if name in value)
+        has_private_values(part, value[name]) for name, part in schema.get("properties", {}).items() if name in value)
+
+
+def changes_readers(schema: dict[str, Any], call: dict[str, Any], stored: dict[str, Any]) -> bool:
+    """Returns whether a generated update changes a member that names a reader of the stored record."""
+    for source in _list_reader_sources(schema):
+        named, before = (_find_argument(values, source.get("argument")) for values in (call, {"record": stored}))
+        if named != before and (named is not None or "member" not in source):
+            return True
+    return False
 
 
 def _complete_call(client: Any, schema: dict[str, Any], call: dict[str, Any]) -> dict[str, Any]:
     sources, given = _list_reader_sources(schema), call.get(READERS, [])
-    if not sources or not isinstance(given, list) or not _has_private_values(schema, call):
+    if not sources or not isinstance(given, list) or not has_private_values(schema, call):
         return call
     readers = [*given]
     for source in sources:

@@ -9,6 +9,7 @@ from .attempts import Attempt, AttemptLog
 from .encoding import sha256
 from .errors import ApiError, JotchainError, UnconfirmedError
 from .readers import add_declared_readers, check_readers, check_receiver
+from .repeated_values import omit_repeated_values
 from .schema import READERS
 from .tokens import is_signed_by, read_token, signing_input
 from .transactions import seal_actions, send_transaction
@@ -105,7 +106,7 @@ class Submission:
 
     def _send(self, member: Document) -> Document | None:
         """Returns None if another program was faster."""
-        actions = self._actions
+        actions = omit_repeated_values(self._client, member["id"], self._actions)
         if member.get("organisation"):
             actions = add_declared_readers(self._client, member["id"], actions)
         sealed, disclosures = seal_actions(self._client, actions)

@@ -3,7 +3,6 @@
 
 #include <fmt/core.h>
 #include <algorithm>
-#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -34,18 +33,20 @@ std::unexpected<std::string> refuse_for_excel(const std::string& what, std::size
 }
 
 std::expected<SheetPlan, std::string> plan_table_sheet(const TableSheet& table) {
-    const auto& rows = *table.rows;
-    if (rows.size() > kExcelRowsMax)
-        return refuse_for_excel(fmt::format("The table has {} rows", rows.size()), kExcelRowsMax);
+    if (table.row_count > kExcelRowsMax)
+        return refuse_for_excel(fmt::format("The table has {} rows", table.row_count),
+                                kExcelRowsMax);
     SheetPlan plan{make_sheet_name(table.name), {}, {}};
     for (const auto& numbers : *table.columns) plan.columns.push_back({.numbers = numbers});
-    for (std::size_t row = 0; row < rows.size(); ++row) {
-        const auto* cells = rows[row].array();
+    for (std::size_t row = 0; row < table.row_count; ++row) {
+        const auto list = table.read_row(row);
+        const auto* cells = list.array();
         if (cells == nullptr)
             return std::unexpected{fmt::format("Row {} is not an array of cells.", row + 1)};
         if (cells->size() > kExcelColumnsMax)
             return refuse_for_excel(fmt::format("Row {} has {} columns", row + 1, cells->size()),
                                     kExcelColumnsMax);
+        if (row == 0) plan.header = *cells;
         plan.columns.resize(std::max(plan.columns.size(), cells->size()));
         for (std::size_t column = 0; column < cells->size(); ++column) {
             const auto units = count_utf16_units((*cells)[column]);
@@ -59,7 +60,6 @@ std::expected<SheetPlan, std::string> plan_table_sheet(const TableSheet& table) 
                 planned.style = style;
         }
     }
-    if (!rows.empty()) plan.header = *rows.front().array();
     return plan;
 }
 
@@ -68,22 +68,28 @@ std::expected<SheetPlan, std::string> plan_table_sheet(const TableSheet& table) 
 std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
                                                    const base::Json::Array& rows,
                                                    const std::vector<NumberColumn>& columns) {
-    return write_xlsx({TableSheet{sheet_name, &rows, &columns}});
+    archive::Memory bytes;
+    const auto read_row = [&rows](std::size_t index) { return rows[index]; };
+    const auto written =
+        write_xlsx({TableSheet{sheet_name, rows.size(), read_row, &columns}}, bytes);
+    if (!written) return std::unexpected{written.error()};
+    return bytes.take();
 }
 
-std::expected<std::string, std::string> write_xlsx(const std::vector<TableSheet>& tables) {
-    archive::Memory bytes;
-    ZipSink sink{bytes};
+std::expected<void, std::string> write_xlsx(const std::vector<TableSheet>& tables,
+                                            archive::Output& output) {
+    ZipSink sink{output};
     WorkbookWriter workbook{sink};
     for (const auto& table : tables) {
         auto plan = plan_table_sheet(table);
         if (!plan) return std::unexpected{std::move(plan.error())};
         workbook.begin_sheet(std::move(*plan));
-        for (const auto& row : *table.rows | std::views::drop(1)) workbook.add_row(*row.array());
+        for (std::size_t row = 1; row < table.row_count; ++row)
+            workbook.add_row(*table.read_row(row).array());
         workbook.end_sheet();
     }
     workbook.finish();
-    return bytes.take();
+    return {};
 }
 
 }  // namespace sheets

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <expected>
 #include <functional>
 #include <optional>
@@ -7,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "archive/bytes.hpp"
 #include "base/json.hpp"
 
 namespace sheets {
@@ -32,9 +34,12 @@ std::expected<std::string, std::string> write_xlsx(std::string_view sheet_name,
 /// The arguments of `write_xlsx` for one of several sheets.
 struct TableSheet {
     std::string_view name;
-    const base::Json::Array* rows;
+    std::size_t row_count;
+    std::function<base::Json(std::size_t index)> read_row;  // is called twice for each
     const std::vector<NumberColumn>* columns;
 };
-std::expected<std::string, std::string> write_xlsx(const std::vector<TableSheet>& tables);
+/// Appends the file to the output, and keeps no row.  Throws as archive::ZipWriter does.
+std::expected<void, std::string> write_xlsx(const std::vector<TableSheet>& tables,
+                                            archive::Output& output);
 
 }  // namespace sheets

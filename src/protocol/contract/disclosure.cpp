@@ -201,12 +201,18 @@ base::RuleResult<std::vector<std::string>> check_disclosures(
 
 Json reveal(const Json& value, const std::function<std::optional<Json>(const std::string&)>& open) {
     if (const auto* digest = digest_in(value)) return open(*digest).value_or(value);
-    Json result = value;
-    if (auto* items = result.array())
-        for (Json& item : *items) item = reveal(item, open);
-    if (const auto* members = value.members())
-        for (const auto& [name, member] : *members) result.set(name, reveal(member, open));
-    return result;
+    if (const auto* items = value.array()) {
+        Json::Array revealed;
+        revealed.reserve(items->size());
+        for (const Json& item : *items) revealed.push_back(reveal(item, open));
+        return revealed;
+    }
+    if (value.members() == nullptr) return value;
+    Json::Object revealed;
+    revealed.reserve(value.members()->size());
+    for (const auto& [name, member] : *value.members())
+        revealed.push_back({name, reveal(member, open)});
+    return Json::object_of(std::move(revealed)).value();
 }
 
 }  // namespace contract

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "api/request.hpp"
+#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
@@ -29,7 +30,11 @@ std::string explain_missing_value(const Json& item) {
 }  // namespace
 
 bool has_digests(const Json& value) {
-    return !contract::find_digests(base::write_json(value)).empty();
+    const auto& members = base::loose::members_or_none(value);
+    if (members.size() == 1 && members[0].name == "..." && members[0].value.string() != nullptr)
+        return true;
+    return std::ranges::any_of(members, has_digests, &base::JsonMember::value) ||
+           std::ranges::any_of(base::loose::items_or_none(value), has_digests);
 }
 
 Json mark_digests(const Json& value, const std::string& reason) {
@@ -69,7 +74,7 @@ PrivateValues PrivateValues::from_answer(const Json& answer) {
         auto disclosure = contract::parse_disclosure(text_of(item, "disclosure"));
         if (!disclosure || disclosure->digest != digest)
             throw RefusedError{"The node sent a private value that does not match its digest."};
-        values.disclosures_.emplace(digest, std::move(*disclosure));
+        values.disclosures_.emplace_hint(values.disclosures_.end(), digest, std::move(*disclosure));
     }
     return values;
 }

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <ranges>
 #include <set>
+#include <unordered_set>
 
 #include "api/records/record_filters.hpp"
 #include "api/request.hpp"
-#include "base/hash.hpp"
 #include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "base/percent.hpp"
@@ -47,6 +47,7 @@ std::string write_selection(const RecordSelection& selection, base::Time now) {
     if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);
     if (selection.only_outdated) query += "&outdated=true";
     if (selection.with_sign_offs) query += "&sign_offs=true";
+    if (selection.with_earlier) query += "&earlier=true";
     if (selection.at) query += "&at=" + std::to_string(*selection.at);
     return query;
 }
@@ -127,13 +128,13 @@ class PagingProgress {
     /// An honest node sends an empty page only after it has searched 10,000 records.
     static constexpr int kIdlePagesMax = 1'000;
 
-    static std::string identify(const Json& item) {
+    static std::size_t identify(const Json& item) {
         const Json* key = item.find(item.find("id") ? "id" : "key");
-        return key ? base::write_json(*key) : base::hex(base::sha256(base::write_json(item)));
+        return std::hash<std::string>{}(base::write_json(key ? *key : item));
     }
 
     std::set<std::string> cursors_;
-    std::set<std::string> items_;
+    std::unordered_set<std::size_t> items_;
     int idle_pages_ = 0;  // consecutive pages without a new item
 };
 
@@ -336,6 +337,11 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
                 if (auto readers = page.values.find_readers(member))
                     listed.readers[name] = std::move(*readers);
             listed.sign_offs = base::loose::member_or_null(record, "sign_offs");
+            listed.earlier = base::loose::member_or_null(record, "earlier");
+            if (auto* versions = listed.earlier.array())
+                for (Json& version : *versions)
+                    if (const Json* value = version.find("value"))
+                        version.set("value", page.values.reveal(collection_.mark_erased(*value)));
             visit(std::move(listed));
             if (std::ssize(keys) == limit) return Json{};
         }

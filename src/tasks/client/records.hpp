@@ -58,6 +58,7 @@ struct RecordSelection {
     std::optional<std::int64_t> today = {};  // for the view; by default that of this machine
     bool only_outdated = false;              // not with `at`
     bool with_sign_offs = false;             // not for totals
+    bool with_earlier = false;               // not for totals; older nodes refuse it
 };
 
 inline constexpr const char* kWhereForms =
@@ -91,6 +92,9 @@ struct ListedRecord {
     /// For each member with restricted values: the organisations that can read all of them.
     std::map<std::string, std::vector<std::string>> readers = {};
     base::Json sign_offs = {};  // those that hold, as in the API, if the selection asks for them
+    /// The earlier versions with `height` and `value`, as in `read_history`.  It is null unless the
+    /// selection asks for them, and the node has sent all.
+    base::Json earlier = {};
 };
 
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses

@@ -18,6 +18,7 @@
 #include "client/node_reply.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "client/sealing.hpp"
+#include "client/submitting/repeated_values.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_signer.hpp"
 #include "ledger/actions.hpp"
@@ -151,6 +152,8 @@ class Submitter {
     /// Returns nothing if another program was faster.
     std::optional<Submission> send(const Json& wallet, std::int64_t seq) {
         auto sealed = actions_;
+        // This comes after the attempt log, whose key must not depend on a record.
+        omit_repeated_values(node_, signer_, sealed);
         auto disclosures = disclosures_;
         const auto sign_offs = seal_actions(node_, sealed, disclosures);
         if (!disclosures.empty()) check_receiving_node(node_, wallet, sealed);

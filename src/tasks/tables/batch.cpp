@@ -9,9 +9,7 @@
 #include "api/request.hpp"
 #include "client/argument_fields.hpp"
 #include "client/errors.hpp"
-#include "client/node_reply.hpp"
 #include "ledger/limits.hpp"
-#include "log/notes.hpp"
 #include "os/random.hpp"
 #include "tables/registers/correction.hpp"
 
@@ -70,12 +68,8 @@ bool is_busy(const http::HttpReply& reply) { return reply.status == 429 || reply
 http::HttpReply retry_while_busy(client::Clock& clock, int seconds,
                                  const std::function<http::HttpReply()>& request) {
     const auto deadline = clock.steady_now() + std::chrono::seconds{seconds};
-    for (bool has_warned = false;;) {
+    for (;;) {
         auto reply = request();
-        if (client::has_code(reply, "low_disk_space") && !std::exchange(has_warned, true))
-            logging::write_note(
-                "warning: The disk of the node is full. The import waits for up to " +
-                std::to_string(seconds) + " s until its operator has freed space.");
         if (!is_busy(reply) || clock.steady_now() > deadline) return reply;
         clock.sleep_for(std::chrono::milliseconds{500});
     }

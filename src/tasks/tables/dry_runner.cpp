@@ -115,12 +115,21 @@ RecordReader& DryRunner::reader(const std::string& collection) {
 struct DryRunner::Part {
     std::vector<std::size_t> indexes;  // among all actions
     Json::Array actions;
+    bool reveals = false;
     PlainValues values;
     std::size_t bytes = 0;
     std::future<std::vector<ActionEffect>> effects;
 };
 
 std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
+    return run_in_parts(actions, true);
+}
+
+std::vector<ActionEffect> DryRunner::run_sealed(const Json::Array& actions) {
+    return run_in_parts(actions, false);
+}
+
+std::vector<ActionEffect> DryRunner::run_in_parts(const Json::Array& actions, bool reveals) {
     const bool is_parallel =
         actions.size() > ledger::kActionsMax && node_.transport().is_thread_safe();
     std::vector<ActionEffect> effects(actions.size());
@@ -132,6 +141,7 @@ std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
             continue;
         }
         auto& part = parts.emplace_back();
+        part.reveals = reveals;
         for (; next < actions.size() && part.actions.size() < actions_max_; ++next) {
             auto sealed = sealer_.seal(actions[next]);
             if (!sealed) {
@@ -142,6 +152,7 @@ std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
             if (part.bytes > kDryRunActionBytesMax) break;
             part.indexes.push_back(next);
             part.actions.push_back(std::move(sealed->action));
+            if (!reveals) continue;
             for (auto& disclosure : sealed->disclosures)
                 part.values.emplace(std::move(disclosure.digest), std::move(disclosure.value));
         }
@@ -156,13 +167,13 @@ std::vector<ActionEffect> DryRunner::run(const Json::Array& actions) {
 std::vector<ActionEffect> DryRunner::run_groups(const std::vector<Json::Array>& groups) {
     Json::Array actions;
     for (const auto& group : groups) actions.insert(actions.end(), group.begin(), group.end());
-    auto all = run(actions);
+    auto all = run_sealed(actions);
     std::vector<ActionEffect> effects;
     for (std::size_t end = 0; const auto& group : groups) {
         end += group.size();
         // The group may have been divided between two requests.
         const bool is_uncertain = all[end - 1].refusal && group.size() > 1 && groups.size() > 1;
-        effects.push_back(is_uncertain ? run(group).back() : std::move(all[end - 1]));
+        effects.push_back(is_uncertain ? run_sealed(group).back() : std::move(all[end - 1]));
     }
     return effects;
 }
@@ -171,7 +182,7 @@ void DryRunner::finish_part(Part& part, std::vector<ActionEffect>& all) {
     if (part.actions.empty()) return;
     auto effects = part.effects.get();
     auto& values = part.values;
-    values.merge(read_replaced_values(effects));
+    if (part.reveals) values.merge(read_replaced_values(effects));
     const auto open = [&values](const std::string& digest) -> std::optional<Json> {
         if (const auto found = values.find(digest); found != values.end()) return found->second;
         return std::nullopt;
@@ -179,13 +190,15 @@ void DryRunner::finish_part(Part& part, std::vector<ActionEffect>& all) {
     for (auto& effect : effects) {
         std::erase_if(effect.changes,
                       [this](const auto& change) { return describe(change.collection).is_hidden; });
-        for (auto& change : effect.changes)
+        for (auto& change : effect.changes) {
+            if (!part.reveals) change.before = {};
             for (Json* record : {&change.before, &change.after}) {
-                *record = contract::reveal(*record, open);
+                if (part.reveals) *record = contract::reveal(*record, open);
                 if (!record->members() || !describe(change.collection).is_declared) continue;
                 *record = describe(change.collection).current_form(*record);
                 record->erase(registers::kRevisionArgument);
             }
+        }
     }
     for (std::size_t i = 0; i < effects.size(); ++i) all[part.indexes[i]] = std::move(effects[i]);
 }

@@ -38,7 +38,10 @@ class DryRunner {
     /// Leaves out what only the compiler keeps: revisions and hidden collections.  Records have
     /// their current form.
     std::vector<ActionEffect> run(const base::Json::Array& actions);
+    /// Does the same, but reads no private values, and leaves out `before`.
+    std::vector<ActionEffect> run_sealed(const base::Json::Array& actions);
     /// Returns the effect of the last action of each group, which sees the others of its group.
+    /// It is like that of `run_sealed`.
     std::vector<ActionEffect> run_groups(const std::vector<base::Json::Array>& groups);
     client::RecordReader& reader(const std::string& collection);
     const registers::CollectionDescription& describe(const std::string& collection);
@@ -48,6 +51,7 @@ class DryRunner {
 
     struct Part;
 
+    std::vector<ActionEffect> run_in_parts(const base::Json::Array& actions, bool reveals);
     /// Waits for the answer, and puts its effects at their places in `all`.
     void finish_part(Part& part, std::vector<ActionEffect>& all);
     PlainValues read_replaced_values(const std::vector<ActionEffect>& effects);

@@ -152,7 +152,9 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     if (columns_.fields().description().takes_record() && settings_.correction.empty()) {
         order_by_references(columns_.fields(), valid);
         numbers.put_unnumbered_last(valid);
-        check_in_parts(RegisterChecker{runner, columns_, node_}, valid, progress);
+        std::set<std::string> readers{settings_.readers.begin(), settings_.readers.end()};
+        if (!readers.empty()) readers.insert(organisation_of(node_.get("/v1/wallets/" + wallet)));
+        check_in_parts(RegisterChecker{runner, columns_, node_, readers}, valid, progress);
     } else {
         check_in_parts(RowChecker{runner, columns_, settings_.correction}, valid, progress);
     }

@@ -45,7 +45,10 @@ struct ImportRow {
     std::optional<Remark> fault;       // none if `note` has the words of a contract
     std::vector<Remark> warnings;      // do not keep the row from being saved
     std::vector<ValueChange> changes;  // of `record`
-    bool restores_erased = false;      // in any record
+    /// The history of `record`, as far as it concerns `changes`.  It is empty unless it has come
+    /// with the record.
+    base::Json::Array versions;
+    bool restores_erased = false;  // in any record
     /// The row only writes its values to an existing record that has others.  Repeating it is safe.
     bool only_assigns = false;
     /// The rows with the records to which it refers in its own collection.

@@ -3,14 +3,20 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
+#include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
+#include "client/transport.hpp"
 #include "http/http_client.hpp"
+#include "log/notes.hpp"
 #include "tables/import_journal.hpp"
 #include "tables/import_row.hpp"
 #include "test_node/test_node.hpp"
@@ -25,6 +31,38 @@ using testing::EndsWith;
 using testing::HasSubstr;
 
 namespace {
+
+/// Passes the requests of a user on to the node, and lets a test see and change the answers.
+class WatchedTransport final : public client::Transport {
+  public:
+    using Watch = std::function<void(const std::string& target, http::HttpReply&)>;
+    WatchedTransport(const test_node::User& user, Watch watch)
+        : user_{user}, watch_{std::move(watch)} {}
+
+    std::vector<ImportRow> import_people(std::string_view file) {
+        auto watched = user_;
+        watched.node = client::Node{"watched", std::nullopt, *this, user_.node.clock()};
+        return watched.import_table("people", file);
+    }
+    http::HttpReply send(std::string_view method, const std::string& /*address*/,
+                         const std::string& target, const http::HttpBody& body) override {
+        auto reply = target.starts_with("/v1/private/")
+                         ? http::HttpReply{200, "application/json",
+                                           base::write_json(user_.node.get_signed_in(target))}
+                         : user_.node.send(method, target, body);
+        watch_(target, reply);
+        return reply;
+    }
+    http::HttpReply stream(const std::string& /*address*/, const std::string& target,
+                           const http::StreamedRequest& request) override {
+        return user_.node.stream(target, request);
+    }
+    [[nodiscard]] bool has_caller() const override { return true; }
+
+  private:
+    const test_node::User& user_;
+    Watch watch_;
+};
 
 class UsualTable : public testing::Test {
   protected:
@@ -91,6 +129,40 @@ TEST_F(UsualTable, gives_no_partial_export_if_an_answer_is_lost) {
     import_people(make_people_csv(1));
     node.lose(Loss::answer, "GET", "/v1/private/people");
     EXPECT_THROW((void)clerk.export_table("people"), http::ConnectionError);
+}
+
+TEST_F(UsualTable, finds_an_old_value_without_a_request_for_each_row_unless_the_node_is_older) {
+    import_people(make_people_csv(2));
+    import_people("id,section,name\nP0001,rowing,Ida\nP0002,sailing,Eva\n");
+    for (const bool is_older : {false, true}) {
+        int histories = 0;
+        WatchedTransport transport{clerk, [&](const std::string& target, http::HttpReply& reply) {
+                                       if (target.contains("/history")) ++histories;
+                                       if (is_older && target.contains("earlier="))
+                                           reply = {400, "application/problem+json",
+                                                    R"({"detail":"Unknown parameter."})"};
+                                   }};
+        EXPECT_THAT(transport.import_people(make_people_csv(2)),
+                    Each(testing::Field(&ImportRow::note, HasSubstr("would undo a correction"))));
+        EXPECT_EQ(histories, is_older ? 2 : 0);
+    }
+}
+
+TEST_F(UsualTable, says_once_what_it_waits_for_if_the_disk_fills_after_the_last_row) {
+    static std::vector<std::string> notes;
+    notes.clear();
+    const auto freed = node.clock().steady_now() + std::chrono::seconds{5};
+    WatchedTransport transport{clerk, [&](const std::string& target, http::HttpReply& reply) {
+                                   if (node.clock().steady_now() > freed) return;
+                                   if (target == "/v1/status")
+                                       reply.body = R"({"cannot_save":{"cause":"disk"}})";
+                                   if (target.starts_with("/v1/transactions/"))
+                                       reply.body = R"({"status":"pending"})";
+                               }};
+    logging::set_note_handler([](std::string_view note) { notes.emplace_back(note); });
+    EXPECT_GT(transport.import_people(make_people_csv(1)).at(0).receipt.height, 0);
+    logging::set_note_handler(nullptr);
+    EXPECT_THAT(notes, ElementsAre(HasSubstr("The disk of the node is full.")));
 }
 
 TEST(InterruptedImport, learns_from_its_journal_what_the_records_do_not_show) {

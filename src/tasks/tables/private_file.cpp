@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/private_file.hpp"
 
+#include <cstdint>
 #include <filesystem>
 
 #include "base/hash.hpp"
 #include "client/errors.hpp"
+#include "client/files/partial_file.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
 
@@ -22,6 +24,17 @@ void write_private_file(const std::string& path, std::string_view text) {
     } catch (const std::system_error& error) {
         throw std::system_error{error.code(), path + " cannot be written"};
     }
+}
+
+void write_private_file(const std::string& path,
+                        const std::function<void(const ByteSink&)>& write) {
+    const PartialFile file{path, 0600};
+    std::uint64_t size = 0;
+    write([&](std::string_view bytes) {
+        file.write_at(size, bytes);
+        size += bytes.size();
+    });
+    file.complete(true);
 }
 
 }  // namespace tables

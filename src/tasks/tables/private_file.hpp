@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <functional>
 #include <string>
 #include <string_view>
 
@@ -9,5 +10,10 @@ namespace tables {
 /// new content.  Others may be able to write to the directory, so the temporary file gets a name
 /// that they cannot predict.  Throws UsageError and std::system_error.
 void write_private_file(const std::string& path, std::string_view text);
+
+/// Gets the next bytes of a file.
+using ByteSink = std::function<void(std::string_view)>;
+/// Does the same with the bytes that `write` gives to its argument.
+void write_private_file(const std::string& path, const std::function<void(const ByteSink&)>& write);
 
 }  // namespace tables

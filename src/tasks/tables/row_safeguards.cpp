@@ -87,6 +87,24 @@ void refuse_deleted_record(RecordReader& reader, const std::string& key, ImportR
 
 }  // namespace
 
+void note_versions(const ListedRecord& record, const registers::CollectionDescription& description,
+                   ImportRow& row) {
+    if (record.earlier.array() == nullptr) return;
+    const auto add = [&row](std::int64_t height, const Json& whole) {
+        auto part = Json::object();
+        const auto copy = [&](const std::string& name) {
+            if (const Json* value = whole.find(name)) part.set(name, *value);
+        };
+        copy(registers::kRevisionArgument);
+        for (const auto& change : row.changes) copy(change.member);
+        row.versions.push_back(Json::object({{"height", height}, {"value", std::move(part)}}));
+    };
+    add(record.height, record.value);
+    for (const Json& version : *record.earlier.array())
+        if (const Json* value = version.find("value"))
+            add(number_of(version, "height"), description.current_form(*value));
+}
+
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
     const auto changes = select_changed_fields(fields, row);
     const bool is_exported_once = row.status == RowStatus::added && !row.exported_revision.empty();
@@ -101,7 +119,7 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     bool is_outdated = false;
     std::optional<Json> exported;
     const auto key = row.record.substr(slash + 1);
-    const auto begins_at = reader.read_history(key, [&](const Json& version) {
+    const auto compare = [&](const Json& version) {
         const Json* stored = version.find("value");
         const bool was_current = std::exchange(is_current, false);
         if (is_certain || !stored) return;
@@ -130,8 +148,10 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
                                 "pass --allow-revert.",
                                 reason, row.record, block),
                     Json::object({{"block", block}, {"record", row.record}})});
-    });
-    if (begins_at > 0)
+    };
+    const auto known = std::exchange(row.versions, {});
+    std::ranges::for_each(known, compare);
+    if (known.empty() && reader.read_history(key, compare) > 0)
         throw RefusedError{"The rows cannot be compared with the existing records yet, because the "
                            "node has started from a snapshot. Wait until it has validated the "
                            "history, or use another node with --node."};

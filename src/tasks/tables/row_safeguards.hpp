@@ -8,6 +8,10 @@
 
 namespace tables {
 
+/// Keeps in a corrected row what `refuse_reverting_row` would otherwise have to request.
+void note_versions(const client::ListedRecord& record,
+                   const registers::CollectionDescription& description, ImportRow& row);
+
 /// Makes the row faulty if an earlier version of its record has all values that the row changes.
 /// A private value that cannot be read counts as equal.  A row of an export also becomes faulty if
 /// somebody has since changed the same member, or has deleted its record.

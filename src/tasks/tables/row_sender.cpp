@@ -15,6 +15,7 @@
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
 #include "log/notes.hpp"
+#include "tables/wait_notice.hpp"
 
 namespace tables {
 
@@ -104,8 +105,12 @@ bool RowSender::submit_batch() {
     const bool is_parallel = settings_.node.transport().is_thread_safe();
     auto sending = std::async(is_parallel ? std::launch::async : std::launch::deferred, [&] {
         std::vector<http::HttpReply> replies;
-        retry_while_busy(settings_.node.clock(), settings_.wait_seconds,
-                         [&] { return (replies = batches_.send(texts)).front(); });
+        WaitNotice notice{settings_.node, settings_.wait_seconds};
+        retry_while_busy(settings_.node.clock(), settings_.wait_seconds, [&] {
+            replies = batches_.send(texts);
+            if (is_busy(replies.front())) notice.update();
+            return replies.front();
+        });
         return replies;
     });
     sign_until(2 * batch_size_);
@@ -165,11 +170,13 @@ void RowSender::await_oldest(std::size_t count, RowList& again) {
 }
 
 Json RowSender::wait_for_result(const std::string& id) const {
+    WaitNotice notice{settings_.node, settings_.wait_seconds};
     for (TransactionPolls polls{settings_.node.clock(), id, api::WaitGoal::block,
                                 settings_.wait_seconds};
          ;) {
         auto found = settings_.node.get(polls.next_path());
         if (decide_outcome(found) != Outcome::waiting) return found;
+        notice.update();
         if (!polls.has_time())
             throw RefusedError{(found.find("failure")
                                     ? "A block that refuses a row is not final after "

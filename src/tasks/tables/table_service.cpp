@@ -109,7 +109,10 @@ api::Response refuse_cells() {
 
 api::Response export_list(const client::Node& node, const Json& request) {
     try {
-        return send_workbook(read_list_report(node, request, {kWorkbookValuesMax}).write_xlsx());
+        std::string bytes;
+        read_list_report(node, request, {kWorkbookValuesMax})
+            .write_xlsx([&bytes](std::string_view piece) { bytes += piece; });
+        return send_workbook(std::move(bytes));
     } catch (const ExportLimit::Exceeded&) {
         return refuse_cells();
     } catch (const client::UsageError& error) {
@@ -135,17 +138,20 @@ api::Response write_workbook(const client::Node& node, std::string body) {
             sheet.numbers.push_back(make_number_column(registers::read_member_type(
                 Json::object({{"format", format}, {"type", "string"}}))));
     const auto* rows = json->find("rows")->array();
+    Json::Array labelled;
     if (const Json* language = json->find("labels")) {
         if (!language->string() || !is_rectangular(*rows))
             return api::problem(400, "Bad Request",
                                 "`labels` must be the code of a language. It needs a header, and "
                                 "rows that have as many cells as the header.");
-        sheet.rows = *rows;
-        rows = &sheet.rows;
+        sheet.rows = ScratchRows{*rows};
+        rows = &labelled;
         try {
             const auto at =
                 json->find("at") ? std::optional{client::number_of(*json, "at")} : std::nullopt;
             add_labels(sheet, node, *language->string(), at);
+            for (std::size_t i = 0; i < sheet.rows.size(); ++i)
+                labelled.push_back(sheet.rows.read(i));
         } catch (const client::RefusedError& error) {
             return api::problem(409, "Conflict", error.what());
         }

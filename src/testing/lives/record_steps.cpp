@@ -118,10 +118,6 @@ bool correct(const Step& step, const Version& record, bool is_import) {
     if (!check_answer(step.world, "a correction", expect_change(model, record),
                       is_import ? product.import_row(act, row) : product.update(act, changes)))
         return false;
-    // An import submits all private values of its row again.
-    for (const auto& column : model.declared.list_columns())
-        if (is_import && column.is_private && row.contains(column.id))
-            changes[column.id] = row.at(column.id);
     model.write(act, changes);
     return true;
 }
@@ -159,6 +155,27 @@ bool run_import(const Step& step) {
     const auto record = draw_record(step);
     if (!record || step.dice.chance("is new", 40)) return add_record(step, true);
     return record->owner == "alpha" && correct(step, *record, true);
+}
+
+/// Changes nothing, so even a locked record takes it, and keeps its sign-offs.
+bool run_repeat(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto record = draw_record(step);
+    if (!record || model.declared.readers != Readers::all || model.is_outdated(*record) ||
+        !model.passes_checks(*record))
+        return false;
+    Values values;
+    for (const auto& column : model.declared.list_columns()) {
+        const auto text = record->cell(column.id).show();
+        if (column.is_required && text.empty()) return false;
+        if (column.is_private && !text.empty()) values[column.id] = text;
+    }
+    if (values.empty() || record->owner != "alpha") return false;
+    const auto act = draw_act_with_reason(step, *record);
+    tell(step, act, "repeats the values of", values);
+    check_answer(step.world, "a repeated value", Expected::accepted, product.update(act, values));
+    model.write(act, {});
+    return true;
 }
 
 bool run_delete(const Step& step) {
@@ -325,6 +342,7 @@ std::vector<StepKind> list_record_steps() {
     return {{"create", 6, run_create},
             {"update", 10, run_update},
             {"import", 4, run_import},
+            {"repeat values", 4, run_repeat},
             {"delete", 2, run_delete},
             {"give a blank reason", 1, run_blank_reason},
             {"sign", 16, run_sign},

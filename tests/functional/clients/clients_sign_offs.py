@@ -1,4 +1,4 @@
-"""Both libraries give reasons, sign a record, and withdraw the sign-off."""
+"""Both libraries give reasons, sign a record, keep the sign-off when they repeat a value, and withdraw it."""
 import json
 
 from browser.office import ANNA, INES
@@ -21,8 +21,14 @@ assert "Wrong label" not in read_signed_actions(node, "P1")
 sign = {"action": "sign_sample_checked", "id": "P1", "revision": 2}
 assert fails(RefusedError, author.submit, sign).failure["code"] == "signer_is_author"
 reviewer.submit_and_follow(sign)
+repeated = updates[0] | {"revision": 3, "reason": "Again"}
+repeated["record"] = {"id": "P1", "name": "Plasma", "donor": "Another"}
+fails(RefusedError, author.submit, repeated)  # The sign-off locks the record.
+repeated["record"]["donor"] = "Donor of P1"
+assert author.dry_run(repeated)["status"] == "applied"
+author.submit_and_follow(repeated)
 assert reviewer.record("samples", "P1")["checked"]["by"] == INES.id
-reviewer.submit_and_follow({"action": "unsign_sample_checked", "id": "P1", "revision": 3, "reason": "Too early"})
+reviewer.submit_and_follow({"action": "unsign_sample_checked", "id": "P1", "revision": 4, "reason": "Too early"})
 assert "checked" not in reviewer.record("samples", "P1") and find_last_reason(node, "P1") == "Too early"
 
 run("node", CLIENTS / "js/test/sign_offs.js", json.dumps({"url": node.api, "passphrase": ENV["JOTCHAIN_PASSPHRASE"],

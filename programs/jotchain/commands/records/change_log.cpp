@@ -77,13 +77,15 @@ void print_log_notes(const ChangeLogSummary& summary, std::int64_t changes) {
 void write_change_log(const client::Node& node, const ChangeLogSelection& selection,
                       const std::string& path) {
     tables::LogWording wording;
-    const auto [sheet, count, summary] = tables::read_log_sheet(node, selection, wording);
-    print_log_notes(summary, count);
-    if (::strcasecmp(std::filesystem::path{path}.extension().c_str(), ".xlsx") == 0)
-        tables::write_private_file(path, sheet.write_xlsx());
-    else
-        tables::write_private_file(path, std::string{csv::kByteOrderMark} +
-                                             sheet.write_csv(',', csv::Formulas::escaped));
+    const auto log = tables::read_log_sheet(node, selection, wording);
+    const auto count = log.changes;
+    print_log_notes(log.summary, count);
+    tables::write_private_file(path, [&](const tables::ByteSink& sink) {
+        if (::strcasecmp(std::filesystem::path{path}.extension().c_str(), ".xlsx") == 0)
+            return log.sheet.write_xlsx(sink);
+        sink(csv::kByteOrderMark);
+        log.sheet.write_csv(',', csv::Formulas::escaped, sink);
+    });
     print_error(fmt::format("{} has {} {}.", path, count, count == 1 ? "change" : "changes"));
 }
 

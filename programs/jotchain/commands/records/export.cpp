@@ -26,7 +26,6 @@
 namespace programs {
 
 using namespace client;
-using base::Json;
 
 namespace {
 
@@ -77,12 +76,16 @@ std::string request_block_id(const Node& node, std::int64_t height) {
     return blocks.empty() ? "" : text_of(blocks.front(), "id");
 }
 
-void print_export(std::string text, bool is_private) {
-    if (::isatty(STDOUT_FILENO) == 1) text = base::escape_invisible(text);
+void protect_redirected_output() {
     struct stat output{};
-    if (is_private && ::fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode) &&
+    if (::fstat(STDOUT_FILENO, &output) == 0 && S_ISREG(output.st_mode) &&
         ::fchmod(STDOUT_FILENO, 0600) != 0)
         print_error("warning: Other users may be able to read the file. Write it with --out.");
+}
+
+void print_export(std::string_view piece) {
+    const auto text =
+        ::isatty(STDOUT_FILENO) == 1 ? base::escape_invisible(piece) : std::string{piece};
     if (std::fwrite(text.data(), 1, text.size(), stdout) != text.size() || std::fflush(stdout) != 0)
         if (errno != EPIPE) os::throw_errno("stdout");
 }
@@ -104,11 +107,6 @@ void warn_of_changed_cells(const TableExportOptions& options, const tables::Expo
                             "it. For the exact texts, export with -o FILE.xlsx or with --exact.",
                             fmt::join(risky, ", ")));
 }
-
-struct WrittenExport {
-    std::string bytes;
-    bool has_private_values = false;
-};
 
 /// The options have precedence over the view.
 tables::ReportLayout choose_layout(const TableExportOptions& options, ExportFormat format,
@@ -142,24 +140,17 @@ tables::ReportLayout choose_layout(const TableExportOptions& options, ExportForm
     return layout;
 }
 
-WrittenExport write_export(const TableExportOptions& options, ExportFormat format,
-                           tables::ExportTable& table, std::int64_t height) {
-    const auto layout = choose_layout(options, format, table, height);
-    if (!layout.sort.empty()) table.sort(layout.sort);
-    const auto report = tables::make_report(table, layout, options.common.node());
-    const auto& sheet = report.rows;
-    const bool is_private = report.has_private_values;
+void write_export(const TableExportOptions& options, ExportFormat format,
+                  const tables::Report& report, std::int64_t height, const tables::ByteSink& sink) {
+    if (format == ExportFormat::xlsx) return report.write_xlsx(sink);
     if (format == ExportFormat::json) {
-        const auto json =
-            Json::object({{"height", height}, {"rows", table.to_json(sheet.header())}});
-        return {base::write_json(json) + '\n', is_private};
+        sink(fmt::format(R"({{"height":{},"rows":)", height));
+        report.rows.write_json(sink);
+        return sink("}\n");
     }
-    if (format == ExportFormat::xlsx) return {report.write_xlsx(), is_private};
-    warn_of_changed_cells(options, sheet);
-    return {std::string{options.out.empty() ? "" : csv::kByteOrderMark} +
-                sheet.write_csv(options.separator,
-                                options.exact ? csv::Formulas::kept : csv::Formulas::escaped),
-            is_private};
+    if (!options.out.empty()) sink(csv::kByteOrderMark);
+    report.rows.write_csv(options.separator,
+                          options.exact ? csv::Formulas::kept : csv::Formulas::escaped, sink);
 }
 
 void export_records(const TableExportOptions& options) {
@@ -187,11 +178,18 @@ void export_records(const TableExportOptions& options) {
     if (const auto outdated = records.at ? "" : describe_outdated(node, records.collection);
         !outdated.empty())
         print_error("warning: " + outdated);
-    const auto [bytes, is_private] = write_export(options, format, table, height);
+    const auto layout = choose_layout(options, format, table, height);
+    if (!layout.sort.empty()) table.sort(layout.sort);
+    const auto report = tables::make_report(table, layout, node);
+    if (format == ExportFormat::csv) warn_of_changed_cells(options, report.rows);
+    const auto write = [&](const tables::ByteSink& sink) {
+        write_export(options, format, report, height, sink);
+    };
     if (options.out.empty() && as_of.time)
         print_error("note: These are the records as of " + as_of.describe() + '.');
-    if (options.out.empty()) return print_export(bytes, is_private);
-    tables::write_private_file(options.out, bytes);
+    if (options.out.empty() && report.has_private_values) protect_redirected_output();
+    if (options.out.empty()) return write(print_export);
+    tables::write_private_file(options.out, write);
     print_error(fmt::format("{} has {} {} as of {}.", options.out, table.size(),
                             table.size() == 1 ? "record" : "records", as_of.describe()));
 }

@@ -10,6 +10,7 @@
 #include "client/private_values.hpp"
 #include "client/sealing.hpp"
 #include "client/submitting/erasure_effects.hpp"
+#include "client/submitting/repeated_values.hpp"
 #include "client/submitting/transaction_list.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -76,11 +77,12 @@ void print_planned_change(const Json& planned, const std::vector<contract::Discl
     change.print_members();
 }
 
-/// Signs nothing, and gives the node only the digests of private values.
-void show_dry_run(const cli::CommonOptions& common, const jose::Signer& signer,
+/// Signs no transaction, and gives the node only the digests of private values.
+void show_dry_run(const cli::CommonOptions& common, jose::Signer& signer,
                   std::vector<Json> actions) {
     const auto& node = common.node();
     std::vector<contract::Disclosure> given;
+    omit_repeated_values(node, signer, actions);
     seal_actions(node, actions, given);
     const auto key = base::text(signer.key().id());
     const auto request = Json::object({{"actions", actions}, {"wallet", key}});

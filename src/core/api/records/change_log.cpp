@@ -124,7 +124,7 @@ class LogReaders {
     }
 
     /// Sets the members `private` and `unreadable`.  Returns a refusal that is not about rights.
-    std::optional<Response> finish(Json& list) const {
+    std::optional<Response> finish(Json& list) {
         if (!caller_) return std::nullopt;
         auto unreadable = Json::object();
         for (const auto& [name, refusal] : refusals_) {
@@ -132,8 +132,8 @@ class LogReaders {
             unreadable.set(name, *base::parse_json(refusal.body)->find("detail"));
         }
         std::map<std::string, Json> items;
-        for (const auto& [name, reader] : readers_) {
-            const auto own = reader.items();
+        for (auto& [name, reader] : readers_) {
+            const auto own = reader.take_items();
             // A value that has moved is missing in one collection, and not in the other.
             for (const auto& [digest, item] : *own.members())
                 if (item.find("value") != nullptr || !items.contains(digest)) items[digest] = item;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 
 #include "api/handler_checks.hpp"
 #include "api/records/documents.hpp"
@@ -30,6 +31,7 @@ RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest
     auto& query = parsed.query;
     parsed.with_sign_offs = parameters.take_flag("sign_offs");
     parsed.with_emptied = parameters.take_flag("emptied");
+    parsed.with_earlier = parameters.take_flag("earlier");
     parsed.sort = parameters.take("sort");
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
     query.after = parameters.take("after").value_or("");
@@ -64,6 +66,31 @@ std::expected<Json, std::string> apply_time(RecordRequest& request, Queries& que
     return Json::object({{"time", time.seconds}, {"utc_offset", zone.minutes}});
 }
 
+/// Sets `earlier` in the rows whose whole history the node has, as long as the answer has room.
+void add_earlier_versions(Json::Array& rows, const std::string& collection, Queries& queries,
+                          PrivateReader* reader) {
+    constexpr std::size_t kBytesMax = 4 << 20;
+    if (queries.first_height().value > 0) return;
+    std::size_t bytes = 0;
+    for (Json& row : rows) {
+        const ledger::RecordKey key{collection, *row.find("key")->string()};
+        const auto found = queries.list_entries(key, {*row.find("height")->integer()}, false);
+        for (const auto& entry : found.entries)
+            bytes += entry.version.text ? entry.version.text->size() : 0;
+        if (bytes > kBytesMax) return;
+        if (!found.is_complete || std::ssize(found.entries) > kPageVersionsMax) continue;
+        Json::Array versions;
+        for (const auto& entry : found.entries | std::views::reverse | std::views::drop(1)) {
+            const auto& version = entry.version;
+            versions.push_back(Json::object({{"height", version.height.value}}));
+            if (!version.text) continue;
+            versions.back().set("value", base::parse_json(*version.text).value_or(Json{}));
+            if (reader) reader->add_version(key, version, queries.block());
+        }
+        row.set("earlier", std::move(versions));
+    }
+}
+
 Response answer_records(RecordRequest request, Queries& queries, const engine::View& view,
                         PrivateReader* reader) {
     const auto& state = queries.block().state;
@@ -95,12 +122,13 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
             if (request.with_emptied) findings.add_emptied(row);
         }
     }
+    if (request.with_earlier) add_earlier_versions(records, query.collection, queries, reader);
     list.set("records", std::move(records));
     warn_of_unknown_member(list, page->unknown_member);
     if (page->total) list.set("total", *page->total);
     if (page->outdated) list.set("outdated", *page->outdated);
     if (!page->next.empty()) list.set("next", page->next);
-    if (reader) list.set("private", reader->items());
+    if (reader) list.set("private", reader->take_items());
     return list_response(std::move(list), at, view);
 }
 
@@ -163,7 +191,7 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
     auto list = Json::object({{"versions", items}});
     if (versions.size() > items.size())
         list.set("next", std::to_string(versions[items.size() - 1].position));
-    if (reader) list.set("private", reader->items());
+    if (reader) list.set("private", reader->take_items());
     return history_response(std::move(list), queries, view);
 }
 

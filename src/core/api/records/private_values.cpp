@@ -2,6 +2,7 @@
 #include "api/records/private_values.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "api/handler_checks.hpp"
 #include "api/problems.hpp"
@@ -80,8 +81,8 @@ Response answer_private_record(PrivateReader& reader, const ledger::Record& reco
     if (record.text.empty())
         return not_found("There is no such record in " + record.key.collection + '.');
     reader.add(record, tip, height);
-    return private_response(
-        Json::object({{"private", reader.items()}, {"value", *base::parse_json(record.text)}}));
+    return private_response(Json::object(
+        {{"private", reader.take_items()}, {"value", *base::parse_json(record.text)}}));
 }
 
 Response answer_old_private_record(const Caller& caller, const ledger::RecordKey& key,
@@ -177,7 +178,8 @@ void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersio
     const auto transaction = base::id_from_hex<base::EntryId>(version.transaction);
     if (!transaction) return;
     for (const auto digest : contract::find_digests(*version.text))
-        add_item(digest, find_value_id(tip, key, digest, version.height, *transaction));
+        if (find_added(digest) == nullptr)  // versions share most of their values
+            add_item(digest, find_value_id(tip, key, digest, version.height, *transaction));
 }
 
 Json PrivateReader::describe_value(const ledger::RecordKey& key, const std::string& digest,
@@ -188,21 +190,27 @@ Json PrivateReader::describe_value(const ledger::RecordKey& key, const std::stri
 
 void PrivateReader::add_item(std::string_view digest, const std::optional<ledger::ValueId>& id) {
     if (!base::base64url_decode(digest)) return;
-    const auto item = describe(id);
+    auto item = describe(id);
     // Another record of the collection may have a copy of the digest.
-    const auto [known, is_new] = items_.emplace(digest, item);
-    if (item.find("value")) known->second = item;
+    const auto [known, is_new] = items_.try_emplace(std::string{digest});
+    if (is_new || item.find("value")) known->second = std::move(item);
 }
 
-Json PrivateReader::items() const {
+const Json* PrivateReader::find_added(std::string_view digest) const {
+    const auto found = items_.find(digest);
+    return found == items_.end() ? nullptr : found->second.find("value");
+}
+
+Json PrivateReader::take_items() {
     Json::Object items;
-    for (const auto& [digest, item] : items_) items.push_back({digest, item});
-    return *Json::object_of(std::move(items));
+    for (auto& [digest, item] : std::exchange(items_, {}))
+        items.push_back({digest, std::move(item)});
+    return Json::object_of(std::move(items)).value();
 }
 
 Json PrivateReader::reveal(const Json& record) const {
     return contract::reveal(record, [&](const std::string& digest) {
-        const auto* value = items_.contains(digest) ? items_.at(digest).find("value") : nullptr;
+        const auto* value = find_added(digest);
         return value ? std::optional{*value} : std::nullopt;
     });
 }

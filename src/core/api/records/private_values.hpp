@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The only part of the API that shows private values.
 #pragma once
+#include <functional>
+#include <map>
 #include <optional>
 #include <string>
 
@@ -34,13 +36,14 @@ class PrivateReader {
     [[nodiscard]] base::Json describe_value(const ledger::RecordKey& key, const std::string& digest,
                                             base::Height height,
                                             const std::optional<base::EntryId>& transaction) const;
-    /// The member `private` of a response.
-    [[nodiscard]] base::Json items() const;
+    /// The member `private` of a response.  The reader then has no values.
+    [[nodiscard]] base::Json take_items();
     /// Replaces the digests of a record by the values that were added.
     [[nodiscard]] base::Json reveal(const base::Json& record) const;
 
   private:
     [[nodiscard]] bool may_show_value(const ledger::PrivateValue& value) const;
+    [[nodiscard]] const base::Json* find_added(std::string_view digest) const;
     void add_item(std::string_view digest, const std::optional<ledger::ValueId>& id);
     [[nodiscard]] base::Json describe(const std::optional<ledger::ValueId>& id) const;
 
@@ -48,7 +51,7 @@ class PrivateReader {
     std::string collection_;
     std::optional<ledger::Wallet> node_;
     std::optional<ledger::Wallet> caller_;
-    std::map<std::string, base::Json> items_;  // by digest
+    std::map<std::string, base::Json, std::less<>> items_;  // by digest
 };
 
 // Handlers of endpoints with Access::reader.  They check the roles.

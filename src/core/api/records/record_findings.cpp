@@ -166,7 +166,9 @@ void RecordFindings::add_emptied(Json& row) const {
     std::map<std::string, std::int64_t> last_with_value;  // the number of an entry
     for (const auto& [name, value] : loose::members_or_none(loose::member_or_null(row, "value")))
         if (value.array() != nullptr && value.array()->empty()) last_with_value[name] = 0;
-    if (last_with_value.empty()) return;
+    // No correction has changed a record with the first revision.
+    if (last_with_value.empty() || loose::part_or_null(row, {"value", "revision"}) == Json{1})
+        return;
     const auto entries = read_writes(row);
     for (const auto& entry : entries)
         for (const auto& place : entry.digests)

@@ -25,6 +25,7 @@ struct RecordRequest {
     std::optional<registers::Moment> as_of = {};
     std::optional<lang::UtcOffset> zone = {};
     bool with_sign_offs = false;
+    bool with_earlier = false;
     bool with_emptied = false;
 };
 

@@ -29,13 +29,6 @@ using contract::kReadersArgument;
 
 namespace {
 
-std::set<std::string> list_call_readers(const Json& wallet, const Json& action) {
-    const auto named = loose::list_texts(action, kReadersArgument);
-    std::set<std::string> readers{named.begin(), named.end()};
-    readers.insert(organisation_of(wallet));
-    return readers;
-}
-
 /// The node may be too old to report this itself.
 void refuse_new_readers(const Node& node, const std::string& name, const Json& params) {
     if (number_of(node.get("/v1/state/functions/" + name), "version") == 1) return;
@@ -52,16 +45,6 @@ void refuse_new_readers(const Node& node, const std::string& name, const Json& p
         "submit` or `jotchain import` with --accept-new-readers.",
         number_of(*opened, "version"), name, fmt::join(texts_of(*opened, "arguments"), ", "),
         name)};
-}
-
-/// A digest counts too, because a contract cannot tell it from a new value.
-bool has_private_arguments(const Json& params, const Json& action) {
-    bool is_found = false;
-    registers::rewrite_value({params}, action, [&](const registers::SchemaPart& part, Json& value) {
-        is_found = is_found || (part.is_sealed && value != Json{Json::Array{}});
-        return !is_found && !part.is_sealed;
-    });
-    return is_found;
 }
 
 /// Returns an empty text if the source names nobody.
@@ -90,6 +73,22 @@ std::string describe_call_readers(const Node& node, const Json& wallet, const Js
 }
 
 }  // namespace
+
+std::set<std::string> list_call_readers(const Json& wallet, const Json& action) {
+    const auto named = loose::list_texts(action, kReadersArgument);
+    std::set<std::string> readers{named.begin(), named.end()};
+    readers.insert(organisation_of(wallet));
+    return readers;
+}
+
+bool has_private_arguments(const Json& params, const Json& action) {
+    bool is_found = false;
+    registers::rewrite_value({params}, action, [&](const registers::SchemaPart& part, Json& value) {
+        is_found = is_found || (part.is_sealed && value != Json{Json::Array{}});
+        return !is_found && !part.is_sealed;
+    });
+    return is_found;
+}
 
 void add_further_readers(Json& action, const std::vector<std::string>& further) {
     const Json* given = action.find(kReadersArgument);

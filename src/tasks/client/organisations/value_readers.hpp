@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who will read the `private(owner)` values that a wallet is about to sign (SPEC, section 12).
 #pragma once
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,12 @@ struct ReaderChoice {
     std::vector<std::string> further = {};  // organisations besides that of the wallet
     bool accepts_new_readers = false;       // for values that an earlier version has restricted
 };
+
+/// Returns the organisation of the wallet, and those in the argument `@readers`.
+std::set<std::string> list_call_readers(const base::Json& wallet, const base::Json& action);
+
+/// A digest counts too, because a contract cannot tell it from a new value.
+bool has_private_arguments(const base::Json& params, const base::Json& action);
 
 /// Adds the further readers to the argument `@readers` of a call.
 void add_further_readers(base::Json& action, const std::vector<std::string>& further);

@@ -4,7 +4,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <ranges>
+#include <functional>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -27,37 +28,60 @@ std::vector<std::string> list_cell_texts(const Json& cell) {
     return cell.string()->empty() ? std::vector<std::string>{} : std::vector{*cell.string()};
 }
 
-/// Adds nothing if the titles would only repeat the keys.  The column must have its label already.
-void insert_title_column(ExportSheet& sheet, std::size_t column, const std::string& target,
-                         bool is_list, TitleReader& reader) {
+/// A column of the sheet with labels.
+struct LabelledColumn {
+    std::string header;
+    std::size_t source = 0;  // the column from whose cells it is made
+    std::function<Json(const Json&)> make;
+    sheets::NumberColumn numbers = {};
+};
+
+/// Returns nothing if the titles would only repeat the keys.
+std::optional<LabelledColumn> make_title_column(const ExportSheet& sheet,
+                                                const LabelledColumn& column,
+                                                const registers::MemberType& type,
+                                                TitleReader& reader) {
+    const auto& target = type.target;
     const auto& described = reader.describe(target);
-    if (!described.description().is_declared) return;
-    const auto list_keys = [&](const Json& row) {
-        const Json& cell = (*row.array())[column];
+    if (!described.description().is_declared) return std::nullopt;
+    const auto list_keys = [is_list = type.is(registers::kListType)](const Json& cell) {
         // The rows of a request can have a list as a text.
         return list_cell_texts(is_list ? base::parse_json(write_cell(cell)).value_or(Json{})
                                        : cell);
     };
     std::set<std::string> keys;
-    for (const Json& row : sheet.rows | std::views::drop(1))
-        for (auto& key : list_keys(row)) keys.insert(std::move(key));
-    const auto titles = reader.read(target, keys);
+    for (std::size_t i = 1; i < sheet.rows.size(); ++i)
+        for (auto& key : list_keys(sheet.rows.read(i).array()->at(column.source)))
+            keys.insert(std::move(key));
+    auto titles = reader.read(target, keys);
     if (std::ranges::all_of(titles, [](const auto& one) { return one.first == one.second; }))
-        return;
+        return std::nullopt;
     auto members = described.list_members_in(described.list_title_patterns()[0]);
     if (members.empty()) members = described.description().key;
     for (auto& member : members) member = described.label(member);
-    for (Json& row : sheet.rows) {
-        auto& cells = *row.array();
-        auto texts = list_keys(row);
-        for (auto& key : texts) key = find_or_keep(titles, key);
-        cells.emplace(
-            cells.begin() + static_cast<std::ptrdiff_t>(column),
-            &row == &sheet.rows.front()
-                ? fmt::format("{} ({})", write_cell(cells[column]), fmt::join(members, ", "))
-                : fmt::format("{}", fmt::join(texts, "; ")));
+    auto make = [list_keys, by_key = std::move(titles)](const Json& cell) -> Json {
+        auto texts = list_keys(cell);
+        for (auto& key : texts) key = find_or_keep(by_key, key);
+        return fmt::format("{}", fmt::join(texts, "; "));
+    };
+    return LabelledColumn{fmt::format("{} ({})", column.header, fmt::join(members, ", ")),
+                          column.source, std::move(make)};
+}
+
+void replace_columns(ExportSheet& sheet, const std::vector<LabelledColumn>& columns) {
+    ScratchRows rows;
+    for (std::size_t i = 0; i < sheet.rows.size(); ++i) {
+        const auto row = sheet.rows.read(i);
+        Json::Array cells;
+        cells.reserve(columns.size());
+        for (const auto& column : columns)
+            cells.push_back(i == 0 ? Json{column.header}
+                                   : column.make(row.array()->at(column.source)));
+        rows.add(std::move(cells));
     }
-    sheet.numbers.emplace(sheet.numbers.begin() + static_cast<std::ptrdiff_t>(column));
+    sheet.rows = std::move(rows);
+    sheet.numbers.clear();
+    for (const auto& column : columns) sheet.numbers.push_back(column.numbers);
 }
 
 }  // namespace
@@ -74,31 +98,26 @@ bool add_labels(ExportSheet& sheet, const client::Node& node, const std::string&
         description.key, [&](const auto& name) { return std::ranges::count(paths, name) > 0; });
     sheet.numbers.resize(paths.size());
     client::PartyNames parties{node};
-    // From the right, so that the columns that are still to do keep their positions.
-    for (auto column = paths.size(); column-- > 0;) {
-        const auto& path = paths[column];
-        const auto offset = static_cast<std::ptrdiff_t>(column);
-        if (path == "key" && has_key_members) {
-            for (Json& row : sheet.rows) row.array()->erase(row.array()->begin() + offset);
-            sheet.numbers.erase(sheet.numbers.begin() + offset);
-            continue;
-        }
-        (*sheet.rows.front().array())[column] = find_or_keep(labels, path);
-        const auto choices = collection.label_choices(path);
-        const auto& kind = *description.type_of(path).kind;
-        const bool is_party =
-            &kind == &registers::kOrganisationType || &kind == &registers::kWalletType;
-        for (Json& row : sheet.rows | std::views::drop(1))
-            if (Json& cell = (*row.array())[column]; cell.string() && is_party)
-                cell = parties.show(kind.format.value(), *cell.string());
-            else if (cell.string() && !choices.empty())
-                cell = find_or_keep(choices, *cell.string());
-        // A column that is repeated in a request gets its titles only once.
-        if (const auto target = description.type_of(path).target;
-            !target.empty() && std::ranges::find(paths, path) == paths.begin() + offset)
-            insert_title_column(sheet, column, target,
-                                description.type_of(path).is(registers::kListType), reader);
+    std::vector<LabelledColumn> columns;
+    std::set<std::string> titled;  // a column that is repeated in a request gets its titles once
+    for (std::size_t i = 0; i < paths.size(); ++i) {
+        const auto& path = paths[i];
+        if (path == "key" && has_key_members) continue;
+        const auto& type = description.type_of(path);
+        auto make = [&parties, kind = type.kind,
+                     choices = collection.label_choices(path)](const Json& cell) -> Json {
+            if (cell.string() == nullptr) return cell;
+            if (kind == &registers::kOrganisationType || kind == &registers::kWalletType)
+                return parties.show(kind->format.value(), *cell.string());
+            return find_or_keep(choices, *cell.string());
+        };
+        LabelledColumn column{find_or_keep(labels, path), i, std::move(make), sheet.numbers[i]};
+        if (!type.target.empty() && titled.insert(path).second)
+            if (auto titles = make_title_column(sheet, column, type, reader))
+                columns.push_back(std::move(*titles));
+        columns.push_back(std::move(column));
     }
+    replace_columns(sheet, columns);
     return reader.has_private_values();
 }
 

@@ -6,7 +6,7 @@
 
 namespace tables {
 
-/// A node holds a whole export in its memory, so it stops reading when the export grows too large.
+/// A node holds a whole export before it sends it, so it stops reading when that grows too large.
 struct ExportLimit {
     struct Exceeded : std::exception {};
 

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <memory>
 #include <string>
+#include <string_view>
 
 #include "api/access/credentials.hpp"
 #include "api/json_response.hpp"
@@ -91,13 +92,13 @@ api::Response serve_export(const TableCall& call) try {
                             ? read_list_report(call.node, *list, limit)
                             : read_log_report(call.node, *request.find("changes"), limit);
     Json::Array escaped;
+    const ByteSink sink = [&call](std::string_view bytes) { call.stream_file(bytes); };
     if (is_workbook) {
-        call.stream_file(report.write_xlsx());
+        report.write_xlsx(sink);
     } else {
         const bool is_exact = loose::member_or_null(request, "exact") == Json{true};
-        call.stream_file(csv::kByteOrderMark);
-        call.stream_file(
-            report.rows.write_csv(',', is_exact ? csv::Formulas::kept : csv::Formulas::escaped));
+        sink(csv::kByteOrderMark);
+        report.rows.write_csv(',', is_exact ? csv::Formulas::kept : csv::Formulas::escaped, sink);
         if (!is_exact)
             for (const auto& header : report.rows.find_columns(csv::gets_apostrophe))
                 escaped.emplace_back(header);

@@ -23,6 +23,9 @@ namespace {
 
 /// No column has this name.
 constexpr const char* kKeyOfRow = "(key)";
+/// A row has a member with this prefix for each of its erased cells.
+constexpr const char* kErasedPrefix = "(erased)";
+constexpr std::size_t kExportPieceBytes = 192 << 10;
 
 /// Returns the name of a file, or the marker of its secret, or null if it was erased.
 Json find_file_cell(const Json& file) {
@@ -73,48 +76,81 @@ sheets::NumberColumn make_number_column(const registers::MemberType& type) {
     return {std::move(format.code), std::move(format.write_number)};
 }
 
-std::vector<std::string> ExportSheet::header() const { return write_export_cells(rows.front()); }
+std::vector<std::string> ExportSheet::header() const { return write_export_cells(rows.read(0)); }
 
 std::string ExportSheet::write_csv(char separator, csv::Formulas formulas) const {
     std::string text;
-    for (const Json& row : rows)
-        text += csv::write_row(write_export_cells(row), separator, formulas);
+    write_csv(separator, formulas, [&text](std::string_view piece) { text += piece; });
     return text;
 }
 
-std::string ExportSheet::write_xlsx(const ExportSheet* second) const {
-    std::vector<sheets::TableSheet> all{{name, &rows, &numbers}};
-    if (second != nullptr) all.push_back({second->name, &second->rows, &second->numbers});
-    auto bytes = sheets::write_xlsx(all);
-    if (!bytes) throw RefusedError{bytes.error()};
-    return std::move(*bytes);
+void ExportSheet::write_csv(char separator, csv::Formulas formulas, const ByteSink& sink) const {
+    std::string text;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        text += csv::write_row(write_export_cells(rows.read(i)), separator, formulas);
+        if (text.size() >= kExportPieceBytes) sink(std::exchange(text, {}));
+    }
+    sink(text);
+}
+
+void ExportSheet::write_json(const ByteSink& sink) const {
+    const auto names = header();
+    std::string text = "[";
+    for (std::size_t i = 1; i < rows.size(); ++i) {
+        auto row = rows.read(i);
+        auto object = Json::object();
+        for (std::size_t column = 0; column < names.size(); ++column)
+            if (Json& cell = (*row.array())[column]; !cell.is_null())
+                object.set(names[column], std::move(cell));
+        text += (i == 1 ? "" : ",") + base::write_json(object);
+        if (text.size() >= kExportPieceBytes) sink(std::exchange(text, {}));
+    }
+    sink(text + ']');
+}
+
+void ExportSheet::write_xlsx(const ByteSink& sink, const ExportSheet* second) const {
+    std::vector<sheets::TableSheet> all;
+    for (const auto* sheet : {this, second})
+        if (sheet != nullptr)
+            all.push_back({sheet->name, sheet->rows.size(),
+                           std::bind_front(&ScratchRows::read, &sheet->rows), &sheet->numbers});
+    ScratchBytes file;  // the size of a part comes before it
+    if (const auto written = sheets::write_xlsx(all, file); !written)
+        throw RefusedError{written.error()};
+    for (std::size_t offset = 0; offset < file.size(); offset += kExportPieceBytes)
+        sink(file.read(offset, std::min<std::size_t>(kExportPieceBytes, file.size() - offset)));
 }
 
 std::vector<std::string> ExportSheet::find_columns(bool (*matches)(std::string_view)) const {
     const auto names = header();
+    std::vector<bool> has_match(names.size());
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        const auto row = rows.read(i);
+        for (std::size_t column = 0; column < names.size(); ++column)
+            has_match[column] = has_match[column] || matches(write_cell((*row.array())[column]));
+    }
     std::vector<std::string> found;
     for (std::size_t column = 0; column < names.size(); ++column)
-        if (std::ranges::any_of(
-                rows, [&](const Json& row) { return matches(write_cell((*row.array())[column])); }))
-            found.push_back(names[column]);
+        if (has_match[column]) found.push_back(names[column]);
     return found;
 }
 
 void ExportTable::add(const ListedRecord& record) {
     has_private_values_ = has_private_values_ || record.value != record.stored;
-    rows_.push_back(Json::object({{kKeyOfRow, record.key}, {"key", record.key}}));
+    auto row = Json::object({{kKeyOfRow, record.key}, {"key", record.key}});
     if (const Json* id = record.value.find("id");
         description_.key.size() != 1 && (!id || *id != Json{record.key}))
         columns_.insert("key");
-    add_cells({}, record.value);
+    add_cells(row, {}, record.value);
+    rows_.add(row);
 }
 
-void ExportTable::add_cells(const std::string& column, const Json& value) {
-    if (const auto cell = find_files_cell(value)) return add_cells(column, *cell);
+void ExportTable::add_cells(Json& row, const std::string& column, const Json& value) {
+    if (const auto cell = find_files_cell(value)) return add_cells(row, column, *cell);
     const Json* missing = value.find("...");
     if (value.members() && !missing) {
         for (const auto& [name, member] : *value.members())
-            add_cells(column.empty() ? name : column + '.' + name, member);
+            add_cells(row, column.empty() ? name : column + '.' + name, member);
         return;
     }
     const auto name = column.empty() ? "value" : column;
@@ -124,9 +160,10 @@ void ExportTable::add_cells(const std::string& column, const Json& value) {
     // A column that is public now can have been private, so the reader has not marked its `[]`.
     const bool is_cleared = value == Json{Json::Array{}} && !type.is(registers::kListType) &&
                             !type.is(registers::kAnyType);
-    auto& row = rows_.back();
-    if (is_cleared || (missing && *missing == Json{"erased"}))
-        erased_.emplace(key_of(row), name);
+    const bool is_gone = is_cleared || (missing && *missing == Json{"erased"});
+    has_erased_cells_ = has_erased_cells_ || is_gone;
+    if (is_gone)
+        row.set(kErasedPrefix + name, true);
     else if (missing)
         row.set(name, {});
     else if (!value.is_null())
@@ -137,6 +174,20 @@ void ExportTable::add_cells(const std::string& column, const Json& value) {
 
 std::string ExportTable::key_of(const Json& row) { return write_cell(*row.find(kKeyOfRow)); }
 
+void ExportTable::mark_erased(const std::string& key, const std::string& column) {
+    marks_[{key, column}] = true;
+    has_erased_cells_ = true;
+}
+
+void ExportTable::mark_emptied(const std::string& key, const std::string& column) {
+    marks_[{key, column}] = false;
+}
+
+bool ExportTable::is_erased(const Json& row, const std::string& column) const {
+    const auto mark = marks_.find({key_of(row), column});
+    return mark != marks_.end() ? mark->second : row.find(kErasedPrefix + column) != nullptr;
+}
+
 bool ExportTable::is_misfit(const Json& row, const std::string& column) const {
     const Json* value = row.find(column);
     return description_.is_declared && value != nullptr && !value->is_null() &&
@@ -146,11 +197,14 @@ bool ExportTable::is_misfit(const Json& row, const std::string& column) const {
 bool ExportTable::derive_column(const std::string& name,
                                 const std::function<Json(const Json&)>& make) {
     bool has_cells = false;
-    for (Json& row : rows_)
-        if (auto cell = make(row); !cell.is_null()) {
-            row.set(name, std::move(cell));
-            has_cells = true;
-        }
+    for (std::size_t i = 0; i < rows_.size(); ++i) {
+        auto row = rows_.read(i);
+        auto cell = make(row);
+        if (cell.is_null()) continue;
+        row.set(name, std::move(cell));
+        rows_.replace(i, row);
+        has_cells = true;
+    }
     return has_cells;
 }
 
@@ -158,7 +212,7 @@ void ExportTable::check_column(const std::string& name) const {
     if (unreadable_columns_.contains(name))
         throw RefusedError{"The column " + name + " is private. It needs the role reads_" +
                            collection_.name + '.'};
-    if (!rows_.empty() && name != "key" && !columns_.contains(name) && !collection_.find(name))
+    if (rows_.size() > 0 && name != "key" && !columns_.contains(name) && !collection_.find(name))
         throw UsageError{"No record has the column " + name +
                          ". Leave out this option to see all columns."};
 }
@@ -168,14 +222,17 @@ void ExportTable::sort(const std::string& order) {
     const auto column = order.substr(is_reversed ? 1 : 0);
     check_column(column);
     // The node cannot sort the records of a chosen block.
-    std::multimap<std::string, Json> sorted;
-    for (Json& row : rows_) {
-        auto key = read_model::sort_key_of(row.find(column), description_.type_of(column).kind);
-        sorted.emplace(std::move(key), std::move(row));
+    std::vector<std::string> keys;
+    std::vector<std::size_t> sorted;
+    for (std::size_t i = 0; i < rows_.size(); ++i) {
+        keys.push_back(
+            read_model::sort_key_of(rows_.read(i).find(column), description_.type_of(column).kind));
+        sorted.push_back(i);
     }
-    rows_.clear();
-    for (auto& entry : sorted) rows_.push_back(std::move(entry.second));
-    if (is_reversed) std::ranges::reverse(rows_);
+    std::ranges::stable_sort(sorted, {},
+                             [&keys](std::size_t i) { return std::string_view{keys[i]}; });
+    if (is_reversed) std::ranges::reverse(sorted);
+    rows_.reorder(sorted);
 }
 
 api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descending,
@@ -197,28 +254,28 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
         const auto old = columns.find_replaced(column);
         if (description_.computed.contains(column) && outdated.contains(key)) return true;
         if (row.find(column) != nullptr) return is_misfit(row, column);
-        return erased_.contains({key, column}) || erased_.contains({key, old}) ||
-               row.find(old) != nullptr;
+        return is_erased(row, column) || is_erased(row, old) || row.find(old) != nullptr;
     };
-    std::map<std::string, std::vector<Json*>> groups;
-    for (std::int64_t index = 0; Json & row : rows_) {
-        const auto group = tally.add_records(read(row, grouped), index++);
+    std::map<std::string, std::vector<std::size_t>> groups;
+    for (std::size_t index = 0; index < rows_.size(); ++index) {
+        const auto row = rows_.read(index);
+        const auto group = tally.add_records(read(row, grouped), static_cast<std::int64_t>(index));
         for (std::size_t i = 0; i < query.of.size(); ++i) {
             tally.add_value(group, i, read(row, query.of[i]));
             if (is_missing(row, query.of[i])) tally.add_missing(group, i);
         }
-        groups[tally.order_of(group)].push_back(&row);
+        groups[tally.order_of(group)].push_back(index);
     }
     auto totals = tally.finish([&](std::int64_t index, api::GroupTotals& group) {
-        group.value = *rows_[static_cast<std::size_t>(index)].find(grouped);
+        group.value = *rows_.read(static_cast<std::size_t>(index)).find(grouped);
     });
-    std::vector<Json> ordered;
+    std::vector<std::size_t> ordered;
     while (!groups.empty())
         for (const auto next =
                  groups.extract(is_descending ? std::prev(groups.end()) : groups.begin());
-             Json * row : next.mapped())
-            ordered.push_back(std::move(*row));
-    rows_ = std::move(ordered);
+             const auto index : next.mapped())
+            ordered.push_back(index);
+    rows_.reorder(ordered);
     if (is_descending) std::ranges::reverse(totals.groups);
     return totals;
 } catch (const api::TotalsRefusal& refusal) {
@@ -248,7 +305,7 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
     for (const auto& name : wanted) check_column(name);
     if (!wanted.empty()) return wanted;
     std::ranges::set_difference(columns_, unreadable_columns_, std::back_inserter(wanted));
-    if (rows_.empty())
+    if (rows_.size() == 0)
         for (const auto& member : collection_.members) wanted.push_back(member.name);
     if (wanted.empty()) wanted.emplace_back("key");
     std::ranges::sort(wanted, {}, [this](const std::string& name) {
@@ -259,29 +316,19 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
 
 ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const {
     ExportSheet sheet{collection_.name, {}};
-    sheet.rows.emplace_back(Json::Array(columns.begin(), columns.end()));
-    for (const Json& row : rows_) {
+    sheet.rows.add(Json::Array(columns.begin(), columns.end()));
+    for (std::size_t i = 0; i < rows_.size(); ++i) {
+        const auto row = rows_.read(i);
         Json::Array cells;
         for (const auto& column : columns) {
             const Json* value = row.find(column);
             cells.push_back(value ? *value : Json{});
         }
-        sheet.rows.emplace_back(std::move(cells));
+        sheet.rows.add(std::move(cells));
     }
     for (const auto& column : columns)
         sheet.numbers.push_back(make_number_column(description_.type_of(column)));
     return sheet;
-}
-
-Json ExportTable::to_json(const std::vector<std::string>& columns) const {
-    Json::Array rows;
-    for (const Json& row : rows_) {
-        rows.push_back(Json::object());
-        for (const auto& column : columns)
-            if (const Json* value = row.find(column); value && !value->is_null())
-                rows.back().set(column, *value);
-    }
-    return rows;
 }
 
 }  // namespace tables

@@ -2,6 +2,7 @@
 #pragma once
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,6 +15,8 @@
 #include "csv/table.hpp"
 #include "registers/collection_description.hpp"
 #include "sheets/xlsx_writer.hpp"
+#include "tables/exports/scratch_rows.hpp"
+#include "tables/private_file.hpp"
 
 namespace tables {
 
@@ -31,15 +34,19 @@ std::optional<base::Json> find_files_cell(const base::Json& value);
 
 /// The cells of an export, from the command or from the web application.
 struct ExportSheet {
-    std::string name;        // of the collection
-    base::Json::Array rows;  // lists of the same length; the first one is the header
+    std::string name;  // of the collection
+    ScratchRows rows;  // lists of the same length; the first one is the header
     std::vector<sheets::NumberColumn> numbers = {};
 
     [[nodiscard]] std::vector<std::string> header() const;
     [[nodiscard]] std::string write_csv(char separator, csv::Formulas formulas) const;
-    /// Returns the bytes of an .xlsx file, which has `second` too unless it is null.  Throws
-    /// RefusedError at a limit of Excel.
-    [[nodiscard]] std::string write_xlsx(const ExportSheet* second = nullptr) const;
+    /// Each piece has whole rows.
+    void write_csv(char separator, csv::Formulas formulas, const ByteSink& sink) const;
+    /// Writes a list with an object for each row.
+    void write_json(const ByteSink& sink) const;
+    /// Writes an .xlsx file, which has `second` too unless it is null.  At a limit of Excel, it
+    /// throws RefusedError and writes nothing.
+    void write_xlsx(const ByteSink& sink, const ExportSheet* second = nullptr) const;
     /// Returns the headers of the columns that have such a cell.
     [[nodiscard]] std::vector<std::string> find_columns(bool (*matches)(std::string_view)) const;
 };
@@ -54,15 +61,11 @@ class ExportTable {
           entry_{std::move(entry)},
           description_{registers::CollectionDescription::parse(entry_)} {}
     void add(const client::ListedRecord& record);
-    [[nodiscard]] bool has_erased_cells() const { return !erased_.empty(); }
+    [[nodiscard]] bool has_erased_cells() const { return has_erased_cells_; }
     /// Notes that a cell counts as erased if it is empty.
-    void mark_erased(const std::string& key, const std::string& column) {
-        erased_.emplace(key, column);
-    }
+    void mark_erased(const std::string& key, const std::string& column);
     /// Notes that a cell is not erased, but merely empty.
-    void mark_emptied(const std::string& key, const std::string& column) {
-        erased_.erase({key, column});
-    }
+    void mark_emptied(const std::string& key, const std::string& column);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
 
@@ -83,7 +86,6 @@ class ExportTable {
     /// for an unknown column, and RefusedError for one that the user may not read.
     [[nodiscard]] std::vector<std::string> choose_columns(std::vector<std::string> wanted) const;
     [[nodiscard]] ExportSheet to_sheet(const std::vector<std::string>& columns) const;
-    [[nodiscard]] base::Json to_json(const std::vector<std::string>& columns) const;
     [[nodiscard]] const registers::CollectionDescription& description() const {
         return description_;
     }
@@ -99,15 +101,18 @@ class ExportTable {
   private:
     /// Whether the value is from before a change of type, and the present type cannot read it.
     [[nodiscard]] bool is_misfit(const base::Json& row, const std::string& column) const;
+    [[nodiscard]] bool is_erased(const base::Json& row, const std::string& column) const;
     void check_column(const std::string& name) const;
-    void add_cells(const std::string& column, const base::Json& value);
+    void add_cells(base::Json& row, const std::string& column, const base::Json& value);
 
     client::ListedCollection collection_;
     base::Json entry_;
     registers::CollectionDescription description_;
     /// Objects whose members are the columns.  A private value that is not known is null.
-    std::vector<base::Json> rows_;
-    std::set<std::pair<std::string, std::string>> erased_;  // key and column
+    ScratchRows rows_;
+    /// By key and column: whether a cell is erased, where its row does not show that rightly.
+    std::map<std::pair<std::string, std::string>, bool> marks_;
+    bool has_erased_cells_ = false;
     std::set<std::string> columns_;
     std::set<std::string> unreadable_columns_;
     bool has_private_values_ = false;

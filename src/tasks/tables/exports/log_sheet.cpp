@@ -102,18 +102,16 @@ LogEntry LogWording::describe(const Json& change) {
 
 LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelection& selection,
                         LogWording& wording, const ExportLimit& limit) {
-    LogSheet log{{"changes", Json::Array(1)}};
+    LogSheet log{{"changes", ScratchRows{Json::Array(1)}}};
     auto& rows = log.sheet.rows;
     ColumnJoiner columns{node};
     Json::Array waiting;
-    std::size_t bytes = 0;
     const auto add_waiting = [&](lang::UtcOffset zone) {
         wording.prepare(waiting);
         for (const auto& change : std::exchange(waiting, {}))
-            for (auto& row : make_log_rows(change, zone, wording)) {
-                bytes += base::write_json(row).size();
-                limit.check(rows.size() * row.array()->size(), bytes);
-                rows.push_back(std::move(row));
+            for (const auto& row : make_log_rows(change, zone, wording)) {
+                rows.add(row);
+                limit.check((rows.size() - 1) * row.array()->size(), rows.count_bytes());
             }
     };
     log.summary =
@@ -123,7 +121,7 @@ LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelecti
             if (waiting.size() == kChangesPreparedTogether) add_waiting(zone);
         });
     add_waiting(log.summary.zone);
-    rows.front() = make_log_header(log.summary.zone, wording);
+    rows.replace(0, make_log_header(log.summary.zone, wording));
     return log;
 }
 

@@ -112,7 +112,8 @@ class TotalsSheet {
   public:
     TotalsSheet(std::string collection, const api::Totals& totals, const ReportLayout& layout,
                 const registers::CollectionDescription& description)
-        : sheet_{std::move(collection), Json::Array(totals.groups.size() + 2, Json::Array{})},
+        : sheet_{std::move(collection), {}},
+          rows_(totals.groups.size() + 2, Json::Array{}),
           layout_{layout},
           words_{kTotalsWords.at(layout.language == "de" ? 1 : 0)} {
         for (const auto& group : totals.groups) groups_.push_back(&group);
@@ -131,18 +132,21 @@ class TotalsSheet {
 
     /// Sets `has_private_titles` if it adds such titles.
     ExportSheet finish(const client::Node& node, bool& has_private_titles) && {
+        sheet_.rows = ScratchRows{rows_};
         if (layout_.language && add_labels(sheet_, node, *layout_.language, layout_.at))
             has_private_titles = true;
+        for (std::size_t i = 0; i < rows_.size(); ++i) rows_[i] = sheet_.rows.read(i);
         // The titles of references may have become a new first column.
-        auto& header = *sheet_.rows.front().array();
+        auto& header = *rows_.front().array();
         auto cell = header.rbegin();
         for (auto note = notes_.rbegin(); note != notes_.rend() && cell != header.rend();
              ++note, ++cell)
             if (!note->empty()) *cell = fmt::format("{} ({})", write_cell(*cell), *note);
         for (std::size_t i = 0; i < groups_.size(); ++i)
             if (groups_[i]->value.is_null())
-                sheet_.rows[i + 1].array()->front() =
+                rows_[i + 1].array()->front() =
                     i + 1 == groups_.size() ? words_.total : words_.empty;
+        sheet_.rows = ScratchRows{rows_};
         // No collection has parentheses in its name, so the two sheets never have the same one.
         sheet_.name = fmt::format("{} ({:.22})", words_.sheet, sheet_.name);
         return std::move(sheet_);
@@ -152,9 +156,9 @@ class TotalsSheet {
     /// `note` will follow the label of the member.
     void add_column(const std::string& member, const std::string& note,
                     const registers::MemberType& type, const auto& read) {
-        sheet_.rows[0].array()->emplace_back(member);
+        rows_[0].array()->emplace_back(member);
         for (std::size_t i = 0; i < groups_.size(); ++i)
-            sheet_.rows[i + 1].array()->emplace_back(read(*groups_[i]));
+            rows_[i + 1].array()->emplace_back(read(*groups_[i]));
         sheet_.numbers.push_back(make_number_column(type));
         notes_.push_back(note);
     }
@@ -180,6 +184,7 @@ class TotalsSheet {
     }
 
     ExportSheet sheet_;
+    Json::Array rows_;  // until `finish`
     const ReportLayout& layout_;
     const TotalsWords& words_;
     std::vector<const api::GroupTotals*> groups_;

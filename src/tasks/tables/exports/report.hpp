@@ -34,8 +34,8 @@ struct Report {
     bool has_private_values = false;
 
     /// Throws RefusedError at a limit of Excel.
-    [[nodiscard]] std::string write_xlsx() const {
-        return rows.write_xlsx(totals ? &*totals : nullptr);
+    void write_xlsx(const ByteSink& sink) const {
+        rows.write_xlsx(sink, totals ? &*totals : nullptr);
     }
 };
 

@@ -8,11 +8,10 @@
 #include "client/client.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/private_values.hpp"
+#include "client/submitting/repeated_values.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
-#include "registers/reader_sources.hpp"
 #include "registers/schema.hpp"
-#include "tables/record_comparison.hpp"
 
 namespace tables {
 
@@ -39,7 +38,9 @@ const Json& find_record_schema(const ArgumentFields& fields) {
 
 /// An update keeps such a member if its action lacks it.
 bool holds_private_values(const Json& schema) {
-    return base::write_json(schema).contains(R"("...":{)");
+    return schema.find("...") != nullptr ||
+           std::ranges::any_of(loose::members_or_none(schema), holds_private_values,
+                               &base::JsonMember::value);
 }
 
 bool is_unknown_or_erased(const Json& value) {
@@ -119,15 +120,6 @@ void clear_replaced_values(const ArgumentFields& update, const Json& current,
     }
 }
 
-bool changes_readers(const ArgumentFields& update, const Json& current, const Json& action) {
-    const auto sources = registers::read_reader_sources(update.schema().document());
-    return std::ranges::any_of(sources, [&](const registers::ReaderSource& source) {
-        const auto member = source.argument.substr(source.argument.find('.') + 1);
-        return source.argument.contains('.') && registers::find_argument(action, source.argument) !=
-                                                    registers::find_argument(current, member);
-    });
-}
-
 /// A value has the readers of the call that has brought it, so new readers need it again.
 void repeat_private_values(const ArgumentFields& update, const Json& current, Json& action) {
     auto record = member_of(action, kRecordArgument);
@@ -138,24 +130,6 @@ void repeat_private_values(const ArgumentFields& update, const Json& current, Js
             record.find(name) == nullptr && std::ranges::count(removed, name) == 0)
             record.set(name, *stored);
     action.set(kRecordArgument, std::move(record));
-}
-
-/// The values that the action replaces decide, or else all private values of the record.
-void keep_readers(const Json& current, Json& action) {
-    auto members = loose::members_or_none(current, contract::kReadersArgument);
-    const auto stays = [&](const base::JsonMember& member) {
-        return member_of(action, kRecordArgument).find(member.name) == nullptr;
-    };
-    if (!std::ranges::all_of(members, stays)) std::erase_if(members, stays);
-    if (members.empty()) return;
-    auto readers = loose::items_or_none(members.front().value);
-    std::erase_if(readers, [&](const Json& id) {
-        return id == loose::member_or_null(current, "owner") ||
-               std::ranges::any_of(members, [&](const base::JsonMember& member) {
-                   return std::ranges::count(loose::items_or_none(member.value), id) == 0;
-               });
-    });
-    if (!readers.empty()) action.set(contract::kReadersArgument, std::move(readers));
 }
 
 }  // namespace
@@ -175,34 +149,27 @@ ArgumentFields require_only_key(const ArgumentFields& fields) {
     return {fields.action(), require_only(fields.schema().document(), paths), description};
 }
 
-std::string find_record_key(const ArgumentFields& fields, const Json& action) {
-    Json::Array parts;
-    for (const auto& name : fields.description().key()) {
-        const Json* part = member_of(action, kRecordArgument).find(name);
-        if (part == nullptr) return {};
-        parts.push_back(*part);
-    }
-    return parts.size() == 1 ? write_cell(parts.front()) : contract::key_of_parts(parts);
-}
-
-std::map<std::string, Json> read_current_records(RecordReader& reader,
-                                                 const std::vector<std::string>& keys) {
-    std::map<std::string, Json> records;
-    RecordSelection selection;
-    std::ranges::copy_if(keys, std::back_inserter(selection.keys), contract::is_record_key);
+std::map<std::string, ListedRecord> read_records_by_key(RecordReader& reader,
+                                                        RecordSelection selection) {
+    std::map<std::string, ListedRecord> records;
+    std::erase_if(selection.keys, [](const auto& key) { return !contract::is_record_key(key); });
     if (selection.keys.empty()) return records;
     reader.read(selection, [&records](ListedRecord record) {
-        for (const auto& [name, stored] : members_of(record.stored))
-            if (member_of(record.value, name).find("...") != nullptr)
-                record.value.set(name, stored);
-        auto readers = Json::object();
-        for (const auto& [name, ids] : record.readers)
-            readers.set(name, Json::Array(ids.begin(), ids.end()));
-        if (!record.readers.empty())
-            record.value.set(contract::kReadersArgument, std::move(readers));
-        records.emplace(std::move(record.key), std::move(record.value));
+        auto& place = records[record.key];
+        place = std::move(record);
     });
     return records;
+}
+
+Json describe_current_record(const ListedRecord& record) {
+    auto current = record.value;
+    for (const auto& [name, stored] : members_of(record.stored))
+        if (member_of(current, name).find("...") != nullptr) current.set(name, stored);
+    auto readers = Json::object();
+    for (const auto& [name, ids] : record.readers)
+        readers.set(name, Json::Array(ids.begin(), ids.end()));
+    if (!record.readers.empty()) current.set(contract::kReadersArgument, std::move(readers));
+    return current;
 }
 
 std::expected<Correction, std::string> make_correction(const ArgumentFields& update,
@@ -216,7 +183,8 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
         action.set(kRevisionArgument, *revision);
     for (const auto& field : update.fields()) {
         if (const Json* value = find_given_value(field, given)) {
-            field.set_in(action, *value);
+            if (const Json* old = field.find_in(action); old == nullptr || *old != *value)
+                field.set_in(action, *value);
             continue;
         }
         if (blank.contains(field.path) && takes_files(field)) {
@@ -236,10 +204,8 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
         else
             erase_nested_member(action, field.steps);
     }
-    if (changes_readers(update, current, action))
-        repeat_private_values(update, current, action);
-    else if (contract::has_readers_argument(update.schema().document()))
-        keep_readers(current, action);
+    if (changes_readers(update, current, action)) repeat_private_values(update, current, action);
+    keep_readers(update, current, action);
     for (const auto& field : update.fields())
         if (const Json* value = field.find_in(action); value != nullptr && has_digests(*value))
             return std::unexpected{field.path + " is private, and you cannot read it. So a " +
@@ -248,6 +214,28 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
     clear_replaced_values(update, current, blank, action);
     auto after = predict_record(update, current, member_of(action, kRecordArgument));
     return Correction{std::move(action), std::move(after)};
+}
+
+/// The values that the action replaces decide, or else all private values of the record.
+void keep_readers(const ArgumentFields& update, const Json& current, Json& action) {
+    if (!contract::has_readers_argument(update.schema().document()) ||
+        changes_readers(update, current, action))
+        return;
+    action.erase(contract::kReadersArgument);
+    auto members = loose::members_or_none(current, contract::kReadersArgument);
+    const auto stays = [&](const base::JsonMember& member) {
+        return member_of(action, kRecordArgument).find(member.name) == nullptr;
+    };
+    if (!std::ranges::all_of(members, stays)) std::erase_if(members, stays);
+    if (members.empty()) return;
+    auto readers = loose::items_or_none(members.front().value);
+    std::erase_if(readers, [&](const Json& id) {
+        return id == loose::member_or_null(current, "owner") ||
+               std::ranges::any_of(members, [&](const base::JsonMember& member) {
+                   return std::ranges::count(loose::items_or_none(member.value), id) == 0;
+               });
+    });
+    if (!readers.empty()) action.set(contract::kReadersArgument, std::move(readers));
 }
 
 }  // namespace tables

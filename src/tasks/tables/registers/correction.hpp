@@ -6,7 +6,6 @@
 #include <map>
 #include <set>
 #include <string>
-#include <vector>
 
 #include "client/argument_fields.hpp"
 #include "client/records.hpp"
@@ -17,15 +16,14 @@ namespace tables {
 /// fields of any other action as they are.
 client::ArgumentFields require_only_key(const client::ArgumentFields& fields);
 
-/// Returns the key of the record in a generated `create` or `update`.  It is empty if the contract
-/// is to give a running number.
-std::string find_record_key(const client::ArgumentFields& fields, const base::Json& action);
+/// Returns those of the selected keys that have a record.
+std::map<std::string, client::ListedRecord> read_records_by_key(client::RecordReader& reader,
+                                                                client::RecordSelection selection);
 
-/// Returns those of the records that exist, by key.  A private value is in plain, a digest if the
+/// Returns the record as `make_correction` takes it.  A private value is in plain, a digest if the
 /// reader cannot show it, or `[]` if it was erased.  A record with restricted values also gets
 /// the member `@readers`, which has their readers by member.
-std::map<std::string, base::Json> read_current_records(client::RecordReader& reader,
-                                                       const std::vector<std::string>& keys);
+base::Json describe_current_record(const client::ListedRecord& record);
 
 /// Returns null if the cell of the field was empty.  For a private field, such a cell has become
 /// `[]`, which must not erase anything.
@@ -44,5 +42,9 @@ std::expected<Correction, std::string> make_correction(const client::ArgumentFie
                                                        const base::Json& current,
                                                        const base::Json& given,
                                                        const std::set<std::string>& blank);
+
+/// Gives the private values of a correction the readers of those that they replace.
+void keep_readers(const client::ArgumentFields& update, const base::Json& current,
+                  base::Json& action);
 
 }  // namespace tables

@@ -6,6 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "client/files/local_file.hpp"
+#include "client/submitting/repeated_values.hpp"
 #include "lang/compiler.hpp"
 #include "registers/examples.hpp"
 #include "tables/import_file.hpp"

@@ -60,7 +60,7 @@ std::vector<OutdatedRecord> read_outdated_records(RecordReader& reader,
 std::vector<ImportRow> try_recomputing(DryRunner& runner, std::span<const OutdatedRecord> records) {
     Json::Array actions;
     for (const auto& record : records) actions.push_back(record.action);
-    const auto effects = runner.run(actions);
+    const auto effects = runner.run_sealed(actions);
     std::vector<ImportRow> rows(records.size());
     for (std::size_t i = 0; i < rows.size(); ++i) {
         rows[i].action = std::move(actions[i]);

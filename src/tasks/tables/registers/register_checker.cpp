@@ -1,11 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/registers/register_checker.hpp"
 
+#include <utility>
+
 #include "base/loose_json.hpp"
+#include "client/errors.hpp"
+#include "client/submitting/repeated_values.hpp"
 #include "tables/registers/computed_columns.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/row_order.hpp"
 #include "tables/registers/row_sealer.hpp"
+#include "tables/row_safeguards.hpp"
 
 namespace tables {
 
@@ -22,14 +27,31 @@ ArgumentFields request_update_fields(const Node& node, const ArgumentFields& fie
 
 }  // namespace
 
-RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns, const Node& node)
-    : runner_{runner}, columns_{columns}, update_{request_update_fields(node, columns.fields())} {}
+RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns, const Node& node,
+                                 std::set<std::string> readers)
+    : runner_{runner},
+      columns_{columns},
+      update_{request_update_fields(node, columns.fields())},
+      readers_{std::move(readers)},
+      paths_{columns.paths().begin(), columns.paths().end()},
+      description_{runner.describe(columns.fields().description().collection())} {}
+
+std::map<std::string, ListedRecord> RegisterChecker::read_records(
+    const std::vector<std::string>& keys) {
+    auto& reader = runner_.reader(columns_.fields().description().collection());
+    try {
+        return read_records_by_key(reader, {.keys = keys, .with_earlier = has_earlier_versions_});
+    } catch (const RefusedError&) {
+        if (!std::exchange(has_earlier_versions_, false)) throw;
+        return read_records(keys);
+    }
+}
 
 void RegisterChecker::check(const RowList& rows) {
     const auto& collection = columns_.fields().description().collection();
     std::vector<std::string> keys;
     for (const auto* row : rows) keys.push_back(find_record_key(columns_.fields(), row->action));
-    const auto records = read_current_records(runner_.reader(collection), keys);
+    const auto records = read_records(keys);
     RowList unsaved;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         auto& row = *rows[i];
@@ -76,9 +98,9 @@ void RegisterChecker::check_new(ImportRow& row) const {
     if (const auto mistake = columns_.fields().find_mistake(row.action)) refuse(row, *mistake);
 }
 
-void RegisterChecker::compare(ImportRow& row, const Json& current) const {
-    const auto& paths = columns_.paths();
-    auto correction = make_correction(update_, current, row.action, {paths.begin(), paths.end()});
+void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const {
+    const auto current = describe_current_record(record);
+    auto correction = make_correction(update_, current, row.action, paths_);
     if (!correction) return refuse(row, correction.error());
     warn_of_emptied_cells(row, current);
     auto difference = compare_records(current, correction->after, correction->after);
@@ -95,8 +117,11 @@ void RegisterChecker::compare(ImportRow& row, const Json& current) const {
                                "corrections. The row changes " + difference.members + '.');
     row.set_status(RowStatus::corrected, "changes " + difference.members);
     row.action = std::move(correction->action);
+    omit_repeated_values(update_, record, readers_, row.action);
+    keep_readers(update_, current, row.action);
     row.empty_field.clear();
     row.changes = std::move(difference.changes);
+    note_versions(record, description_, row);
     row.only_assigns = difference.is_certain;
     row.restores_erased = restores_erased_value(current, correction->after);
 }

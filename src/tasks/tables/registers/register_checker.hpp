@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <map>
+#include <set>
 #include <string>
+#include <vector>
 
 #include "client/node.hpp"
 #include "tables/columns.hpp"
@@ -12,16 +15,18 @@ namespace tables {
 /// record a row means, so it compares first, and needs a dry run only for what would change.
 class RegisterChecker {
   public:
-    /// `node` is that of the runner.
-    RegisterChecker(DryRunner& runner, const ImportColumns& columns, const client::Node& node);
+    /// `node` is that of the runner.  `readers` is for client::omit_repeated_values.
+    RegisterChecker(DryRunner& runner, const ImportColumns& columns, const client::Node& node,
+                    std::set<std::string> readers);
 
     /// Checks a part of the rows.  Requires: they are sorted by level.
     void check(const RowList& rows);
 
   private:
+    std::map<std::string, client::ListedRecord> read_records(const std::vector<std::string>& keys);
     void try_rows(const RowList& rows);
     void check_new(ImportRow& row) const;
-    void compare(ImportRow& row, const base::Json& current) const;
+    void compare(ImportRow& row, const client::ListedRecord& record) const;
     /// Finds the cell that the text is about.
     void warn_of_emptied_cells(ImportRow& row, const base::Json& current) const;
     void refuse(ImportRow& row, const std::string& why) const;
@@ -29,6 +34,10 @@ class RegisterChecker {
     DryRunner& runner_;
     const ImportColumns& columns_;
     client::ArgumentFields update_;  // those of `create` if the collection has no `update`
+    std::set<std::string> readers_;
+    std::set<std::string> paths_;  // of the fields that have a column
+    registers::CollectionDescription description_;
+    bool has_earlier_versions_ = true;  // the node can add them to a list
 };
 
 }  // namespace tables

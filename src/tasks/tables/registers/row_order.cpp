@@ -9,6 +9,7 @@
 
 #include "client/client.hpp"
 #include "client/normal_texts.hpp"
+#include "client/submitting/repeated_values.hpp"
 #include "registers/types/value_type.hpp"
 #include "tables/registers/correction.hpp"
 

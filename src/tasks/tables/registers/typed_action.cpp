@@ -9,6 +9,7 @@
 #include "client/organisations/party_names.hpp"
 #include "client/records.hpp"
 #include "client/sealing.hpp"
+#include "client/submitting/repeated_values.hpp"
 #include "jose/jws.hpp"
 #include "ledger/actions.hpp"
 #include "log/notes.hpp"
@@ -22,6 +23,10 @@ using namespace client;
 using base::Json;
 
 namespace {
+
+bool is_private_value(const ArgumentField& field) {
+    return field.is_private && !takes_files(field);
+}
 
 /// No preview follows, so a name must be exact.  Throws RefusedError.
 std::string identify_typed_party(const ArgumentField& field, const std::string& text,
@@ -60,7 +65,8 @@ Json read_named_action(const Node& node, const std::string& name,
     for (auto& [path, text] : files.replace_paths(fields, texts)) {
         const auto* field = fields.find(path);
         if (field && update && text.empty() && !field->is_required) {
-            if ((field->is_private && !takes_files(*field)) || field->about.is_always_stored)
+            if ((is_private_value(*field) && field->steps.size() != 2) ||
+                field->about.is_always_stored)
                 refuse_arguments(name, path + " cannot be removed by an update. Give it a value, " +
                                            "or leave it out.");
             update->blank.insert(field->path);
@@ -85,12 +91,20 @@ Json complete_update(const Node& node, jose::Signer& signer, const PartialUpdate
     const auto& collection = update.fields.description().collection();
     RecordReader reader{node, request_collection(node, collection), &signer};
     const auto key = find_record_key(update.fields, given);
-    const auto records = read_current_records(reader, {key});
+    const auto records = read_records_by_key(reader, {.keys = {key}});
     if (!records.contains(key))
         throw RefusedError{"There is no record " + base::quote_json(key) + " in " + collection +
                            ". `jotchain state " + collection + "` lists its records."};
-    auto correction = make_correction(update.fields, records.at(key), given, update.blank);
+    auto current = describe_current_record(records.at(key));
+    // An empty cell of an import keeps a private value, but FIELD= empties it.
+    std::vector<const ArgumentField*> emptied;
+    for (const auto& field : update.fields.fields())
+        if (update.blank.contains(field.path) && is_private_value(field) &&
+            current.erase(field.short_path()))
+            emptied.push_back(&field);
+    auto correction = make_correction(update.fields, current, given, update.blank);
     if (!correction) refuse_arguments(update.fields.action(), correction.error());
+    for (const auto* field : emptied) field->set_in(correction->action, Json::Array{});
     return std::move(correction->action);
 }
 
