@@ -13,7 +13,7 @@ namespace chain_store {
 /// The decoded blocks that were read last.  Any thread may call it.
 class BlockCache {
   public:
-    /// Counts the stored bytes of the blocks.  Decoded, they need a few times as much.
+    /// Counts the encoded bytes of the blocks.  Decoded, they need a few times as much.
     static constexpr std::uint64_t kBytesMax = 8 << 20;
     static constexpr std::size_t kBlocksMax = 64;
 

@@ -5,12 +5,14 @@
 #include <array>
 #include <bit>
 #include <concepts>
+#include <iterator>
 #include <map>
 #include <tuple>
 #include <type_traits>
 #include <utility>
 
 #include "contract/contract.hpp"
+#include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
 
 namespace chain_store {
@@ -57,9 +59,9 @@ auto stored_members(MaybeConst<chain::BlockBody> auto& body) {
 auto stored_members(MaybeConst<ledger::Receipt> auto& receipt) {
     auto& [id, status, gas, action, pc, message, trap, events, digests, changes, sender,
            first_action, actions, has_read_block, authorship, trails] = receipt;
-    // Only the pool needs has_read_block.
-    return std::tie(id.hash, status, gas, action, pc, message, trap, events, digests, changes,
-                    sender.hash, first_action, actions, authorship, trails);
+    // Only the pool needs has_read_block.  The digests follow, because they refer to the changes.
+    return std::tie(id.hash, status, gas, action, pc, message, trap, events, changes, sender.hash,
+                    first_action, actions, authorship, trails);
 }
 auto stored_members(MaybeConst<ledger::Authorship> auto& authorship) {
     auto& [actions, proposer, approvals, secret] = authorship;
@@ -83,7 +85,7 @@ auto stored_members(MaybeConst<contract::Event> auto& event) {
 }
 auto stored_members(MaybeConst<ledger::DigestChange> auto& change) {
     auto& [kind, record, digest, from, member] = change;
-    return std::tie(kind, record, digest, from, member);
+    return std::tie(kind, record, from, member);  // the digest follows
 }
 auto stored_members(MaybeConst<ledger::RecordKey> auto& record) {
     auto& [collection, key] = record;
@@ -94,6 +96,15 @@ auto stored_members(MaybeConst<base::WalletId> auto& id) { return std::tie(id.ha
 auto stored_members(MaybeConst<base::TorrentId> auto& id) { return std::tie(id.hash); }
 
 using ParamNumbers = std::array<std::int64_t, 18>;
+
+/// Returns the digests in the records that a transaction has written, in order.
+std::vector<std::string_view> list_written_digests(const ledger::Receipt& receipt) {
+    std::vector<std::string_view> digests;
+    for (const auto& [record, text] : receipt.changes)
+        if (text) std::ranges::copy(contract::find_digests(*text), std::back_inserter(digests));
+    std::ranges::sort(digests);
+    return digests;
+}
 
 class MemberEncoder {
   public:
@@ -114,8 +125,24 @@ class MemberEncoder {
         if constexpr (std::is_scalar_v<T>)
             put_number(static_cast<std::uint64_t>(value));
         else
-            std::apply([this](const auto&... member) { (this->put(member), ...); },
-                       stored_members(value));
+            put_members(value);
+    }
+    void put_members(const auto& value) {
+        std::apply([this](const auto&... member) { (this->put(member), ...); },
+                   stored_members(value));
+    }
+    /// A digest is its number among the written ones, from 1, or 0 and its text.
+    void put(const ledger::Receipt& receipt) {
+        put_members(receipt);
+        put(receipt.digests);
+        if (receipt.digests.empty()) return;
+        const auto written = list_written_digests(receipt);
+        for (const auto& change : receipt.digests) {
+            const auto found = std::ranges::lower_bound(written, std::string_view{change.digest});
+            const bool is_written = found != written.end() && *found == change.digest;
+            put(is_written ? found - written.begin() + 1 : 0);
+            if (!is_written) put(change.digest);
+        }
     }
     template <class T>
     void put(const std::optional<T>& value) {
@@ -202,8 +229,22 @@ class MemberDecoder {
         if constexpr (std::is_scalar_v<T>)
             value = static_cast<T>(next_number());
         else
-            std::apply([this](auto&... member) { (this->get(member), ...); },
-                       stored_members(value));
+            get_members(value);
+    }
+    void get_members(auto& value) {
+        std::apply([this](auto&... member) { (this->get(member), ...); }, stored_members(value));
+    }
+    void get(ledger::Receipt& receipt) {
+        get_members(receipt);
+        get(receipt.digests);
+        if (receipt.digests.empty()) return;
+        const auto written = list_written_digests(receipt);
+        for (auto& change : receipt.digests) {
+            if (const auto number = next_number(); number > written.size())
+                has_failed_ = true;
+            else
+                change.digest = number == 0 ? next_text() : written[number - 1];
+        }
     }
     template <class T>
     void get(std::optional<T>& value) {

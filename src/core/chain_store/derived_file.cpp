@@ -53,11 +53,17 @@ std::string DerivedFile::read(const FileRange& range) const {
     return std::move(*bytes);
 }
 
-std::string DerivedFile::read_with_sum(std::uint64_t offset, std::uint64_t count) const {
-    auto bytes = read_all_or_nothing(*file_, offset, count + sizeof(ShortSum));
-    if (!bytes || !ends_with_sum(*bytes)) throw_damage();
-    bytes->resize(count);
+std::string DerivedFile::read_unchecked(std::uint64_t offset, std::uint64_t count) const {
+    auto bytes = read_all_or_nothing(*file_, offset, count);
+    if (!bytes) throw_damage();
     return std::move(*bytes);
+}
+
+std::string DerivedFile::read_with_sum(std::uint64_t offset, std::uint64_t count) const {
+    auto bytes = read_unchecked(offset, count + sizeof(ShortSum));
+    if (!ends_with_sum(bytes)) throw_damage();
+    bytes.resize(count);
+    return bytes;
 }
 
 std::string DerivedFile::read_whole() const {

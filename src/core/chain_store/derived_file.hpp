@@ -81,6 +81,8 @@ class DerivedFile {
 
     [[nodiscard]] std::uint64_t size() const { return file_->size(); }
     [[nodiscard]] std::string read(const FileRange& range) const;
+    /// For a caller that has a checksum of its own.
+    [[nodiscard]] std::string read_unchecked(std::uint64_t offset, std::uint64_t count) const;
     /// Reads `count` bytes that are followed by their checksum.
     [[nodiscard]] std::string read_with_sum(std::uint64_t offset, std::uint64_t count) const;
     /// Reads a file that ends with the checksum of all other bytes.

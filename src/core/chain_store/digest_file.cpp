@@ -1,21 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "chain_store/digest_file.hpp"
 
+#include <string>
 #include <utility>
+#include <vector>
 
 namespace chain_store {
 
 namespace {
 
-/// These take 3 MiB of memory.
+/// These take 2 MiB of memory.
 constexpr std::size_t kUnsavedDigestsMax = 16'384;
 
 /// Says where an entry is in the file.
 struct DigestPlace {
     std::uint64_t offset = 0;
-    std::uint32_t size = 0;
-    std::uint32_t is_value = 0;
-    ShortSum sum = 0;
+    std::uint32_t size_and_kind = 0;  // twice the size, plus 1 for a value
+    std::uint32_t sum = 0;
+
+    static DigestPlace describe(std::uint64_t at, std::string_view entry, bool has_value) {
+        return {at, static_cast<std::uint32_t>((2 * entry.size()) + (has_value ? 1 : 0)),
+                static_cast<std::uint32_t>(short_sum(entry))};
+    }
+    [[nodiscard]] std::uint32_t size() const { return size_and_kind / 2; }
+    [[nodiscard]] bool is_value() const { return size_and_kind % 2 == 1; }
+    bool operator==(const DigestPlace&) const = default;
 };
 
 class CommittedDigests final : public ledger::SavedDigests {
@@ -27,7 +36,10 @@ class CommittedDigests final : public ledger::SavedDigests {
         const auto found = places_.find(key);
         if (found.empty()) return {};
         const auto place = from_raw_bytes<DigestPlace>(found);
-        return file_->read({place.offset, place.size, place.sum});
+        auto entry = file_->read_unchecked(place.offset, place.size());
+        if (DigestPlace::describe(place.offset, entry, place.is_value()) != place)
+            file_->throw_damage();
+        return entry;
     }
     [[nodiscard]] std::vector<ledger::ValueId> list_values(const ledger::ValueId& from,
                                                            std::size_t max) const override {
@@ -35,8 +47,7 @@ class CommittedDigests final : public ledger::SavedDigests {
         for (hash_index::Cursor cursor{places_, from.hash}; ids.size() < max;) {
             const auto entry = cursor.next();
             if (!entry) break;
-            if (from_raw_bytes<DigestPlace>(entry->value).is_value != 0)
-                ids.push_back({entry->key});
+            if (from_raw_bytes<DigestPlace>(entry->value).is_value()) ids.push_back({entry->key});
         }
         return ids;
     }
@@ -66,13 +77,13 @@ void DigestFile::commit(std::uint64_t size) {
         const auto head = file_->read_with_sum(indexed_bytes_, sizeof(std::uint64_t));
         const auto begin = indexed_bytes_ + head.size() + sizeof(ShortSum);
         const auto entries = file_->read_with_sum(begin, from_raw_bytes<std::uint64_t>(head));
-        ledger::DigestIndex::for_each_entry(
-            entries, [&](const base::Hash& key, std::string_view entry, bool is_value) {
-                const DigestPlace place{
-                    begin + static_cast<std::uint64_t>(entry.data() - entries.data()),
-                    static_cast<std::uint32_t>(entry.size()), is_value ? 1U : 0U, short_sum(entry)};
-                index_.put(key, raw_bytes(place));
-            });
+        ledger::LayeredMap::Entries places;
+        ledger::DigestIndex::for_each_entry(entries, [&](const base::Hash& key,
+                                                         std::string_view entry, bool is_value) {
+            const auto offset = begin + static_cast<std::uint64_t>(entry.data() - entries.data());
+            places.emplace_back(key, raw_bytes(DigestPlace::describe(offset, entry, is_value)));
+        });
+        index_.put_all(std::move(places));
         indexed_bytes_ = begin + entries.size() + sizeof(ShortSum);
         if (index_.unsaved() >= kUnsavedDigestsMax) index_.save(raw_bytes(indexed_bytes_));
     }

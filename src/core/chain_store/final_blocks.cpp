@@ -5,6 +5,7 @@
 #include <ranges>
 #include <utility>
 
+#include "archive/deflate.hpp"
 #include "base/assert.hpp"
 #include "chain_store/block_encoding.hpp"
 
@@ -19,6 +20,17 @@ constexpr std::string_view kEarlierName = "earlier";
 // A start reads this much, so that clients that have waited during a restart find their entries.
 constexpr std::int64_t kRestoredBlocksMax = 1'024;
 constexpr std::uint64_t kRestoredBytesMax = 4 << 20;
+
+/// Returns the encoded results of a block, or their shorter form in DEFLATE.  Packing pays only for
+/// many records with private values, whose digests make them several times as large as others.
+std::string pack_results(const chain::ExecutedBlock& block, std::string results) {
+    constexpr std::size_t kPackedDigestsMin = 64;
+    std::size_t digests = 0;
+    for (const auto& receipt : block.receipts) digests += receipt.digests.size();
+    if (digests < kPackedDigestsMin) return results;
+    auto packed = archive::Deflater{}.pack(results, true);
+    return packed.size() < results.size() ? std::move(packed) : std::move(results);
+}
 
 }  // namespace
 
@@ -57,7 +69,9 @@ void FinalBlocks::append(const chain::ExecutedBlock& block, std::string_view dig
                                 block.segments.is_known && block.segments.complete_id);
     row.next_segment = segments_.growing_number();
     row.summary = receipts_.append(encode_summary(block));
-    row.results = receipts_.append(encode_results(*block.body));
+    auto results = encode_results(*block.body);
+    row.unpacked_bytes = results.size();
+    row.results = receipts_.append(pack_results(block, std::move(results)));
     row.digests = digests_.append(digests);
     index_.append(with_sum(raw_bytes(row)));
 }
@@ -172,7 +186,10 @@ void FinalBlocks::throw_damaged_text(std::int64_t segment) const {
 }
 
 chain::BlockBody FinalBlocks::results_of(const Row& row) const {
-    auto body = decode_results(receipts_.read(row.results));
+    auto results = receipts_.read(row.results);
+    if (std::string_view packed = results; packed.size() < row.unpacked_bytes)
+        results = archive::Inflater{}.unpack(packed, row.unpacked_bytes);
+    auto body = decode_results(results);
     if (!body) receipts_.throw_damage();
     return std::move(*body);
 }
@@ -187,7 +204,7 @@ chain::ExecutedBlock FinalBlocks::block(base::Height height) const {
     auto body = std::make_shared<chain::BlockBody>(results_of(row));
     body->content = std::move(*content);
     chain::ExecutedBlock executed{summary(height), std::move(body)};
-    cache_.add(executed, row.text.size + row.summary.size + row.results.size);
+    cache_.add(executed, row.text.size + row.summary.size + row.unpacked_bytes);
     return executed;
 }
 
@@ -213,7 +230,7 @@ chain::RecentEntries FinalBlocks::read_recent_entries() const {
                                  last.height.value + 1 - kRestoredBlocksMax);
     auto height = last.height.next();
     for (std::uint64_t bytes = 0; height.value > lowest && bytes < kRestoredBytesMax;)
-        bytes += row_at({--height.value}).results.size;
+        bytes += row_at({--height.value}).unpacked_bytes;
     chain::RecentEntries entries{height};
     for (; height <= last.height; height = height.next())
         entries.add(

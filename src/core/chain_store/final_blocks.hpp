@@ -53,11 +53,12 @@ class FinalBlocks {
         base::BlockId id;
         base::Height height;
         std::int64_t segment = 0;
-        std::int64_t next_segment = 0;  // of the next block
-        FileRange text;                 // in the segment
-        FileRange summary;              // in `receipts`
-        FileRange results;              // in `receipts`
-        FileRange digests;              // in `digests`
+        std::int64_t next_segment = 0;     // of the next block
+        FileRange text;                    // in the segment
+        FileRange summary;                 // in `receipts`
+        FileRange results;                 // in `receipts`
+        std::uint64_t unpacked_bytes = 0;  // of the results; they are packed if this is more
+        FileRange digests;                 // in `digests`
     };
     static constexpr std::uint64_t kRowStride = sizeof(Row) + sizeof(ShortSum);
 

@@ -76,13 +76,13 @@ void Index::remove_unused_files() {
 std::string Index::mark() const { return ranges_.empty() ? "" : version_.runs->back()->mark(); }
 
 void Index::put(const base::Hash& key, std::string_view value) {
-    version_.unsaved = version_.unsaved.put(key, std::string{value});
-    ++unsaved_;
+    put_all({{key, std::string{value}}});
 }
 
-void Index::put_all(std::vector<std::pair<base::Hash, std::string>> entries) {
+void Index::put_all(ledger::LayeredMap::Entries entries) {
     unsaved_ += entries.size();
-    version_.unsaved = version_.unsaved.put_all(std::move(entries));
+    version_.unsaved = version_.unsaved.with(
+        std::make_shared<const ledger::LayeredMap::Entries>(std::move(entries)));
 }
 
 void Index::save(std::string_view mark) {

@@ -4,8 +4,8 @@
 // It is a log-structured merge tree.  New entries stay in memory until the owner saves them as a
 // sorted file, a *run*.  When later runs are together three times as large as an earlier one, they
 // are merged with it, so there are about ten runs.  A search skips most of them with their
-// KeyDirectory.  Each save advances the merges by a multiple of its own size, so no call takes
-// long.
+// ledger::KeyDirectory.  Each save advances the merges by a multiple of its own size, so no call
+// takes long.
 //
 // The index has no log of its own.  Its owner has one, and says in a *mark* how far the runs cover
 // it.  A run is named NAME-FIRST-LAST after the numbers of the saves that it contains, so a start
@@ -18,7 +18,6 @@
 #include <list>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "hash_index/version.hpp"
@@ -42,7 +41,7 @@ class Index {
     /// Requires: the value has `value_bytes`, and not only zeros.
     void put(const base::Hash& key, std::string_view value);
     /// Has the effect of `put` for each entry in turn, and is several times as fast.
-    void put_all(std::vector<std::pair<base::Hash, std::string>> entries);
+    void put_all(ledger::LayeredMap::Entries entries);
     void erase(const base::Hash& key) { put(key, {}); }
     /// Writes a run.  If the disk is full, the entries stay in memory for the next call.
     void save(std::string_view mark);

@@ -7,6 +7,7 @@
 namespace hash_index {
 
 using ledger::kPageBytes;
+using ledger::prefix_of;
 
 namespace {
 
@@ -80,7 +81,7 @@ std::uint64_t Run::search(const base::Hash& key) const {
     make_directory_if_due();
     const auto wanted = prefix_of(key);
     auto [begin, end, lowest, highest] =
-        has_directory_ ? directory_->find_range(wanted) : KeyRange{.end = count_};
+        has_directory_ ? directory_->find_range(wanted) : ledger::KeyRange{.end = count_};
     for (int step = 0; begin < end; ++step) {
         const auto share =
             step < kInterpolationsMax && lowest < highest
@@ -90,7 +91,7 @@ std::uint64_t Run::search(const base::Hash& key) const {
         const auto middle = std::min(begin + guess, end - 1);
         const auto found = key_at(middle);
         if (found == key) return middle;
-        if (found < key) {
+        if (ledger::KeyOrder{}(found, key)) {
             begin = middle + 1;
             lowest = prefix_of(found);
         } else {
@@ -113,7 +114,7 @@ void Run::make_directory_if_due() const {
     if (has_directory_ || count_ > kDirectoryKeysMax) return;
     if (searches_++ != 2 * bytes_.size() / kPageBytes) return;
     bytes_.forget_checks();  // The filter of a damaged key would hide its entry.
-    directory_ = std::make_unique<const KeyDirectory>(
+    directory_ = std::make_unique<const ledger::KeyDirectory>(
         count_, [this](std::uint64_t position) { return prefix_of(key_at(position)); });
     has_directory_ = true;
 }

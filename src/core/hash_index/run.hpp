@@ -14,8 +14,8 @@
 
 #include "base/hash.hpp"
 #include "disk/disk.hpp"
-#include "hash_index/key_directory.hpp"
 #include "ledger/checked_bytes.hpp"
+#include "ledger/private_values/key_directory.hpp"
 
 namespace hash_index {
 
@@ -55,7 +55,7 @@ class Run {
     std::string mark_;
     mutable std::atomic<std::uint64_t> searches_{0};  // without a directory
     mutable std::atomic<bool> has_directory_{false};
-    mutable std::unique_ptr<const KeyDirectory> directory_;  // is set once, before the flag
+    mutable std::unique_ptr<const ledger::KeyDirectory> directory_;  // is set once, before the flag
 };
 
 /// Writes PATH.new, and renames it when it is complete.  It cannot continue after an exception.

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "hash_index/run.hpp"
-#include "ledger/trie.hpp"
+#include "ledger/private_values/layered_map.hpp"
 
 namespace hash_index {
 
@@ -15,7 +15,7 @@ using Runs = std::vector<std::shared_ptr<const Run>>;  // the oldest first
 /// The entries of an index at one moment.  It is cheap to copy, and any thread may read it. Reading
 /// throws ledger::DamagedFile.
 struct Version {
-    ledger::Trie<std::string> unsaved = {};  // newer than all runs
+    ledger::LayeredMap unsaved = {};  // newer than all runs
     std::shared_ptr<const Runs> runs = std::make_shared<const Runs>();
 
     /// Returns an empty text if the key has no value.  The text is valid as long as the version.
@@ -39,7 +39,7 @@ class Cursor {
     void advance(std::size_t run);
 
     Version version_;
-    const ledger::Trie<std::string>::Leaf* unsaved_;
+    const ledger::LayeredMap::Entry* unsaved_;
     std::vector<Position> positions_;  // one for each run
 };
 

@@ -53,8 +53,13 @@ class SystemFile final : public disk::File {
     }
 
     [[nodiscard]] std::string read_at(std::uint64_t offset, std::size_t count) const override {
-        const auto end = size();
-        std::string bytes(std::min(count, end - std::min(offset, end)), '\0');
+        // Asking for the size would take as long as a short read itself.
+        constexpr std::size_t kShortReadBytes = 4'096;
+        if (count > kShortReadBytes || offset > INT64_MAX - kShortReadBytes) {
+            const auto end = size();
+            count = std::min(count, end - std::min(offset, end));
+        }
+        std::string bytes(count, '\0');
         for (std::size_t at = 0; at < bytes.size();) {
             const auto read = ::pread(file_.descriptor(), &bytes[at], bytes.size() - at,
                                       static_cast<off_t>(offset + at));

@@ -47,14 +47,6 @@ class Trie {
             node = (bit(key, depth) ? node->right : node->left).get();
         return node != nullptr && node->leaf->first == key ? &node->leaf->second : nullptr;
     }
-    /// Returns the first leaf whose key is not below `key`, or null.  Valid as long as the trie.
-    [[nodiscard]] const Leaf* lower_bound(const base::Hash& key) const {
-        return find_bound(root_.get(), 0, &key, false);
-    }
-    /// The same for the first key above `key`.
-    [[nodiscard]] const Leaf* upper_bound(const base::Hash& key) const {
-        return find_bound(root_.get(), 0, &key, true);
-    }
     [[nodiscard]] Trie put(const base::Hash& key, Value value) const {
         return Trie{insert(root_, 0, std::make_shared<const Leaf>(key, std::move(value)))};
     }
@@ -170,20 +162,6 @@ class Trie {
         NodePtr side = remove(old, depth + 1, key);
         if (side == old) return node;
         return right ? join(node->left, std::move(side)) : join(std::move(side), node->right);
-    }
-    /// `key` is null if all keys of the subtree are above it.
-    static const Leaf* find_bound(const TreeNode* node, std::size_t depth, const base::Hash* key,
-                                  bool excludes_key) {
-        if (node == nullptr) return nullptr;
-        if (node->is_leaf()) {
-            const auto& own = node->leaf->first;
-            return !key || own > *key || (own == *key && !excludes_key) ? node->leaf.get()
-                                                                        : nullptr;
-        }
-        if (key && bit(*key, depth))
-            return find_bound(node->right.get(), depth + 1, key, excludes_key);
-        const auto* left = find_bound(node->left.get(), depth + 1, key, excludes_key);
-        return left ? left : find_bound(node->right.get(), depth + 1, nullptr, false);
     }
     static void visit_all(const TreeNode* node, const Visitor& visit) {
         if (node == nullptr) return;

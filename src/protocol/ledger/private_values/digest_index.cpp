@@ -14,7 +14,7 @@ void DigestIndex::apply(const base::EntryId& transaction, std::span<const Digest
                         base::Time time, const base::WalletId& sender) {
     Editor editor{*this, {}, time};
     editor.apply(transaction, changes, sender);
-    if (const auto added = editor.take_entries()) unsaved_ = unsaved_.put_all(*added);
+    if (const auto added = editor.take_entries()) unsaved_ = unsaved_.with(added);
 }
 
 void DigestIndex::add_block(base::Height height, base::Time time,
@@ -38,14 +38,11 @@ DigestIndex DigestIndex::moved_onto(DigestIndex parent) const {
 
 void DigestIndex::add_entries(std::shared_ptr<const Entries> added) {
     last_block_ = std::move(added);
-    if (last_block_) unsaved_ = unsaved_.put_all(*last_block_);
+    if (last_block_) unsaved_ = unsaved_.with(last_block_);
 }
 
 std::string DigestIndex::encode_last_block() const {
-    if (!last_block_) return {};
-    std::string bytes;
-    for (const auto& [key, entry] : *last_block_) digest_entries::append_entry(key, entry, bytes);
-    return bytes;
+    return last_block_ ? digest_entries::write_entries(*last_block_) : std::string{};
 }
 
 void DigestIndex::for_each_entry(std::string_view bytes, const EntryVisitor& visit) {
@@ -65,15 +62,16 @@ std::optional<PrivateValue> DigestIndex::find(const ValueId& id) const {
 
 std::optional<ValueId> DigestIndex::find_id(const RecordKey& record,
                                             std::string_view digest) const {
-    return digest_entries::id_unless_ended(
-        digest_entries::decode_period(find_entry(digest_entries::position_of(record, digest))));
+    return digest_entries::id_unless_ended(digest_entries::find_last_period(
+        record, digest, [this](const base::Hash& key) { return find_entry(key); }));
 }
 
 std::optional<ValueId> DigestIndex::find_id(const RecordKey& record, std::string_view digest,
                                             base::Height height) const {
-    const auto position = digest_entries::position_of(record, digest);
-    auto period = digest_entries::decode_period(find_entry(position));
+    auto period = digest_entries::find_last_period(
+        record, digest, [this](const base::Hash& key) { return find_entry(key); });
     if (period && period->first > height) {
+        const auto position = digest_entries::position_of(record, digest);
         // A writer can add a period with each block, so the search is binary.
         for (std::int64_t low = 0, high = std::exchange(period, {})->number; low < high;) {
             const auto middle =

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "ledger/private_values/digests.hpp"
-#include "ledger/trie.hpp"
+#include "ledger/private_values/layered_map.hpp"
 
 namespace ledger {
 
@@ -68,13 +68,13 @@ class DigestIndex {
 
   private:
     class Editor;
-    using Entries = std::vector<Trie<std::string>::Leaf>;
+    using Entries = LayeredMap::Entries;
 
     [[nodiscard]] std::string find_entry(const base::Hash& key) const;
     void add_entries(std::shared_ptr<const Entries> added);
 
     std::shared_ptr<const SavedDigests> saved_;  // may be null
-    Trie<std::string> unsaved_;
+    LayeredMap unsaved_;
     std::shared_ptr<const Entries> last_block_;  // null if it has changed nothing
 };
 

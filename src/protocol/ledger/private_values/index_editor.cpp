@@ -93,8 +93,8 @@ void DigestIndex::Editor::apply(const base::EntryId& transaction,
                 add_reason(change.record, id, new_value(id, change.digest));
                 break;
             case DigestChange::Kind::moved:
-                if (const auto moved = digest_entries::id_unless_ended(
-                        period_at(digest_entries::position_of(change.from, change.digest))))
+                if (const auto moved =
+                        digest_entries::id_unless_ended(period_of(change.from, change.digest)))
                     add(change, *moved, value_of(*moved));
                 break;
             case DigestChange::Kind::removed: remove(change); break;
@@ -134,23 +134,36 @@ PrivateValue DigestIndex::Editor::value_of(const ValueId& id) const {
     return digest_entries::decode_value(entry_at(id.hash)).value();
 }
 
-std::optional<digest_entries::Period> DigestIndex::Editor::period_at(
-    const base::Hash& position) const {
-    return digest_entries::decode_period(entry_at(position));
+std::optional<digest_entries::Period> DigestIndex::Editor::period_of(
+    const RecordKey& record, std::string_view digest) const {
+    return digest_entries::find_last_period(
+        record, digest, [this](const base::Hash& key) { return entry_at(key); });
 }
 
 void DigestIndex::Editor::add(const DigestChange& change, const ValueId& id, PrivateValue value) {
     add_holder(value, change.record.collection);
     changes_[id.hash] = digest_entries::encode(value);
+    const auto last = period_of(change.record, change.digest);
+    if (!last && add_first_value(change.record, id, value.transaction)) return;
     const auto position = digest_entries::position_of(change.record, change.digest);
     digest_entries::Period period{id, height_};
-    if (const auto last = period_at(position)) {
+    if (last) {
         period.number = last->number;
         if (last->first < height_)
             changes_[digest_entries::numbered_key(position, period.number++)] =
                 digest_entries::encode(*last);
     }
     changes_[position] = digest_entries::encode(period);
+}
+
+bool DigestIndex::Editor::add_first_value(const RecordKey& record, const ValueId& id,
+                                          const base::EntryId& transaction) {
+    const auto key = digest_entries::first_values_key(record);
+    auto first = digest_entries::decode_first_values(entry_at(key))
+                     .value_or(digest_entries::FirstValues{transaction, height_});
+    if (first.transaction != transaction || first.height != height_ || !first.add(id)) return false;
+    changes_[key] = digest_entries::encode(first);
+    return true;
 }
 
 void DigestIndex::Editor::add_reason(const RecordKey& record, const ValueId& id,
@@ -169,8 +182,7 @@ void DigestIndex::Editor::restrict(const DigestChange& change, const ValueId& id
 }
 
 void DigestIndex::Editor::remove(const DigestChange& change) {
-    const auto position = digest_entries::position_of(change.record, change.digest);
-    auto period = period_at(position);
+    auto period = period_of(change.record, change.digest);
     if (!period || period->end) return;
     auto value = value_of(period->id);
     // Otherwise a new contract could end the period by moving the value away and dropping it there.
@@ -183,7 +195,8 @@ void DigestIndex::Editor::remove(const DigestChange& change) {
         drop_holder(value, change.record.collection);
     settle(period->id, std::move(value));
     period->end = height_;
-    changes_[position] = digest_entries::encode(*period);
+    changes_[digest_entries::position_of(change.record, change.digest)] =
+        digest_entries::encode(*period);
 }
 
 void DigestIndex::Editor::keep(const RecordKey& record, std::string_view member, const ValueId& id,

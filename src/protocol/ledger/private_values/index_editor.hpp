@@ -12,6 +12,7 @@
 
 #include "ledger/private_values/digest_index.hpp"
 #include "ledger/private_values/index_entries.hpp"
+#include "ledger/private_values/key_directory.hpp"
 
 namespace ledger {
 
@@ -34,12 +35,16 @@ class DigestIndex::Editor {
   private:
     [[nodiscard]] std::string entry_at(const base::Hash& key) const;
     [[nodiscard]] PrivateValue value_of(const ValueId& id) const;
-    [[nodiscard]] std::optional<digest_entries::Period> period_at(const base::Hash& position) const;
+    [[nodiscard]] std::optional<digest_entries::Period> period_of(const RecordKey& record,
+                                                                  std::string_view digest) const;
     /// The longest period that the collection has declared since this block, or 0.
     std::int64_t retention_since(const std::string& collection, base::Height height);
 
     void declare(const std::string& collection, std::int64_t seconds);
     void add(const DigestChange& change, const ValueId& id, PrivateValue value);
+    /// Returns false if the value needs an entry for its period.
+    bool add_first_value(const RecordKey& record, const ValueId& id,
+                         const base::EntryId& transaction);
     void add_reason(const RecordKey& record, const ValueId& id, PrivateValue value);
     void restrict(const DigestChange& change, const ValueId& id);
     void remove(const DigestChange& change);
@@ -52,7 +57,7 @@ class DigestIndex::Editor {
     const DigestIndex& before_;
     base::Height height_;
     base::Time time_;
-    std::map<base::Hash, std::string> changes_;
+    std::map<base::Hash, std::string, KeyOrder> changes_;
     std::map<std::string, std::vector<digest_entries::Retention>> retentions_;  // that were read
 };
 

@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ledger/private_values/index_entries.hpp"
 
+#include <algorithm>
 #include <cstring>
+#include <map>
 #include <set>
 #include <utility>
+
+#include "base/base64url.hpp"
 
 namespace ledger::digest_entries {
 
@@ -18,6 +22,11 @@ constexpr std::int64_t kHasRemoved = 1;
 constexpr std::int64_t kHasOrganisations = 2;
 constexpr std::int64_t kIsKept = 4;
 constexpr std::int64_t kIsErasedByOthers = 8;
+
+constexpr std::size_t kIdStartBytes = 16;
+// These limit what the search for one value reads.
+constexpr std::size_t kFirstValuesMax = 128;
+constexpr std::size_t kSharingValuesMax = 24;
 
 /// Numbers have 7 bits in each byte, the lowest first.  A text follows its size.
 struct DigestEncoder {
@@ -38,10 +47,17 @@ struct DigestEncoder {
         put_number(std::ssize(texts));
         for (const auto& text : texts) put_text(text);
     }
+    /// The ledger also accepts a digest that is not base64url.  The lowest bit of the size says so.
+    void put_digest(std::string_view digest) {
+        const auto decoded = base::base64url_decode(digest);
+        const auto stored = decoded ? std::string_view{*decoded} : digest;
+        put_number((2 * std::ssize(stored)) + (decoded ? 0 : 1));
+        bytes += stored;
+    }
+    /// Leaves out the digest.
     void put_value(const PrivateValue& value) {
         put_hash(value.transaction.hash);
         put_hash(value.sender.hash);
-        put_text(value.digest);
         put_number((value.removed ? kHasRemoved : 0) |
                    (value.organisations.empty() ? 0 : kHasOrganisations) |
                    (value.kept_until.empty() ? 0 : kIsKept) |
@@ -60,6 +76,15 @@ struct DigestEncoder {
             put_text(collection);
             put_number(records);
         }
+    }
+};
+
+struct StoredDigest {
+    std::string_view bytes;
+    bool is_text = false;
+
+    [[nodiscard]] std::string text() const {
+        return is_text ? std::string{bytes} : base::base64url(bytes);
     }
 };
 
@@ -88,7 +113,12 @@ struct DigestDecoder {
         std::memcpy(hash.data(), take(hash.size()).data(), hash.size());
         return hash;
     }
-    std::string take_text() { return std::string{take(static_cast<std::size_t>(take_number()))}; }
+    std::string_view take_view() { return take(static_cast<std::size_t>(take_number())); }
+    std::string take_text() { return std::string{take_view()}; }
+    StoredDigest take_digest() {
+        const auto number = static_cast<std::size_t>(take_number());
+        return {take(number / 2), number % 2 == 1};
+    }
     std::set<std::string> take_texts() {
         std::set<std::string> texts;
         for (auto left = take_number(); left > 0; --left) texts.insert(take_text());
@@ -98,7 +128,6 @@ struct DigestDecoder {
         PrivateValue value;
         value.transaction.hash = take_hash();
         value.sender.hash = take_hash();
-        value.digest = take_text();
         const auto has = take_number();
         if ((has & kHasRemoved) != 0) value.removed = base::Time{take_number()};
         if ((has & kHasOrganisations) != 0) {
@@ -122,11 +151,35 @@ DigestDecoder open_entry(std::string_view entry) {
     return decoder;
 }
 
+void visit_sharing_values(std::string_view entry,
+                          const std::function<void(const base::Hash&, std::string_view)>& visit) {
+    auto decoder = open_entry(entry);
+    const base::EntryId transaction{DigestDecoder{decoder.take_view()}.take_hash()};
+    while (!decoder.rest.empty()) {
+        const auto id = value_id(transaction, decoder.take_digest().text());
+        visit(id.hash, entry.substr(0, entry.size() - decoder.rest.size()));
+    }
+}
+
 }  // namespace
+
+bool FirstValues::add(const ValueId& id) {
+    if (id_starts.size() == kFirstValuesMax * kIdStartBytes) return false;
+    id_starts += base::view(id.hash).substr(0, kIdStartBytes);
+    return true;
+}
+
+std::optional<Period> FirstValues::find_period(std::string_view digest) const {
+    const auto id = value_id(transaction, digest);
+    if (!id_starts.contains(base::view(id.hash).substr(0, kIdStartBytes))) return std::nullopt;
+    return Period{id, height};
+}
 
 base::Hash position_of(const RecordKey& record, std::string_view digest) {
     return base::sha256_of({base::view(key_hash(record)), digest});
 }
+
+base::Hash first_values_key(const RecordKey& record) { return position_of(record, ""); }
 
 base::Hash numbered_key(const base::Hash& key, std::int64_t number) {
     return base::sha256_of({base::view(key), std::to_string(number)});
@@ -142,8 +195,11 @@ base::Hash retention_key(std::string_view collection) {
 }
 
 std::string encode(const PrivateValue& value) {
+    DigestEncoder shared;
+    shared.put_value(value);
     DigestEncoder encoder{{kValueEntry}};
-    encoder.put_value(value);
+    encoder.put_text(shared.bytes);
+    encoder.put_digest(value.digest);
     return std::move(encoder.bytes);
 }
 
@@ -154,6 +210,13 @@ std::string encode(const Period& period) {
     encoder.put_end(period.end);
     encoder.put_number(period.number);
     return std::move(encoder.bytes);
+}
+
+std::string encode(const FirstValues& first) {
+    DigestEncoder encoder{{kOtherEntry}};
+    encoder.put_hash(first.transaction.hash);
+    encoder.put_number(first.height.value);
+    return std::move(encoder.bytes) + first.id_starts;
 }
 
 std::string encode(const KeptList& list) {
@@ -184,7 +247,12 @@ bool is_value(std::string_view entry) { return entry.starts_with(kValueEntry); }
 /// A peer can name the key of any entry as the id of a value.
 std::optional<PrivateValue> decode_value(std::string_view entry) {
     if (!is_value(entry)) return std::nullopt;
-    return open_entry(entry).take_value();
+    auto decoder = open_entry(entry);
+    auto value = DigestDecoder{decoder.take_view()}.take_value();
+    auto digest = decoder.take_digest();
+    while (!decoder.rest.empty()) digest = decoder.take_digest();
+    value.digest = digest.text();
+    return value;
 }
 
 std::optional<Period> decode_period(std::string_view entry) {
@@ -192,6 +260,12 @@ std::optional<Period> decode_period(std::string_view entry) {
     auto decoder = open_entry(entry);
     return Period{
         {decoder.take_hash()}, {decoder.take_number()}, decoder.take_end(), decoder.take_number()};
+}
+
+std::optional<FirstValues> decode_first_values(std::string_view entry) {
+    if (entry.empty()) return std::nullopt;
+    auto decoder = open_entry(entry);
+    return FirstValues{{decoder.take_hash()}, {decoder.take_number()}, std::string{decoder.rest}};
 }
 
 KeptList decode_kept_list(std::string_view entry) {
@@ -213,18 +287,45 @@ std::vector<Retention> decode_retentions(std::string_view entry) {
     return retentions;
 }
 
-void append_entry(const base::Hash& key, std::string_view entry, std::string& bytes) {
-    DigestEncoder encoder{std::move(bytes)};
-    encoder.put_hash(key);
-    encoder.put_text(entry);
-    bytes = std::move(encoder.bytes);
+std::optional<Period> find_last_period(
+    const RecordKey& record, std::string_view digest,
+    const std::function<std::string(const base::Hash&)>& entry_at) {
+    if (const auto period = decode_period(entry_at(position_of(record, digest)))) return period;
+    const auto first = decode_first_values(entry_at(first_values_key(record)));
+    return first ? first->find_period(digest) : std::nullopt;
+}
+
+std::string write_entries(std::span<const std::pair<base::Hash, std::string>> entries) {
+    DigestEncoder encoder;
+    std::map<std::string_view, std::vector<std::string_view>> digests;  // by the bytes before them
+    for (const auto& [key, entry] : entries) {
+        if (is_value(entry)) {
+            auto decoder = open_entry(entry);
+            decoder.take_view();
+            digests[{entry.data(), decoder.rest.data()}].push_back(decoder.rest);
+        } else {
+            encoder.put_text(entry);
+            encoder.put_hash(key);
+        }
+    }
+    for (const auto& [shared, list] : digests)
+        for (std::size_t next = 0; next < list.size();) {
+            std::string entry{shared};
+            for (const auto end = std::min(next + kSharingValuesMax, list.size()); next < end;
+                 ++next)
+                entry += list[next];
+            encoder.put_text(entry);
+        }
+    return std::move(encoder.bytes);
 }
 
 void read_entries(std::string_view bytes,
                   const std::function<void(const base::Hash&, std::string_view)>& visit) {
     for (DigestDecoder decoder{bytes}; !decoder.rest.empty();) {
-        const auto key = decoder.take_hash();
-        visit(key, decoder.take(static_cast<std::size_t>(decoder.take_number())));
+        if (const auto entry = decoder.take_view(); is_value(entry))
+            visit_sharing_values(entry, visit);
+        else
+            visit(decoder.take_hash(), entry);
     }
 }
 

@@ -4,8 +4,10 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "ledger/private_values/digests.hpp"
@@ -19,6 +21,18 @@ struct Period {
     base::Height first;
     std::optional<base::Height> end = {};  // the block that removed the digest
     std::int64_t number = 0;               // how many earlier periods there are
+};
+
+/// The first values that a record has got, in one block and from one transaction.  Most values
+/// never leave their record, so their first period gets an entry of its own only when it ends.
+struct FirstValues {
+    base::EntryId transaction;
+    base::Height height;
+    std::string id_starts = {};  // half of each id, which nobody can match with another digest
+
+    /// Returns false if the entry is full.
+    bool add(const ValueId& id);
+    [[nodiscard]] std::optional<Period> find_period(std::string_view digest) const;
 };
 
 /// The earlier values of one member of a record.  Each is at a `numbered_key` of the list's key.
@@ -43,12 +57,14 @@ struct Retention {
 inline constexpr std::string_view kReasonsMember = "\xff";
 
 base::Hash position_of(const RecordKey& record, std::string_view digest);
+base::Hash first_values_key(const RecordKey& record);
 base::Hash numbered_key(const base::Hash& key, std::int64_t number);
 base::Hash kept_list_key(const RecordKey& record, std::string_view member);
 base::Hash retention_key(std::string_view collection);
 
 std::string encode(const PrivateValue& value);
 std::string encode(const Period& period);
+std::string encode(const FirstValues& first);
 std::string encode(const KeptList& list);
 std::string encode(const KeptValue& kept);
 std::string encode(const std::vector<Retention>& retentions);
@@ -57,17 +73,25 @@ std::string encode(const std::vector<Retention>& retentions);
 bool is_value(std::string_view entry);
 std::optional<PrivateValue> decode_value(std::string_view entry);
 std::optional<Period> decode_period(std::string_view entry);
+std::optional<FirstValues> decode_first_values(std::string_view entry);
 KeptList decode_kept_list(std::string_view entry);
 KeptValue decode_kept_value(std::string_view entry);
 std::vector<Retention> decode_retentions(std::string_view entry);
+
+/// Returns the last period of a digest in a record.
+std::optional<Period> find_last_period(
+    const RecordKey& record, std::string_view digest,
+    const std::function<std::string(const base::Hash&)>& entry_at);
 
 inline std::optional<ValueId> id_unless_ended(const std::optional<Period>& period) {
     return period && !period->end ? std::optional{period->id} : std::nullopt;
 }
 
-/// Appends an entry to those of a block.
-void append_entry(const base::Hash& key, std::string_view entry, std::string& bytes);
-/// Reads what `append_entry` has written.
+/// Joins the entries of a block.  Values that differ only in their digests share their other bytes,
+/// and their keys are left out.
+std::string write_entries(std::span<const std::pair<base::Hash, std::string>> entries);
+/// Reads what `write_entries` has written, in another order.  The entry of a value can begin with
+/// that of another one, because only its last digest counts.
 void read_entries(std::string_view bytes,
                   const std::function<void(const base::Hash&, std::string_view)>& visit);
 

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "hash_index/key_directory.hpp"
+#include "ledger/private_values/key_directory.hpp"
 
 #include <algorithm>
-#include <bit>
-#include <cstring>
 #include <numeric>
 
-namespace hash_index {
+namespace ledger {
 
 namespace {
 
@@ -20,12 +18,6 @@ std::uint64_t filter_bits_of(std::uint64_t prefix) {
 }
 
 }  // namespace
-
-std::uint64_t prefix_of(const base::Hash& key) {
-    std::uint64_t prefix = 0;
-    std::memcpy(&prefix, key.data(), sizeof prefix);
-    return std::endian::native == std::endian::little ? std::byteswap(prefix) : prefix;
-}
 
 KeyDirectory::KeyDirectory(std::uint64_t count,
                            const std::function<std::uint64_t(std::uint64_t)>& prefix_at)
@@ -53,4 +45,4 @@ KeyRange KeyDirectory::find_range(std::uint64_t prefix) const {
             lowest + std::min(bucket_width_, UINT64_MAX - lowest)};
 }
 
-}  // namespace hash_index
+}  // namespace ledger

@@ -1,17 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <bit>
 #include <cstdint>
+#include <cstring>
 #include <functional>
 #include <vector>
 
 #include "base/hash.hpp"
 
-namespace hash_index {
+namespace ledger {
 
 /// Returns the first 8 bytes of a key, as a number that rises with the keys.
-std::uint64_t prefix_of(const base::Hash& key);
+inline std::uint64_t prefix_of(const base::Hash& key) {
+    std::uint64_t prefix = 0;
+    std::memcpy(&prefix, key.data(), sizeof prefix);
+    return std::endian::native == std::endian::little ? std::byteswap(prefix) : prefix;
+}
 
-/// Some neighbours in a run, and the bounds of their prefixes.
+/// The usual order of keys, but faster.
+struct KeyOrder {
+    bool operator()(const base::Hash& a, const base::Hash& b) const {
+        return prefix_of(a) == prefix_of(b) ? a < b : prefix_of(a) < prefix_of(b);
+    }
+};
+
+/// Some neighbours among sorted keys, and the bounds of their prefixes.
 struct KeyRange {
     std::uint64_t begin = 0;
     std::uint64_t end = 0;
@@ -38,4 +51,4 @@ class KeyDirectory {
     std::uint64_t bucket_width_;
 };
 
-}  // namespace hash_index
+}  // namespace ledger
