@@ -108,7 +108,11 @@ os::Worker::Pause Follower::run_round(const std::stop_token& stop) {
 void Follower::work(const std::stop_token& stop) {
     if (writer_ && writer_->was_deleted()) report_damage("it was deleted or replaced");
     std::unique_lock lock{mutex_};
-    if (done_ == last_ticket_) return;
+    if (done_ == last_ticket_) {
+        lock.unlock();
+        if (writer_) writer_->shrink_log();
+        return;
+    }
     const auto ticket = last_ticket_;
     const auto sortings = std::exchange(sortings_, {});
     const bool must_open = !writer_ || !damage_.empty();

@@ -328,6 +328,22 @@ TEST_F(Lists, are_made_again_if_another_version_has_made_their_words) {
     EXPECT_EQ(search_privately("oslo"), Texts{"a"});
 }
 
+TEST_F(Lists, give_back_the_space_of_a_large_log_when_no_reader_needs_it) {
+    mine({{put("a", "Oslo", 1, "Yan")}});
+    const auto log_bytes = [this] { return std::filesystem::file_size(path + "-wal"); };
+    read([&](Reader&) {
+        Database{path, Database::Mode::write}.execute(
+            "CREATE TABLE large AS SELECT zeroblob(2000000)");
+        writer->shrink_log();
+        EXPECT_GT(log_bytes(), 2'000'000U);
+    });
+    {
+        const ReadModel model{path, view(), [](const std::string&) {}};
+        while (log_bytes() > 0) std::this_thread::sleep_for(std::chrono::milliseconds{10});
+    }
+    EXPECT_EQ(search_privately("oslo"), Texts{"a"});
+}
+
 TEST_F(Lists, have_a_version_for_each_transaction_and_the_reason_of_a_refusal) {
     mine({{put("a", "Oslo", 1, "Yan")},
           {put("a", "Rome", 1, "Yan")},

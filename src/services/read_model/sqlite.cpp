@@ -11,6 +11,8 @@ namespace read_model {
 
 namespace {
 
+constexpr int kBusyTimeoutMs = 2'000;
+
 void check(int code, sqlite3* handle) {
     switch (code) {
         case SQLITE_OK:
@@ -67,7 +69,7 @@ Database::Database(const std::string& path, Mode mode) {
         sqlite3_open_v2(path.c_str(), &opened, flags | SQLITE_OPEN_NOMUTEX, vfs_with_checksums());
     handle_.reset(opened);
     check(code, opened);
-    sqlite3_busy_timeout(opened, 2'000);
+    sqlite3_busy_timeout(opened, kBusyTimeoutMs);
     if (mode == Mode::read) return;
     execute(("PRAGMA page_size = " + std::to_string(kSqlitePageBytes)).c_str());
     int reserved = kPageChecksumBytes;
@@ -115,6 +117,14 @@ void Database::limit_time(std::chrono::milliseconds time) {
         return thread_time() > static_cast<Database*>(self)->deadline_ ? 1 : 0;
     };
     sqlite3_progress_handler(handle(), kInstructionsBetweenChecks, is_late, this);
+}
+
+void Database::truncate_log() {
+    sqlite3_busy_timeout(handle(), 0);
+    const int code =
+        sqlite3_wal_checkpoint_v2(handle(), "main", SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
+    sqlite3_busy_timeout(handle(), kBusyTimeoutMs);
+    if (code != SQLITE_BUSY && code != SQLITE_FULL) check(code, handle());
 }
 
 bool Database::has_moved() const {

@@ -66,6 +66,8 @@ class Database {
 
     /// Statements throw TimeExceeded when this thread has used so much more processor time.
     void limit_time(std::chrono::milliseconds time);
+    /// Moves the write-ahead log into the file, as far as readers and the free space allow now.
+    void truncate_log();
     /// Returns true if the file was deleted or replaced since it was opened.
     [[nodiscard]] bool has_moved() const;
     [[nodiscard]] sqlite3* handle() const { return handle_.get(); }

@@ -2,6 +2,8 @@
 #include "read_model/writer.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <system_error>
 
 #include "api/functions/functions.hpp"
 #include "api/records/lists.hpp"
@@ -49,7 +51,8 @@ bool has_records_or_trail(const ledger::State& state, const std::string& name) {
 
 }  // namespace
 
-Writer::Writer(const std::string& path) : database_{path, Database::Mode::write} {
+Writer::Writer(const std::string& path)
+    : log_path_{path + "-wal"}, database_{path, Database::Mode::write} {
     database_.execute(
         "PRAGMA journal_mode = WAL;"
         "PRAGMA synchronous = NORMAL;"       // a power cut loses the newest commits, not the file
@@ -166,6 +169,13 @@ void Writer::add_sorting(std::int64_t collection, const std::string& member) {
     database_.run("BEGIN IMMEDIATE");
     index_.add_sorting(collection, member);
     database_.run("COMMIT");
+}
+
+void Writer::shrink_log() {
+    constexpr std::uintmax_t kIdleLogBytesMax = 1 << 20;
+    std::error_code error;
+    if (std::filesystem::file_size(log_path_, error) > kIdleLogBytesMax && !error)
+        database_.truncate_log();
 }
 
 base::Height Writer::find_fork(const chain::ValidBlock& tip) {

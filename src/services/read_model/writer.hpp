@@ -24,6 +24,8 @@ class Writer {
     /// -1.  Throws DamagedFile if the file must begin with another block.
     base::Height advance(const chain::ValidBlock& tip);
     void add_sorting(std::int64_t collection, const std::string& member);
+    /// Empties a large write-ahead log, unless a reader needs it.  SQLite itself keeps its size.
+    void shrink_log();
     [[nodiscard]] bool was_deleted() const { return database_.has_moved(); }
 
   private:
@@ -63,6 +65,7 @@ class Writer {
     CurrentRecord find_or_add_record(const ledger::RecordKey& key);
     std::optional<std::string> current_text(std::int64_t record);
 
+    std::string log_path_;
     Database database_;
     RecordIndex index_{database_};
     OutdatedWriter outdated_{database_};

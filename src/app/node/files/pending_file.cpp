@@ -22,6 +22,8 @@ constexpr const char* kPendingFile = "pending.txt";
 constexpr std::string_view kLostPrefix = "lost ";
 /// The file is replaced when this much was added, unless most of it is still pending.
 constexpr std::size_t kAddedBytesMin = std::size_t{4} << 20U;
+/// It is replaced earlier when all transactions are final, because nobody waits then.
+constexpr std::size_t kIdleAddedBytesMin = std::size_t{256} << 10U;
 /// Under load, a pause after each sync makes the groups larger.  A single client gets none.
 constexpr std::chrono::milliseconds kGatherTime{10};
 /// A full pool and all lost transactions, as much again that was added, and the last step.
@@ -65,9 +67,11 @@ void PendingFile::add(const std::string& token) {
 }
 
 void PendingFile::update(const std::shared_ptr<const engine::View>& view) {
-    const bool has_grown =
-        added_bytes_ > engine::kPoolBytesMax ||
-        (added_bytes_ > kAddedBytesMin && added_count_ > 2 * view->pending_count);
+    const bool is_idle =
+        view->pending_count == 0 && view->tip->last_transaction <= view->tip->finality.final;
+    const auto bytes_min = is_idle ? kIdleAddedBytesMin : kAddedBytesMin;
+    const bool has_grown = added_bytes_ > engine::kPoolBytesMax ||
+                           (added_bytes_ > bytes_min && added_count_ > 2 * view->pending_count);
     if (thread_.joinable() && (has_grown || view->lost != lost_)) replace_with(view);
 }
 
