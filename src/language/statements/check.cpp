@@ -105,7 +105,7 @@ class Checker {
                                  .is_for_owner = scope.owner.has_value()};
         TrailFates fates{trail, scope, proven_.time};
         const CellWriter cells{contents_, people_, words_, trail.name, scope, fates};
-        Replay replay{scope};
+        Replay replay{scope, options_.row_limit};
         NumberGaps numbers{scope};
         if (workbook_) workbook_->begin_changes(cells);
         trail.read_entries([&](const Entry& entry) {
@@ -126,10 +126,10 @@ class Checker {
         if (workbook_) workbook_->end_changes();
         const auto rows = std::move(replay).finish();
         for (const Rows* table : {&rows.own, &rows.named})
-            for (const auto& [key, record] : *table) {
+            table->for_each([&](const std::string& key, const Record& record) {
                 record.visit_new_secrets(record.members, count_secrets(fates, key, found));
                 note_shown_files(record);
-            }
+            });
         count_rows(scope, rows, found);
         found.gaps = numbers.list();
         if (workbook_) workbook_->add_rows(cells, rows.own, found.totals);
@@ -143,7 +143,7 @@ class Checker {
     void count_rows(const Scope& scope, const FinalRows& rows, CollectionFindings& found) const {
         const SignOffRules rules{scope.declaration};
         for (const auto& name : rules.names()) found.signed_rows[name] = 0;
-        for (const auto& [key, record] : rows.own) {
+        rows.own.for_each([&](const std::string& key, const Record& record) {
             if (found.name == kIncidents && !scope.imitates_format_1)
                 if (const auto one = Incident::parse_key(key)) found.incidents.push_back(*one);
             found.erased_cells += std::ssize(record.vacancies);
@@ -153,7 +153,7 @@ class Checker {
                 if (!sign_off.uncovered.empty()) ++found.partial_sign_offs;
                 if (people_.was_key_held(sign_off.wallet, sign_off.height)) ++found.held_sign_offs;
             }
-        }
+        });
         found.rows = std::ssize(rows.own);
         found.named_rows = std::ssize(rows.named);
         found.totals = add_up(scope, rows.own);
@@ -222,7 +222,7 @@ class Checker {
         const Scope scope{contents_.subject.from, contents_.subject.at};
         TrailFates fates{trail, scope, proven_.time};
         const CellWriter cells{contents_, people_, words_, trail.name, scope, fates};
-        Replay replay{scope, std::move(shorten)};
+        Replay replay{scope, {}, std::move(shorten)};
         workbook_->begin_changes(cells);
         trail.read_entries([&](const Entry& entry) {
             if (entry.is_withheld() || !scope.is_covered(entry.label)) return;
@@ -267,7 +267,8 @@ Findings check(const Contents& contents, const Proven& proven, const CheckOption
     auto rest = options;
     if (contents.subject.format == 1 && options.workbook != nullptr) {
         // That workbook can claim too much, so the findings come from a pass of their own.
-        const CheckOptions only_workbook{.workbook = std::exchange(rest.workbook, nullptr)};
+        const CheckOptions only_workbook{.workbook = std::exchange(rest.workbook, nullptr),
+                                         .row_limit = options.row_limit};
         Checker{contents, proven, only_workbook}.run();
     }
     return Checker{contents, proven, rest}.run();

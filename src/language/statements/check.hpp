@@ -10,6 +10,7 @@
 #include "statements/contents.hpp"
 #include "statements/findings.hpp"
 #include "statements/report.hpp"
+#include "statements/rows.hpp"
 
 namespace statements {
 
@@ -19,6 +20,7 @@ struct CheckOptions {
     bool reports_rows = false;  // see CollectionFindings::report
     /// Gets each missing file once, with its secret revealed.
     Record::FileVisitor visit_missing_file = {};
+    RowLimit row_limit = {};
 };
 
 Trail open_trail(const Contents& contents, const Proven& proven, const std::string& name);

@@ -97,6 +97,11 @@ std::int64_t Fates::find_period(std::int64_t first, std::int64_t last) const {
     return longest;
 }
 
+base::Time Fates::find_earliest_expiry(const Entry& entry) const {
+    const auto height = loose::number_or(entry.body, "height", 0);
+    return {entry.label.time.seconds + find_period(height, height)};
+}
+
 const Fates::Value* Fates::find_value(const std::string& key, std::int64_t number,
                                       const std::string& digest) const {
     const auto history = histories_.find(key);

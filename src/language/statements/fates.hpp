@@ -52,6 +52,8 @@ class Fates {
     /// time.
     [[nodiscard]] Fate explain(const std::string& key, std::int64_t number,
                                const DigestPlace& place, base::Time now) const;
+    /// No value that this entry replaces, and none of its reasons, expires before this time.
+    [[nodiscard]] base::Time find_earliest_expiry(const Entry& entry) const;
 
   private:
     /// A reason, or a value for as long as one record has it without a break.

@@ -15,6 +15,8 @@
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/private_values/digest_index.hpp"
 #include "ledger/trails/head.hpp"
+#include "statements/statement_fixture.hpp"
+#include "statements/trail_fates.hpp"
 
 namespace statements {
 namespace {
@@ -47,6 +49,26 @@ class FatesAndIndex {
     void compare() const {
         Fates fates{retentions_};
         for (const auto& entry : entries_) fates.add(entry);
+        compare(fates);
+        compare(read_from_trail());
+    }
+
+  private:
+    [[nodiscard]] Fates read_from_trail() const {
+        Draft draft;
+        for (const auto& entry : entries_) {
+            auto label = Json::object({{"iat", entry.label.time.seconds}});
+            if (entry.label.is_erasure) label.set("erasure", true);
+            draft.add_line("tools", {base::write_json(label), base::write_json(entry.body), {}});
+        }
+        const archive::Memory zip{draft.pack()};
+        Scope scope{{}, now_};
+        scope.retentions = retentions_;
+        return read_fates(open_trail(Contents::open(zip), draft.proven, "tools"), scope, now_,
+                          false);
+    }
+
+    void compare(const Fates& fates) const {
         for (const auto& entry : entries_)
             for (const auto& place : entry.digests)
                 ASSERT_EQ(fates.explain(entry.key, entry.number, place, now_).kind !=
@@ -55,7 +77,6 @@ class FatesAndIndex {
                     << base::write_json(entry.body) << place.digest;
     }
 
-  private:
     void declare(std::size_t choice) {
         const std::string text = std::array{"{}", R"({"history":{}})", R"({"history":{"years":1}})",
                                             R"({"history":{"years":2}})"}

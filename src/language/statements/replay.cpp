@@ -68,10 +68,11 @@ void Change::visit_new_secrets(const std::function<void(const Secret&)>& visit) 
     reasons.visit_new_secrets(loose::member_or_null(entry.body, "actions"), visit);
 }
 
-Replay::Replay(const Scope& scope, std::function<Json(Json)> reshape)
+Replay::Replay(const Scope& scope, const RowLimit& limit, std::function<Json(Json)> reshape)
     : scope_{scope},
       reshape_{std::move(reshape)},
-      rules_{scope.declaration, scope.imitates_format_1} {
+      rules_{scope.declaration, scope.imitates_format_1},
+      rows_{limit} {
     if (!reshape_)
         reshape_ = [renaming = registers::CollectionDescription{
                         .former_names = scope.description.former_names}](Json value) {
@@ -79,7 +80,13 @@ Replay::Replay(const Scope& scope, std::function<Json(Json)> reshape)
         };
 }
 
+void Replay::put_newest() {
+    if (newest_) rows_.put(std::move(newest_->first), std::move(newest_->second));
+    newest_.reset();
+}
+
 Change Replay::apply(const Entry& entry) {
+    put_newest();
     const auto& label = entry.label;
     Change change{entry,
                   scope_.is_change(entry) || (label.is_erasure && label.time >= scope_.from)};
@@ -90,12 +97,11 @@ Change Replay::apply(const Entry& entry) {
     }
     SignedRecord signing;
     bool was_outdated = scope_.versions.is_outdated(0);
-    if (auto old = rows_.extract(entry.key); old && label.before) {
-        signing = std::exchange(old.mapped().signing, {});
-        was_outdated = old.mapped().is_outdated;
+    if (auto old = rows_.take(entry.key); old && label.before) {
+        signing = std::exchange(old->signing, {});
+        was_outdated = old->is_outdated;
         // Otherwise the maker could choose the old value of a change.
-        if (!old.mapped().is_foreign || scope_.is_foreign(label))
-            change.before = std::move(old.mapped());
+        if (!old->is_foreign || scope_.is_foreign(label)) change.before = std::move(old);
     }
     const Json none;
     const Json& old = change.before ? change.before->members : none;
@@ -108,7 +114,7 @@ Change Replay::apply(const Entry& entry) {
     after.signing = std::move(signing);
     after.is_outdated = is_outdated_after(scope_, entry, after, was_outdated);
     change.members = list_differences(old, after.members, after.is_foreign);
-    change.after = &rows_.emplace(entry.key, std::move(after)).first->second;
+    change.after = &newest_.emplace(entry.key, std::move(after)).second;
     return change;
 }
 
@@ -163,31 +169,33 @@ void Replay::note_vacancies(const Entry& entry, const Record* before, Record& af
 }
 
 void Replay::note_erasure(const Entry& entry) {
-    const auto row = rows_.find(entry.key);
-    if (row == rows_.end()) return;
-    auto& vacancies = row->second.vacancies;
+    auto row = rows_.take(entry.key);
+    if (!row) return;
+    auto& vacancies = row->vacancies;
     for (const auto& name : loose::list_texts(entry.body, "erased"))
         if (const auto found = vacancies.find(scope_.versions.find_column(name));
             found != vacancies.end())
             found->second = Vacancy::erased;
+    rows_.put(entry.key, std::move(*row));
 }
 
 FinalRows Replay::finish() && {
     const registers::CollectionDescription completing{.removed = scope_.description.removed,
                                                       .defaults = scope_.description.defaults};
-    FinalRows rows;
+    put_newest();
+    FinalRows rows{rows_.make_sibling(), rows_.make_sibling()};
     while (!rows_.empty()) {
-        auto row = rows_.extract(rows_.begin());
-        Record& record = row.mapped();
+        auto key = rows_.first_key();
+        auto record = rows_.take(key).value();
         if (record.is_object) set_members(record, completing.current_form(record.stored()));
         std::erase_if(record.vacancies, [&](const auto& one) {
             return one.second == Vacancy::cleared ||
                    std::ranges::count(completing.removed, one.first) > 0;
         });
         if (!record.is_foreign)
-            rows.own.insert(std::move(row));
+            rows.own.put(std::move(key), std::move(record));
         else if (scope_.may_show_foreign && scope_.names_owner(record.stored()))
-            rows.named.insert(std::move(row));
+            rows.named.put(std::move(key), std::move(record));
     }
     return rows;
 }

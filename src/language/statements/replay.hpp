@@ -3,14 +3,15 @@
 // and the verifier of a statement both use it.  It keeps only the records that exist.
 #pragma once
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/json.hpp"
 #include "statements/entry.hpp"
 #include "statements/record.hpp"
+#include "statements/rows.hpp"
 #include "statements/scope.hpp"
 
 namespace statements {
@@ -33,8 +34,6 @@ struct Change {
     void visit_new_secrets(const std::function<void(const Secret&)>& visit) const;
 };
 
-using Rows = std::map<std::string, Record>;  // by key
-
 struct FinalRows {
     Rows own;
     Rows named;  // of other owners; they name the statement's owner
@@ -44,7 +43,8 @@ class Replay {
   public:
     /// `reshape` changes each stored value, in place of the renaming of members.  The scope must
     /// outlive the replay.
-    explicit Replay(const Scope& scope, std::function<base::Json(base::Json)> reshape = {});
+    Replay(const Scope& scope, const RowLimit& limit,
+           std::function<base::Json(base::Json)> reshape = {});
 
     /// Requires: the entry is shown, and is covered or an erasure.
     Change apply(const Entry& entry);
@@ -56,11 +56,13 @@ class Replay {
     void set_members(Record& record, base::Json members) const;
     void note_vacancies(const Entry& entry, const Record* before, Record& after) const;
     void note_erasure(const Entry& entry);
+    void put_newest();
 
     const Scope& scope_;
     std::function<base::Json(base::Json)> reshape_;
     SignOffRules rules_;
     Rows rows_;
+    std::optional<std::pair<std::string, Record>> newest_;  // for `Change::after`; not in `rows_`
 };
 
 }  // namespace statements

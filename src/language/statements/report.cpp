@@ -28,7 +28,7 @@ void add_marks(const Rows& rows, Json& report) {
     Json::Object uncovered;
     Json::Object erased;
     Json::Array outdated;
-    for (const auto& [key, record] : rows) {
+    rows.for_each([&](const std::string& key, const Record& record) {
         Json::Object partial;
         for (const auto& [name, one] : record.signing.sign_offs)
             if (!one.uncovered.empty())
@@ -38,7 +38,7 @@ void add_marks(const Rows& rows, Json& report) {
         for (const auto& one : record.vacancies) columns.emplace_back(one.first);
         if (!columns.empty()) erased.push_back({key, std::move(columns)});
         if (record.is_outdated) outdated.emplace_back(key);
-    }
+    });
     report.set("uncovered", make_object(std::move(uncovered)));
     report.set("erased", make_object(std::move(erased)));
     report.set("outdated", std::move(outdated));
@@ -48,11 +48,10 @@ Json report_rows(const Rows& rows) {
     Json::Object values;
     Json::Object sign_offs;
     std::int64_t undisclosed = 0;
-    for (const auto& row : rows) {
-        const auto& [key, record] = row;
+    rows.for_each([&](const std::string& key, const Record& record) {
         const auto open = [&](const std::string& digest) -> std::optional<Json> {
-            const auto found = row.second.secrets.find(digest);
-            if (found != row.second.secrets.end() && found->second->value)
+            const auto found = record.secrets.find(digest);
+            if (found != record.secrets.end() && found->second->value)
                 return Json{Json::Array{Json::object({{"disclosed", *found->second->value}})}};
             ++undisclosed;
             return std::nullopt;
@@ -64,7 +63,7 @@ Json report_rows(const Rows& rows) {
         Json::Array names;
         for (const auto& one : record.signing.sign_offs) names.emplace_back(one.first);
         if (!names.empty()) sign_offs.push_back({key, std::move(names)});
-    }
+    });
     auto report = Json::object({{"undisclosed", undisclosed}});
     report.set("rows", make_object(std::move(values)));
     report.set("signed", make_object(std::move(sign_offs)));

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "archive/zip.hpp"
+#include "base/assert.hpp"
 #include "statements/check.hpp"
 #include "statements/workbook_comparison.hpp"
 
@@ -60,12 +61,25 @@ struct Draft {
         parts[kWorkbookPart] = std::move(bytes);
     }
 
+    /// Rows outside the memory must give the same report.
     [[nodiscard]] Findings verify() const {
+        const auto report = [](const Findings& found) {
+            return make_report(found, [](const std::string&, base::Json&) {});
+        };
+        archive::Memory scratch;
+        auto findings = verify_within({});
+        JOT_ASSERT(report(verify_within({&scratch, 0})) == report(findings));
+        return findings;
+    }
+
+    [[nodiscard]] Findings verify_within(const RowLimit& limit) const {
         const archive::Memory zip{pack()};
         const auto contents = Contents::open(zip);
-        if (!contents.workbook) return check(contents, proven, {.reports_rows = true});
+        if (!contents.workbook)
+            return check(contents, proven, {.reports_rows = true, .row_limit = limit});
         WorkbookComparison workbook{contents};
-        return check(contents, proven, {.workbook = &workbook, .reports_rows = true});
+        return check(contents, proven,
+                     {.workbook = &workbook, .reports_rows = true, .row_limit = limit});
     }
 };
 

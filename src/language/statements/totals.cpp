@@ -74,6 +74,21 @@ std::map<std::string, std::vector<Addend>> list_addends(const Scope& scope) {
     return columns;
 }
 
+struct ColumnSum {
+    Total total;
+    std::vector<Addend> addends;
+    int decimals = 0;
+    bool is_computed = false;
+    WideSum sum = 0;
+
+    void add(const Record& row) {
+        auto units = read_units(row, addends, decimals);
+        if (row.vacancies.contains(total.member) || (is_computed && row.is_outdated)) units.reset();
+        sum += units.value_or(0);
+        total.missing += units ? 0 : 1;
+    }
+};
+
 std::string write_sum(WideSum units, int decimals) {
     auto digits = fmt::format("{:0>{}}", units < 0 ? -units : units, decimals + 1);
     if (decimals > 0) digits.insert(digits.end() - decimals, '.');
@@ -83,22 +98,25 @@ std::string write_sum(WideSum units, int decimals) {
 }  // namespace
 
 std::vector<Total> add_up(const Scope& scope, const Rows& rows) {
-    std::vector<Total> totals;
+    std::vector<ColumnSum> columns;
     for (const auto& [member, addends] : list_addends(scope)) {
         const auto decimals = addends.front().decimals;
         if (!decimals || addends.front().member != member || member == "revision" ||
             std::ranges::count(scope.description.key, member) > 0)
             continue;
-        auto& total = totals.emplace_back(Total{member, {}, 0, scope.versions.name_column(member)});
-        WideSum sum = 0;
-        const bool is_computed = scope.description.computed.contains(member);
-        for (const auto& [key, row] : rows) {
-            auto units = read_units(row, addends, *decimals);
-            if (row.vacancies.contains(member) || (is_computed && row.is_outdated)) units.reset();
-            sum += units.value_or(0);
-            total.missing += units ? 0 : 1;
-        }
-        if (total.missing == 0) total.sum = write_sum(sum, *decimals);
+        columns.push_back({{member, {}, 0, scope.versions.name_column(member)},
+                           addends,
+                           *decimals,
+                           scope.description.computed.contains(member)});
+    }
+    if (columns.empty()) return {};
+    rows.for_each([&](const std::string& /*key*/, const Record& row) {
+        for (auto& column : columns) column.add(row);
+    });
+    std::vector<Total> totals;
+    for (const auto& column : columns) {
+        auto& total = totals.emplace_back(column.total);
+        if (total.missing == 0) total.sum = write_sum(column.sum, column.decimals);
     }
     return totals;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Why a statement lacks a private value.  The answer depends on later entries, so it takes a pass
-// over the trail.  A statement that has all its values never needs it.
+// Why a statement lacks a private value.  The answer depends on later entries, so it takes passes
+// over the trail.  A statement that has all its values never needs them.
 #pragma once
 #include <optional>
 #include <string>
@@ -14,6 +14,10 @@
 
 namespace statements {
 
+/// The result explains each value at the time `now`.  It needs memory only for the records whose
+/// values can have ended.  `has_gaps` is false if the trail also shows the entries of other owners.
+Fates read_fates(const Trail& trail, const Scope& scope, base::Time now, bool has_gaps = true);
+
 class TrailFates {
   public:
     /// The first two arguments must outlive it.  `now` is the time of the proof's block.
@@ -22,12 +26,7 @@ class TrailFates {
 
     Fate explain(const std::string& key, const Secret& secret) {
         if (scope_.imitates_format_1) return format_1_.explain(key, secret);
-        if (!fates_) {
-            auto& fates = fates_.emplace(scope_.retentions);
-            trail_.read_entries([&](const Entry& entry) {
-                if (!entry.is_withheld()) fates.add(entry, scope_.follows_gap(entry.label));
-            });
-        }
+        if (!fates_) fates_ = read_fates(trail_, scope_, now_);
         return fates_->explain(key, secret.number, secret.place, now_);
     }
 

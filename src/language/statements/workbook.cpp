@@ -232,14 +232,16 @@ void Workbook::add_rows(const CellWriter& cells, const Rows& rows, const std::ve
         plan.columns.push_back(plan_column(description.type_of(member)));
         plan.header.emplace_back(cells.label_member(member));
     }
-    const bool has_others = std::ranges::any_of(
-        rows, [&](const auto& row) { return !list_other_members(row.second, described).empty(); });
+    bool has_others = false;
+    rows.for_each([&](const std::string& /*key*/, const Record& record) {
+        has_others = has_others || !list_other_members(record, described).empty();
+    });
     if (has_others) {
         plan.columns.push_back({60, CellStyle::lines});
         plan.header.emplace_back(words_.choose("[Other values]", "[Weitere Werte]"));
     }
     begin_sheet(std::move(plan));
-    for (const auto& [key, record] : rows) {
+    rows.for_each([&](const std::string& key, const Record& record) {
         Json::Array row{guard_cell(key)};
         for (const auto& member : members) {
             const Json* value = record.members.find(member);
@@ -254,7 +256,7 @@ void Workbook::add_rows(const CellWriter& cells, const Rows& rows, const std::ve
         if (has_others)
             row.emplace_back(cells.write_lines(key, record, list_other_members(record, described)));
         add_row(std::move(row));
-    }
+    });
     Json::Array last{are_foreign ? words_.choose("[Total of these rows; others may be missing]",
                                                  "[Summe dieser Zeilen; weitere können fehlen]")
                                  : words_.choose("[Total]", "[Summe]")};

@@ -21,6 +21,7 @@
 #include "statements/check.hpp"
 #include "statements/incidents.hpp"
 #include "statements/refusal.hpp"
+#include "tables/exports/scratch_bytes.hpp"
 
 namespace statement_files {
 
@@ -107,7 +108,8 @@ std::string add_files(NodeSource& source, const Proven& proven, archive::ZipWrit
             throw client::TooLargeError{"The records name more than 60,000 files."};
         files.emplace(hash, value);
     };
-    statements::check(contents, proven, {.visit_missing_file = collect});
+    tables::ScratchBytes scratch;
+    statements::check(contents, proven, {.visit_missing_file = collect, .row_limit = {&scratch}});
     std::string problem;
     for (const auto& file : files) {
         bool has_begun = false;
@@ -185,7 +187,9 @@ MadeStatement make_statement(NodeSource& source, const Order& order, archive::Ou
 
     zip.begin_part(statements::kWorkbookPart, archive::Packing::stored);
     sheets::ZipSink workbook{output};
-    auto findings = statements::check(contents, proven, {.workbook = &workbook});
+    tables::ScratchBytes scratch;
+    auto findings =
+        statements::check(contents, proven, {.workbook = &workbook, .row_limit = {&scratch}});
     subject.workbook = contents.hash_part(zip.end_part());
     zip.add_part(statements::kSubjectPart, subject.write());
     zip.finish();

@@ -9,6 +9,8 @@
 #include "statement_files/foreign_entries.hpp"
 #include "statements/contents.hpp"
 #include "statements/replay.hpp"
+#include "statements/trail_fates.hpp"
+#include "tables/exports/scratch_bytes.hpp"
 
 namespace statement_files {
 
@@ -122,25 +124,29 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
     });
     if (!needs_draft) return trail.part;
 
-    statements::Replay replay{scope};
-    statements::Fates fates{scope.retentions};
+    tables::ScratchBytes scratch;
+    statements::Replay replay{scope, {&scratch}};
     std::vector<bool> shown;
     Wanted wanted;
     const auto want = [&](const statements::Secret& secret) {
         if (is_chosen(choice, scope, secret.place))
-            wanted.emplace_back(secret.number, secret.index);
+            wanted.emplace_back(static_cast<std::int32_t>(secret.number),
+                                static_cast<std::uint32_t>(secret.index));
     };
     trail.read_entries([&](const Entry& entry) {
         const bool is_needed = foreign.is_chosen(entry.number);
         shown.push_back(choose_entry(name, scope, entry, is_needed, keys));
         if (!discloses) return;
-        // A withheld entry can have moved a value into the member that was erased.
-        if (has_erasures) fates.add(entry);
         if (is_needed || scope.must_show(entry.label)) replay.apply(entry).visit_new_secrets(want);
     });
     const auto rows = std::move(replay).finish();
     for (const auto* table : {&rows.own, &rows.named})
-        for (const auto& [key, record] : *table) record.visit_new_secrets(record.members, want);
+        table->for_each([&](const std::string& /*key*/, const statements::Record& record) {
+            record.visit_new_secrets(record.members, want);
+        });
+    // A withheld entry can have moved a value into the member that was erased.
+    const auto fates = discloses && has_erasures ? read_fates(trail, scope, proven_.time, false)
+                                                 : statements::Fates{scope.retentions};
     return copy_draft(trail, shown, std::move(wanted), fates);
 }
 

@@ -7,6 +7,7 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <map>
 #include <set>
@@ -49,7 +50,7 @@ class TrailCopier {
 
   private:
     /// The number of an entry, and an index in its digests.
-    using Wanted = std::vector<std::pair<std::int64_t, std::size_t>>;
+    using Wanted = std::deque<std::pair<std::int32_t, std::uint32_t>>;
     using LineFilter = std::function<bool(std::int64_t number, const statements::Line&)>;
 
     statements::Trail copy_lines(const std::string& name, bool is_draft, const LineFilter& shows);

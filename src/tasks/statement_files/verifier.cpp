@@ -12,6 +12,7 @@
 #include "statements/incidents.hpp"
 #include "statements/refusal.hpp"
 #include "statements/workbook_comparison.hpp"
+#include "tables/exports/scratch_bytes.hpp"
 
 namespace statement_files {
 
@@ -133,9 +134,11 @@ Verdict verify_contents(const Contents& contents, const VerifierOptions& options
     Verdict verdict{{}, proofs.front().trusted.proof, proofs.front().trusted.proves_network};
     std::optional<statements::WorkbookComparison> workbook;
     if (contents.workbook) workbook.emplace(contents);
-    verdict.findings = statements::check(
-        contents, proven,
-        {.workbook = workbook ? &*workbook : nullptr, .reports_rows = options.reports_rows});
+    tables::ScratchBytes scratch;
+    verdict.findings = statements::check(contents, proven,
+                                         {.workbook = workbook ? &*workbook : nullptr,
+                                          .reports_rows = options.reports_rows,
+                                          .row_limit = {&scratch}});
     if (!options.earlier.empty()) compare_with_earlier(contents, options, verdict);
     add_sightings(proofs, verdict);
     return verdict;
