@@ -155,8 +155,10 @@ page.see("The website still shows it as genuine")
 anna.submit_and_follow(
     {"action": "withdraw", "calibration": "C3", "reason": "Drift"},
     {"action": "erase_instrument", "id": "A2", "erased": ["customer"]},
-    {"action": "update_instrument", "revision": 1, "record": {
-        "id": "A1", "manufacturer": "Acme Scales", "serial": "AS-A1", "customer": CUSTOMER, "location": "Hall 2"}})
+    # The client cannot read revision 2 yet, so it submits the customer again.
+    *({"action": "update_instrument", "revision": revision, "record": {
+        "id": "A1", "manufacturer": "Acme Scales", "serial": "AS-A1", "customer": CUSTOMER, "location": "Hall 2"}}
+      for revision in (1, 2)))
 source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().partition("\ntest ")[0]
 register_contract(node, source.replace("version 4", "version 5").replace("manufacturer", "maker").replace(
     "maker: string(1..60);", "maker: string(1..60) was manufacturer;") + PASSES)

@@ -39,6 +39,14 @@ std::optional<Json> checked_plain_schema(const Json& schema) {
     return plain;
 }
 
+Json unseal_member_schemas(Json schema) {
+    if (auto plain = checked_plain_schema(schema)) return std::move(*plain);
+    return registers::change_members(std::move(schema),
+                                     [](const std::string&, Json& member, bool&) {
+                                         member = unseal_member_schemas(std::move(member));
+                                     });
+}
+
 std::string append_field_step(const std::string& path, const std::string& name) {
     return path.empty() ? name : path + '.' + name;
 }
@@ -258,6 +266,8 @@ ArgumentFields::ArgumentFields(std::string action, const Json& params,
     auto schema = contract::Schema::parse(params);
     if (!schema) throw RefusedError{schema.error()};
     schema_ = std::move(*schema);
+    if (auto plain = contract::Schema::parse(unseal_member_schemas(params)))
+        plain_schema_ = std::move(*plain);
     add_fields({{}, {}, params, true, false});
     std::ranges::stable_sort(fields_, {},
                              [](const ArgumentField& field) { return field.about.position; });
@@ -332,10 +342,13 @@ std::expected<Json, std::string> ArgumentFields::make_action(const Texts& texts)
     return action;
 }
 
-std::optional<std::string> ArgumentFields::find_mistake(Json action) const {
+std::optional<std::string> ArgumentFields::find_mistake(const Json& action) const {
     if (action.members() == nullptr) return "An action must be a JSON object.";
-    action.erase("action");
-    return find_member_mistake(schema_.document(), action, "");
+    // The search below parses the schema of each value, which is too slow for all rows of a file.
+    if (plain_schema_ && plain_schema_->check(action, "action")) return std::nullopt;
+    auto arguments = action;
+    arguments.erase("action");
+    return find_member_mistake(schema_.document(), arguments, "");
 }
 
 std::string ArgumentFields::write_for_shell(const Json& arguments) const {

@@ -66,7 +66,7 @@ class ArgumentFields {
     /// Returns a checked action, with its member `action` and with private values in plain.
     [[nodiscard]] std::expected<base::Json, std::string> make_action(const Texts& texts) const;
     /// Describes the first mistake in an action.  Private values may be sealed or in plain.
-    [[nodiscard]] std::optional<std::string> find_mistake(base::Json action) const;
+    [[nodiscard]] std::optional<std::string> find_mistake(const base::Json& action) const;
     /// Returns `ACTION FIELD=VALUE …`, quoted so that a shell executes nothing in it.
     [[nodiscard]] std::string write_for_shell(const base::Json& arguments) const;
 
@@ -76,6 +76,7 @@ class ArgumentFields {
     std::string action_;
     registers::ActionDescription description_;
     contract::Schema schema_;
+    std::optional<contract::Schema> plain_schema_;  // for private values that are all in plain
     std::vector<ArgumentField> fields_;
 };
 

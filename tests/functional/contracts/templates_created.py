@@ -61,7 +61,7 @@ assert "Example Ltd" in lab.cli("state", "instruments", "A1")
 rows = request_preview(lab, Wallet("founder").log_in(lab), "create_instrument", check=True,
                        content="id,manufacturer,serial,customer\nA1,Acme,8,Example Ltd\nA2,Acme,8,X\n").rows
 assert rows[0]["action"] == {"action": "update_instrument", "revision": 1, "record": {
-    "id": "A1", "manufacturer": "Acme", "serial": "8", "location": "unknown", "customer": "Example Ltd"}}, rows
+    "id": "A1", "manufacturer": "Acme", "serial": "8", "location": "unknown"}}, rows
 assert [change["member"] for change in rows[0]["changes"]] == ["serial"] and rows[1]["fault"]["column"] == 2, rows
 
 # A function of its own is not taken for that of the university.
