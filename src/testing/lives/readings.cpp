@@ -133,7 +133,7 @@ Table read_export(const Product& product, int day, bool is_earlier) {
         Row row;
         for (std::size_t column = 0; column < header.size(); ++column)
             row.texts[header[column]] =
-                decode_value(loose::items_or_none(sheet.rows[line]).at(column));
+                decode_value(loose::items_or_none(sheet.rows.read(line)).at(column));
         table.rows[find_text(row.texts, "id")] = row;
     }
     return table;
