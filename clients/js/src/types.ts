@@ -176,6 +176,8 @@ export interface TransactionSummary {
 }
 export interface Outcome {
   status: "applied" | "refused"; gas: number; message?: string;
+  /** As in a `Failure`.  Only a broken rule has a `name`. */
+  code?: string; values?: Record<string, string>; name?: string;
   changes: (RecordName & {before?: Json; after?: Json})[];
 }
 export interface DryRun extends Outcome {

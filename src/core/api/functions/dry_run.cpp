@@ -12,6 +12,7 @@
 #include "chain/next_block.hpp"
 #include "contract/disclosure.hpp"
 #include "engine/view.hpp"
+#include "lang/registers/refusals.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/unsigned_tx.hpp"
@@ -86,6 +87,10 @@ class DryRun {
         if (receipt->status == contract::Status::applied) return result;
         result.set("status", "refused");
         result.set("message", failure_message(*receipt));
+        if (const auto refusal = lang::recognise_refusal(failure_message(*receipt))) {
+            result.set("code", std::string{refusal->code});
+            result.set("values", refusal->values);
+        }
         const auto& name = name_of(actions.at(static_cast<std::size_t>(receipt->action)));
         receipt->action += first;
         if (!failure_) failure_ = describe_failed_call(tip_, name, *receipt);
