@@ -152,6 +152,10 @@ foreach(spec ${specs})
         playwright/${name}.spec.js --forbid-only --output ${CMAKE_BINARY_DIR}/playwright/${name})
     set_tests_properties(${name} PROPERTIES LABELS browser COST 100 TIMEOUT 1800 PROCESSORS 3)
 endforeach()
+add_test(NAME bulk_work_long COMMAND env JOT_PROGRAM=$<TARGET_FILE:jotchain> JOT_BULK_ROWS=10000 PAGE_WAIT_SECONDS=1200
+    ${root}/tests/playwright/run playwright/bulk_work.spec.js -g "all rows"
+    --output ${CMAKE_BINARY_DIR}/playwright/bulk_work_long)
+set_tests_properties(bulk_work_long PROPERTIES LABELS long TIMEOUT 7200 PROCESSORS 3)
 
 # The package, the archive and the image contain the program of build/release, on which the other tests run too.
 add_test(NAME package_built COMMAND bash -c [[built=$(scripts/package) && scripts/image "$(tail -n 1 <<<"$built")"]]

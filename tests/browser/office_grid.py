@@ -172,8 +172,9 @@ def test_row_is_one_action_and_can_be_undone() -> None:
     expect_stored("1", revision=6, room="Room 1", **edited)
     change_as_colleague("1", room="Cellar")
     page.press("Ctrl+z")
-    page.see("1 record was not changed. 1 It was changed again afterwards.", "dialog")
-    close_dialog("Close")
+    page.see("1 record was not changed.", "dialog")
+    page.see("1 It was changed again afterwards.", "dialog")
+    close_dialog("Skip these records")
     assert stored("1")["revision"] == 7
 
 

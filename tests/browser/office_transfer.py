@@ -140,8 +140,8 @@ def test_doubtful_paste_is_shown_first() -> None:
     paste_range(page, "2030-01-01")
     page.see("Valid until is calculated", "dialog")
     close_dialog(page)
-    paste_range(page, *["basic"] * 5001)
-    page.see("A range can have 5,000 rows", "dialog")
+    paste_range(page, *["basic"] * 10_001)
+    page.see("A range can have 10,000 rows", "dialog")
     close_dialog(page)
     assert read(first, "revision") == [2]
 

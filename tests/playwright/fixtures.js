@@ -17,13 +17,26 @@ export const test = base.extend({
     const lines = [];
     const output = createInterface(script.stdout).on("line", (line) => lines.push(line));
     const ended = once(script, "close");
+    async function ask(...command) {
+      script.stdin.write(`${JSON.stringify(command)}\n`);
+      await Promise.race([once(output, "line"), ended]);
+      expect(lines[0], command.join(" ")).toMatch(/^"/);
+      return JSON.parse(lines.shift());
+    }
     try {
       await Promise.race([once(output, "line"), ended]);
       expect(lines[0], "the node has started").toMatch(/^{/);
       const node = JSON.parse(lines.shift());
       await context.clock.setSystemTime(node.timeMs);
       const headers = {Authorization: `Bearer ${node.apiKey}`};
-      await use({...node, get: async (path) => (await fetch(node.url + path, {headers})).json()});
+      await use({
+        ...node,
+        get: async (path) => (await fetch(node.url + path, {headers})).json(),
+        cli: (...words) => ask("cli", ...words),
+        async restart(...options) {
+          headers.Authorization = `Bearer ${await ask("restart", ...options)}`;
+        },
+      });
     } finally {
       script.stdin.end();
       await ended;

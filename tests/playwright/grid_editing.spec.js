@@ -1,19 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {expect} from "@playwright/test";
 import {test} from "./fixtures.js";
-
-async function findCell(page, key, heading) {
-  const grid = page.getByRole("grid");
-  const column = await grid.locator("thead th", {hasText: heading}).getAttribute("data-column");
-  return grid.locator("tr.record", {hasText: key}).locator(`[data-column="${column}"]`);
-}
-
-async function saveWithReason(page, reason) {
-  const dialog = page.getByRole("dialog");
-  await dialog.getByLabel("Reason").fill(reason);
-  await dialog.getByRole("button", {name: /^Save/}).click();
-  await expect(dialog).toBeHidden();
-}
+import {findCell, saveWithReason} from "./grid.js";
 
 test("a clerk edits a private cell, pastes over it, and undoes both", async ({
   office,

@@ -5,9 +5,12 @@ Since its first day, rows were corrected, erased, deleted and signed, and column
 releases/record_register.py has made it, and releases/register.py names its days and its special rows.  The wallet of
 the node is an admin, and has all roles of the register.
 
-As a script with the argument PROGRAM, it prints a line of JSON for a browser, and runs the node until stdin ends."""
+As a script with the argument PROGRAM, it prints a line of JSON for a browser, and runs the node until stdin ends.
+Each line of stdin is a JSON array with "cli" or "restart", and arguments.  The answer is a line with a JSON string."""
 import json
 import pathlib
+import signal
+import socket
 import sys
 import tempfile
 import time
@@ -26,9 +29,22 @@ def start_usual_register() -> Node:
     return wait_until_readable(node.start("--alone"))
 
 
+def restart(node: Node, *options: str) -> str:
+    """Returns the new API key.  The API keeps its port, so that an open page finds the node again."""
+    port = int(node.api.rpartition(":")[2])
+    node.kill(signal.SIGTERM)
+    with socket.socket() as reservation:
+        reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        reservation.bind(("127.0.0.1", port))
+        wait_until_readable(node.start("--alone", "--api-port", port, *options))
+    return node.api_key()
+
+
 if __name__ == "__main__":
     node = start_usual_register()
     print(json.dumps({"url": node.api, "apiKey": node.api_key(), "walletFile": str(node.home / "wallet.jwe"),
+                      "folder": str(pathlib.Path.cwd()),
                       "passphrase": ENV["JOTCHAIN_PASSPHRASE"], "timeMs": int(time.time() * 1000)}), flush=True)
-    sys.stdin.read()
+    for verb, *arguments in map(json.loads, sys.stdin):
+        print(json.dumps(restart(node, *arguments) if verb == "restart" else node.cli(*arguments)), flush=True)
     print_last_lines()

@@ -12,7 +12,7 @@ function makeSteps(...titles) {
 
 const titlesOf = (stack) => stack.value.map(({title}) => title);
 const describe = ({undo, redo}) => ({undo: titlesOf(undo), redo: titlesOf(redo)});
-const saveAll = async ({writes}) => writes;
+const saveAll = async ({writes}) => ({made: writes, failed: []});
 
 test("undo takes the newest step, and redo the one that was undone last", async () => {
   const steps = makeSteps("edit", "paste");
@@ -48,16 +48,29 @@ test("a step stays if the user cancels or the node does not answer", async () =>
   assert.deepEqual(describe(steps), {undo: [], redo: ["edit"]});
 });
 
-test("a refused step is dropped, so that earlier ones can be reached", async () => {
+test("an undo that fails, wholly or partly, can be repeated for the rest", async () => {
+  const steps = makeSteps("paste");
+  await steps.reverse("undo", async ({writes}) => ({made: [], failed: writes}));
+  assert.deepEqual(describe(steps), {undo: ["paste"], redo: []});
+  await steps.reverse("undo", async ({writes: [a, b]}) => ({made: [a], failed: [b]}));
+  assert.deepEqual(steps.undo.value, [{title: "paste", writes: [{key: "B"}]}]);
+  await steps.reverse("undo", saveAll);
+  assert.deepEqual(describe(steps), {undo: [], redo: ["paste", "paste"]});
+});
+
+test("the rest of a step can be skipped, even if a new step has followed it", async () => {
   const steps = makeSteps("edit", "paste");
-  await steps.reverse("undo", async () => []);
-  assert.deepEqual(describe(steps), {undo: ["edit"], redo: []});
+  const paste = steps.undo.value.at(-1);
+  await steps.reverse("undo", async ({writes: [a, b]}) => ({made: [a], failed: [b]}));
+  steps.add("fill", [{key: "B"}]);
+  steps.skip("undo", paste);
+  assert.deepEqual(titlesOf(steps.undo), ["edit", "fill"]);
 });
 
 test("redo has only the writes that the undo has made", async () => {
   const steps = makeSteps("paste");
   const writes = [{key: "B", isDeleted: true}];
-  await steps.reverse("undo", async () => writes);
+  await steps.reverse("undo", async () => ({made: writes, failed: []}));
   assert.deepEqual(steps.redo.value, [{title: "paste", writes}]);
 });
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import {hasRunningTasks} from "../state/activity";
 import {idleMinutes} from "./preferences";
 
 const CHECK_MS = 1000;
@@ -6,14 +7,6 @@ const USE_EVENTS = ["pointerdown", "pointermove", "click", "keydown", "input", "
 
 // The first clock can be set back, and the second one stops while the computer sleeps.
 const readClocks = () => [Date.now(), performance.now()];
-
-let runningTasks = 0;
-
-/** The task counts as use of the page.  A computer that sleeps meanwhile still signs out. */
-export function staySignedIn<T>(task: Promise<T>) {
-  ++runningTasks;
-  return task.finally(() => --runningTasks);
-}
 
 /** Calls `onIdle` repeatedly while nobody has used the page for the chosen time. */
 export function watchIdleTime(onIdle: () => void, onUse?: () => void) {
@@ -27,7 +20,7 @@ export function watchIdleTime(onIdle: () => void, onUse?: () => void) {
     lastUse = readClocks();
     onUse?.();
   }
-  setInterval(() => runningTasks > 0 ? noteUse() : check(), CHECK_MS);
+  setInterval(() => hasRunningTasks() ? noteUse() : check(), CHECK_MS);
   document.addEventListener("visibilitychange", check);
   for (const type of USE_EVENTS) addEventListener(type, noteUse, {capture: true, passive: true});
 }

@@ -5,10 +5,10 @@
 // The user's corrections can be private, so only this object has them until they are saved.
 import {signal} from "@preact/signals";
 import type {LedgerFunction, Schema} from "jotchain/types";
+import {poll} from "../bulk/sender";
 import {revisionOf} from "../forms/revisions";
 import {Job} from "../import/job";
 import {isChange} from "../import/row";
-import {poll} from "../import/sender";
 import {Source} from "../import/source";
 import {plainSchema, propertiesOf, propertyOf} from "../registers/properties";
 import {waitUntil} from "../state/changes";

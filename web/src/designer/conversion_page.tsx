@@ -4,6 +4,7 @@
 import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
+import {WaitNote} from "../bulk/progress";
 import {Steps} from "../import/progress";
 import {describeFailure} from "../import/remarks";
 import {isChange, isUnsaved} from "../import/row";
@@ -30,7 +31,12 @@ import {findObstacle, submitEdit} from "./submit";
 function Running({conversion}: {conversion: Conversion}): JSX.Element {
   const job = conversion.job.value;
   const rows = job?.rows.value.filter(isChange) ?? [];
-  const keepOpen = <p class="under after">{t.designer.conversion.keepOpen}</p>;
+  const keepOpen = (
+    <>
+      <WaitNote />
+      <p class="under after">{t.designer.conversion.keepOpen}</p>
+    </>
+  );
   return job?.phase.value !== "sending" ? (
     <>
       {keepOpen}

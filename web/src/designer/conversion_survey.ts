@@ -9,7 +9,7 @@ import {
   memberOf,
   textOf,
 } from "../state/descriptions";
-import {listAllRecords} from "../state/records";
+import {VALUES_ONLY, listAllRecords, readRecords} from "../state/records";
 import {mayChange} from "./record_calls";
 
 /** A record, and the text of its old member. */
@@ -38,6 +38,24 @@ function writeText(value: unknown): string | undefined {
   return typeof value === "object" ? undefined : String(value);
 }
 
+/** Private values are most of the work of reading, so it asks only for those that it needs. */
+async function readUnconverted(
+  collection: string,
+  member: string,
+  signal: AbortSignal,
+): Promise<Row<unknown>[]> {
+  const options = {...VALUES_ONLY, signal};
+  const stored = await listAllRecords(collection, {...options, private: false});
+  const filled = stored.filter(({value}) => writeText(memberOf(value, member)) !== "");
+  const sealed = filled.filter(({value}) => writeText(memberOf(value, member)) === undefined);
+  const shown = await readRecords(
+    collection,
+    sealed.map(({key}) => key),
+    options,
+  );
+  return filled.map((row) => shown.get(row.key) ?? row);
+}
+
 export async function surveyRecords(
   collection: string,
   member: string,
@@ -47,7 +65,7 @@ export async function surveyRecords(
   const successor = replaced.get(member) ?? "";
   const mayUpdate = mayChange(collection, "update");
   const survey: Survey = {id: ++surveys, cells: [], others: [], texts: [], signed: 0, locked: 0};
-  for (const row of await listAllRecords(collection, {signal})) {
+  for (const row of await readUnconverted(collection, member, signal)) {
     const [old, next] = [memberOf(row.value, member), memberOf(row.value, successor)];
     const text = writeText(old);
     const isOpen = text !== "" && (next ?? undefined) === undefined;

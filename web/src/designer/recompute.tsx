@@ -2,40 +2,47 @@
 // Stored records do not get a new formula by themselves, so the page writes each one again.
 import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
+import {BulkProgress, Monitor, WaitNote} from "../bulk/progress";
+import {awaitRefusals, saveEach} from "../bulk/save_each";
+import {keyArguments} from "../records/actions";
 import {describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {useQuery} from "../state/query";
-import {listAllRecords, listRecords} from "../state/records";
+import {VALUES_ONLY, listAllRecords, listRecords} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_designer";
 import {formatNumber, labelOf} from "../texts/format";
-import {Button, Note} from "../ui/basics";
-import {Progress} from "../ui/progress";
+import {Button, Loading, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
-import {callForEach, mayChange} from "./record_calls";
+import {findAction, mayChange} from "./record_calls";
 import {RecordLink} from "./record_link";
 
 const SHOWN_REFUSALS_MAX = 10;
 
 type Result = {saved: number; foreign: number; refusals: Map<string, string>};
-type State = {done?: number; all?: number; result?: Result; error?: unknown};
+type State = {result?: Result; error?: unknown};
 
 async function recompute(
   collection: string,
   signal: AbortSignal,
-  onProgress: (state: State) => void,
+  monitor: Monitor,
 ): Promise<Result> {
-  const outdated = await listAllRecords(collection, {outdated: true, private: false, signal});
+  const outdated = await listAllRecords(collection, {
+    ...VALUES_ONLY,
+    outdated: true,
+    private: false,
+    signal,
+  });
   const isOwn = mayChange(collection, "recompute");
   const rows = outdated.filter(({value}) => isOwn(value));
-  const refusals = await callForEach({
-    collection,
-    verb: "recompute",
-    rows,
-    signal,
-    title: `${t.designer.recompute.title}: ${labelOf(collection)}`,
-    onProgress: (done) => onProgress({done, all: rows.length}),
-  });
+  const action = findAction(collection, "recompute")?.name ?? "";
+  const actions = new Map(
+    rows.map(({key, value}) => [key, {...keyArguments(collection, value), action}]),
+  );
+  const title = `${t.designer.recompute.title}: ${labelOf(collection)}`;
+  const refusals = await awaitRefusals(
+    await saveEach(collection, actions, () => ({title}), {monitor}),
+  );
   return {saved: rows.length - refusals.size, foreign: outdated.length - rows.length, refusals};
 }
 
@@ -72,6 +79,7 @@ export function Recomputation({
 }): JSX.Element {
   const [state, setState] = useState<State>();
   const [controller] = useState(() => new AbortController());
+  const [monitor] = useState(() => new Monitor());
   const formulas = [...describeCollection(collection).computed];
   const {data: outdated} = useQuery(
     [collection],
@@ -80,7 +88,7 @@ export function Recomputation({
   );
   function start(): void {
     setState({});
-    recompute(collection, controller.signal, setState).then(
+    recompute(collection, controller.signal, monitor).then(
       (result) => setState({result}),
       (error) => setState({error}),
     );
@@ -89,13 +97,27 @@ export function Recomputation({
   useEffect(() => void (startsAtOnce && outdated && !state && start()), [startsAtOnce, outdated]);
   const words = t.designer.recompute;
   const button = <Button onClick={start}>{words.title}</Button>;
-  if (state?.result) return <Outcome collection={collection} result={state.result} />;
+  if (state?.result)
+    return (
+      <>
+        <Outcome collection={collection} result={state.result} />
+        {state.result.refusals.size > 0 && button}
+      </>
+    );
   if (state?.error) return <Note kind="bad" title={describeError(state.error)} buttons={button} />;
   if (state)
     return (
-      <Progress done={state.done ?? 0} all={state.all ?? outdated ?? 0} describe={t.import.saving}>
-        <p class="under after">{t.import.keepOpen}</p>
-      </Progress>
+      <>
+        <BulkProgress monitor={monitor}>
+          <p class="under after">{words.keepOpen}</p>
+        </BulkProgress>
+        {!monitor.count.value && (
+          <>
+            <WaitNote />
+            <Loading />
+          </>
+        )}
+      </>
     );
   return !outdated ? (
     <></>

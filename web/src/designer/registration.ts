@@ -3,7 +3,7 @@
 import {hashText} from "jotchain/encoding";
 import {nowSeconds} from "jotchain/time";
 import type {Action, Schema} from "jotchain/types";
-import {staySignedIn} from "../account/idle";
+import {staySignedIn} from "../state/activity";
 import {countFitting, measure} from "../state/batch";
 import {save} from "../state/changes";
 import {network} from "../state/network";

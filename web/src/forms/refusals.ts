@@ -7,7 +7,7 @@ import {listPredecessors} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {showKey} from "../registers/titles";
 import {isDeclared, listDescriptions, singularOf} from "../state/descriptions";
-import {describeError} from "../state/errors";
+import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence, formatList, labelOf} from "../texts/format";
@@ -65,7 +65,7 @@ export function describeRefusal(refusal: Refusal): string {
   if (refusal.code === "signer_is_author") return t.signs.isAuthor;
   if (refusal.code === "own_key") return t.held.needsOwnKey;
   const {collection, key, path} = refusal.values ?? {};
-  if (!isDeclared(collection)) return asSentence(labelSuccessors(refusal.message ?? ""));
+  if (!isDeclared(collection)) return describeMessage(labelSuccessors(refusal.message ?? ""));
   const subject = path
     ? labelIn(scopeOfCollection(collection), path.slice(1).split("."))
     : `${singularOf(collection)} ${showKey(collection, key)}`;

@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
+import {FunctionChangedError} from "jotchain/errors";
 import {TaskQueue} from "jotchain/time";
 import type {Accepted, LedgerFunction} from "jotchain/types";
-import {staySignedIn} from "../account/idle";
+import {Sender, hasCode, poll} from "../bulk/sender";
+import {readSeqUnlessPending} from "../bulk/transactions";
 import {REASON, Reason, findReason} from "../forms/reason";
-import {type Change, track} from "../state/changes";
+import {staySignedIn} from "../state/activity";
+import {type Change, sendInTurn, track} from "../state/changes";
+import {describeMessage} from "../state/errors";
 import {functions} from "../state/network";
-import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Journal} from "./journal";
 import {type Options, isOpen, requestPreview} from "./preview";
 import {describeRow} from "./remarks";
 import {type Finding, type Risk, type Row, isChange, isUnsaved} from "./row";
-import {Sender, poll} from "./sender";
 import type {Source} from "./source";
 
 const TYPING_PAUSE_MS = 500;
@@ -28,6 +30,11 @@ type Phase = "checking" | "waiting" | "checked" | "sending" | "saved" | "final";
 
 const isDuplicate = ({fault}: Finding) =>
   ["same_values", "same_record"].includes(fault?.code ?? "");
+
+function explain(error: unknown): unknown {
+  if (hasCode(error, "seq_used")) return new Error(t.import.walletUsed);
+  return error instanceof FunctionChangedError ? new Error(t.import.registerChanged) : error;
+}
 
 /** The import of one file, from its check until its rows are final. */
 export class Job {
@@ -139,13 +146,20 @@ export class Job {
       const journal = this.#journal;
       await journal.prepare(this.rows.value);
       const unsaved = this.rows.value.filter(isUnsaved)
-        .toSorted((a, b) => (a.finding.level ?? 0) - (b.finding.level ?? 0));
+        .toSorted((a, b) => (a.finding.level ?? 0) - (b.finding.level ?? 0))
+        .map((row) => ({row, actions: [addReason(row.finding.action!)], gas: row.finding.gas}));
       const sender = new Sender(unsaved, {
-        seq: this.#seq, journal, signal: this.#controller.signal, functions: this.#functions,
-        addReason,
+        seq: this.#seq, signal: this.#controller.signal, functions: this.#functions,
+        onSigned: (signed) =>
+          journal.add(signed.map(({id, rows}) => ({id, rows: rows.map(({row}) => row)}))),
+        onReceipt: ({row}, receipt) => row.receipt = receipt,
+        onRefused({row}, {message}) {
+          row.status = "faulty";
+          row.remark = {text: describeMessage(message || t.states.refused)};
+        },
         onProgress: () => this.#showRows(), onPending: (accepted) => this.#showChange(accepted),
       });
-      await sender.send();
+      await sendInTurn(() => sender.send());
       this.phase.value = await sender.isFinalAtOnce() ? "final" : "saved";
       sender.waitUntilFinal()
         .then(() => this.phase.value = "final", (error) => this.error.value = error);
@@ -159,15 +173,13 @@ export class Job {
   }
 
   #run(task: () => Promise<void>) {
-    staySignedIn(this.#tasks.run(task)).catch((error) => this.error.value = error);
+    staySignedIn(this.#tasks.run(task)).catch((error) => this.error.value = explain(error));
   }
 
   async #readSeqUnlessPending() {
-    const wallet = walletId.value!;
-    const used = (await client.record<{seq: number}>("seqs", wallet))?.seq ?? 0;
-    const isPending = (await client.member(wallet)).next_seq !== used + 1;
-    this.phase.value = isPending ? "waiting" : "checking";
-    return isPending ? undefined : used + 1;
+    const seq = await readSeqUnlessPending();
+    this.phase.value = seq ? "checking" : "waiting";
+    return seq;
   }
 
   async #askNode() {

@@ -10,10 +10,11 @@
 // deterministic, so the wallet, or the node that holds its key, can make the same key again.
 import {canonicalJson, toBase64url, toBytes} from "jotchain/encoding";
 import {decideOutcome} from "jotchain/outcome";
+import type {Receipt} from "../bulk/sender";
+import {findApplied, findTransaction} from "../bulk/transactions";
 import {client} from "../state/session";
 import {t} from "../texts";
-import {type Finding, type Receipt, type Row, isUnsaved} from "./row";
-import {findApplied, findTransaction} from "./transactions";
+import {type Finding, type Row, isUnsaved} from "./row";
 
 const STORE = "transactions";
 const ROWS_AT_ONCE = 1000;

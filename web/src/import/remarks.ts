@@ -2,9 +2,8 @@
 // Says the remarks of the node in the user's language, with the labels and controls of the page.
 import {hasStatus} from "jotchain/errors";
 import {labelIn, scopeOf} from "../registers/scope";
-import {describeError} from "../state/errors";
+import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
-import {asSentence} from "../texts/format";
 import {FileError, type NodeRemark} from "./preview";
 import type {Finding, Remark} from "./row";
 import type {Source} from "./source";
@@ -23,7 +22,7 @@ export function describeRemark({code, message, params}: NodeRemark, source?: Sou
   if (code === "missing") return t.forms.missing(label);
   if (code === "no_such_day") return t.forms.noSuchDay(label);
   const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;
-  if (!Object.hasOwn(texts, code)) return asSentence(message);
+  if (!Object.hasOwn(texts, code)) return describeMessage(message);
   const values = {...params, label, key: keyOf(params.record), other: keyOf(params.other)};
   return texts[code](values) + (params.further ? ` ${texts.further(values)}` : "");
 }

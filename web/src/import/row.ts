@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {Receipt} from "../bulk/sender";
 import type {CheckedRow, Status} from "./preview";
 
 /** A sentence about a row, or about one of its cells. */
 export type Remark = {text: string; column?: number};
-/** `action` is the position of the row in the transaction. */
-export type Receipt = {transaction: string; action: number; height?: number};
 /** What a row does only if the user allows it. */
 export type Risk = "restore" | "revert" | "repeat" | "unnumbered";
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import {WaitNote} from "../bulk/progress";
 import {linkToList, useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
@@ -18,6 +19,7 @@ function Sending({job}: {job: Job}) {
   const unsaved = job.rows.value.filter(isUnsaved);
   const pending = unsaved.filter(({receipt}) => receipt).length;
   return <Progress done={all - unsaved.length} all={all} describe={t.import.saving}>
+    <WaitNote/>
     <p><Badge state="waiting">{t.import.pending(formatNumber(pending))}</Badge></p>
     <p class="under after">{t.import.keepOpen}</p>
   </Progress>;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
 import type {LedgerFunction} from "jotchain/types";
-import {staySignedIn} from "../account/idle";
+import {staySignedIn} from "../state/activity";
 import {type Field, listFields} from "./field";
 import {type Layout, type Options, type Question, requestPreview} from "./preview";
 

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The forms that apply an action to one record, or to each of several.
-import {signal} from "@preact/signals";
 import {READERS} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
+import {BulkProgress, Monitor} from "../bulk/progress";
+import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {Call, CallFields} from "../forms/call";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Field} from "../forms/fields";
@@ -14,45 +15,36 @@ import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
 import {takesFiles} from "../registers/schema";
 import {labelIn, rankIn, scopeOf, scopeOfCollection} from "../registers/scope";
-import {type Description, save, unlessOffline} from "../state/changes";
+import {type Change, type Description, save, unlessOffline} from "../state/changes";
 import {describeCollection, memberOf, textsOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_transfer";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {Progress} from "../ui/progress";
-import {Sheet, openDialog, showDialog} from "../widgets/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {listErasable} from "./actions";
+import {isSame} from "./differences";
 import {deletionDay} from "./history";
 import {type Offer, type StoredRecord, listGivenSignOffs, listOffers, nameRecord} from "./offers";
-import {awaitRefusals, saveEach} from "./save_each";
 import {rememberSent} from "./steps";
 
 /** `shown` has the private values that the user can read. */
 export type TitledRecord = StoredRecord & {title: string; shown?: unknown};
 /** Gets the keys of the records that were refused. */
 export type OnDone = (refused: string[]) => void;
-type Props = {offer: Offer; records: TitledRecord[]; onDone?: OnDone};
+type Task = {offer: Offer; records: TitledRecord[]; onDone?: OnDone};
+type Props = Task & {monitor: Monitor};
+/** A record that needs no change gets no actions. */
 type MakeActions = (record: TitledRecord) => Action | Action[];
 
 const NAMED_MAX = 10,
   REFUSALS_MAX = 200;
 
-/** The records of the open sheet, while they are saved. */
-const progress = signal<{records: TitledRecord[]; done: number} | undefined>(undefined);
-
 const describeRecords = (records: TitledRecord[]): string =>
   records.length === 1 ? records[0].title : t.register.records(records.length);
 
 function Names({records}: {records: TitledRecord[]}): VNode | null {
-  if (progress.value?.records === records)
-    return (
-      <>
-        <Progress done={progress.value.done} all={records.length} describe={t.batches.progress} />
-        <p class="hint batches">{t.batches.stopAdvice}</p>
-      </>
-    );
   return records.length < 2 ? null : (
     <ul class="names">
       {records.slice(0, NAMED_MAX).map(({title}) => (
@@ -90,37 +82,42 @@ function showRefusals({offer, records}: Props, refusals: Map<string, string>): v
 
 /** Closing the sheet stops it.  Returns why it is not done, for each such record. */
 async function applyToEach(
-  records: TitledRecord[],
+  {offer, records, monitor}: Props,
   makeActions: MakeActions,
   describe: (count: number) => Description,
   seen: LedgerFunction[],
 ): Promise<Map<string, string>> {
-  const [actions, refusals] = [new Map<string, Action | Action[]>(), new Map<string, string>()];
+  const [actions, refusals] = [new Map<string, Action[]>(), new Map<string, string>()];
   for (const record of records) {
     try {
-      actions.set(record.key, makeActions(record));
+      const own = [makeActions(record)].flat();
+      if (own.length > 0) actions.set(record.key, own);
     } catch (error) {
       refusals.set(record.key, describeFailure(error));
     }
   }
-  const sheet = openDialog.value;
-  const outcomes = await saveEach(records[0].collection, actions, describe, seen, (done) => {
-    progress.value = {records, done};
-    return done === 0 || openDialog.value === sheet;
-  });
+  const outcomes = await saveEach(records[0].collection, actions, describe, {seen, monitor});
+  const changeOf = (key: string): Change | undefined => outcomes.get(key)?.change;
+  remember(
+    offer,
+    records.filter(({key}) => changeOf(key)),
+    changeOf,
+  );
   // The message at the bottom tells only what becomes of the last transaction.
   const count = new Set([...outcomes.values()].flatMap(({change}) => change ?? [])).size;
   const refused = count > 1 ? await unlessOffline(() => awaitRefusals(outcomes)) : undefined;
   for (const key of actions.keys()) {
-    const refusal = !outcomes.has(key)
-      ? t.batches.stopped
-      : (refused?.get(key) ?? outcomes.get(key)!.refusal);
+    const refusal = refused?.get(key) ?? outcomes.get(key)!.refusal;
     if (refusal) refusals.set(key, refusal);
   }
   return refusals;
 }
 
-function remember({called, label}: Offer, records: TitledRecord[]): void {
+function remember(
+  {called, label}: Offer,
+  records: TitledRecord[],
+  changeOf?: (key: string) => Change | undefined,
+): void {
   const {verb, name} = scopeOf(called);
   if (verb !== "update" && verb !== "delete") return;
   rememberSent(
@@ -131,6 +128,7 @@ function remember({called, label}: Offer, records: TitledRecord[]): void {
       before: shown ?? stored,
       isDeleted: verb === "delete",
     })),
+    changeOf,
   );
 }
 
@@ -144,8 +142,10 @@ async function apply(props: Props, makeActions: MakeActions, also?: Offer): Prom
     link,
   });
   if (records.length === 1) {
+    const actions = [makeActions(records[0])].flat();
+    if (actions.length === 0) return onDone?.([]);
     await save(
-      makeActions(records[0]),
+      actions,
       {records: [{collection, key}], ...describe(records[0].title, linkToRecord(collection, key))},
       seen,
     );
@@ -154,14 +154,10 @@ async function apply(props: Props, makeActions: MakeActions, also?: Offer): Prom
     return;
   }
   const refusals = await applyToEach(
-    records,
+    props,
     makeActions,
     (count) => describe(t.register.records(count), linkToList(collection)),
     seen,
-  ).finally(() => (progress.value = undefined));
-  remember(
-    offer,
-    records.filter((one) => !refusals.has(one.key)),
   );
   onDone?.([...refusals.keys()]);
   if (refusals.size > 0) showRefusals(props, refusals);
@@ -212,7 +208,8 @@ function ArgumentsSheet(props: Props): VNode {
       isDangerous={deletes}
       onSubmit={submit}
     >
-      <Names records={records} />
+      <BulkProgress monitor={props.monitor} />
+      {!props.monitor.count.value && <Names records={records} />}
       {called.description && <p>{called.description}</p>}
       {deletes && <DeletionEffect {...props} />}
       <CallFields call={call} />
@@ -256,7 +253,8 @@ function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
       isDangerous
       onSubmit={submit}
     >
-      <Names records={records} />
+      <BulkProgress monitor={props.monitor} />
+      {!props.monitor.count.value && <Names records={records} />}
       <ErasureEffects collections={[collection]} />
       <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
       <fieldset class="after">
@@ -295,7 +293,10 @@ function SameValueSheet(props: Props): VNode {
     const added = call.readers.value;
     return call.submit(() =>
       apply(props, ({stored, shown}) => {
-        const edits = new Map([[field.name, memberOf(record.value, field.name)]]);
+        const value = memberOf(record.value, field.name);
+        // Only further readers need a private value again.
+        if (added.length === 0 && isSame(value, memberOf(shown ?? stored, field.name))) return [];
+        const edits = new Map([[field.name, value]]);
         const update = call.reason.read()(makeUpdate(called, stored, edits, {shown}));
         // Each record keeps its own readers.
         return added.length === 0
@@ -310,7 +311,8 @@ function SameValueSheet(props: Props): VNode {
       action={field && t.common.save}
       onSubmit={submit}
     >
-      <Names records={records} />
+      <BulkProgress monitor={props.monitor} />
+      {!props.monitor.count.value && <Names records={records} />}
       <Field label={t.register.column} hint={t.register.sameValue}>
         {(control) => (
           <select {...control} onChange={(event) => choose(event.currentTarget.selectedIndex)}>
@@ -328,7 +330,8 @@ function SameValueSheet(props: Props): VNode {
   );
 }
 
-export function openAction(props: Props): void {
+export function openAction(task: Task): void {
+  const props = {...task, monitor: new Monitor()};
   const {verb} = props.offer;
   showDialog(
     verb === "erase" ? (

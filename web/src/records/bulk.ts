@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {ListOptions} from "jotchain/types";
 import {findTitles} from "../registers/titles";
+import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
 import {type OnDone, type TitledRecord, openAction} from "./action_sheets";
 import {reportFailure} from "./failure";
@@ -12,9 +13,9 @@ export async function readTitledRecords(
   collection: string,
   options: ListOptions,
 ): Promise<TitledRecord[]> {
-  const rows = await readMatches(collection, options);
+  const rows = await readMatches(collection, {...options, ...VALUES_ONLY});
   const [stored, titles] = await Promise.all([
-    readMatches(collection, {key: rows.map(({key}) => key), private: false}),
+    readMatches(collection, {...VALUES_ONLY, key: rows.map(({key}) => key), private: false}),
     findTitles(collection, rows),
   ]);
   const byKey = new Map(stored.map((row) => [row.key, row]));

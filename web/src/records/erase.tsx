@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Action} from "jotchain/types";
 import {useState} from "preact/hooks";
+import {BulkProgress, Monitor} from "../bulk/progress";
+import {saveInOrder} from "../bulk/save_each";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Reason, ReasonField} from "../forms/reason";
-import {save} from "../state/changes";
 import {describeAction, isOfCertificate} from "../state/descriptions";
-import {describeError} from "../state/errors";
 import {findFunction, mayCall} from "../state/network";
 import {findWords, traitsOf} from "../state/template";
 import {t} from "../texts";
@@ -15,7 +15,7 @@ import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Remarks} from "./data_content";
 import {deletionDay} from "./history";
-import {type Related, splitIntoParts} from "./related";
+import type {Related} from "./related";
 
 type Erasure = {record: Related; action: Action; isSuggested: boolean};
 
@@ -24,21 +24,15 @@ export const listAllowedErasures = (records: Related[]): Erasure[] => records.fl
   record.erasures.filter(({action}) => mayCall(action))
     .map((action, index) => ({record, action, isSuggested: !record.doubt && index === 0})));
 
-async function erase(id: string, erasures: Erasure[]) {
+async function erase(id: string, erasures: Erasure[], monitor: Monitor) {
   if (!erasures.length) throw new Error(t.records.nothingTicked);
   const description = {title: t.records.erased(id), link: location.hash};
   // The person's own record is the last one, because other actions may need it.
-  for (const [index, part] of splitIntoParts([...erasures].reverse()).entries()) {
-    const records = part.map(({record: {collection, key}}) => ({collection, key}));
-    try {
-      await save(part.map(({action}) => action), {...description, records});
-    } catch (error) {
-      if (index === 0) throw error;
-      return showDialog(<Sheet title={t.records.partlyErased}>
-        <Note kind="bad" title={describeError(error)}/>
-      </Sheet>);
-    }
-  }
+  const rows = erasures.toReversed()
+    .map(({record: {collection, key}, action}) => ({record: {collection, key}, actions: [action]}));
+  const refusal = await saveInOrder(rows, description, monitor);
+  if (refusal)
+    showDialog(<Sheet title={t.records.partlyErased}><Note kind="bad" title={refusal}/></Sheet>);
 }
 
 type Props = {id: string; name: string; records: Related[]; gaps: string[]};
@@ -51,17 +45,19 @@ export function EraseSheet({id, name, records, gaps}: Props) {
   // Only an action of a contract with descriptions lacks its reason.
   const [reason] = useState(() => new Reason(erasures.flatMap(({action: {action}}) =>
     (describeAction(action) && findFunction(action)) ?? [])));
+  const [monitor] = useState(() => new Monitor());
   function submit(form: HTMLFormElement) {
     const ticked = new FormData(form);
     const addReason = reason.read();
     const chosen = erasures.filter((_, index) => ticked.has(`erase-${index}`))
       .map((one) => ({...one, action: addReason(one.action)}));
-    return reason.validate() && erase(id, chosen);
+    return reason.validate() && erase(id, chosen, monitor);
   }
   const warning = erasures.map(({record: {collection}}) =>
     traitsOf(collection).icon && findWords("erasureWarnings", collection)).find(Boolean);
   return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
     onSubmit={submit}>
+    <BulkProgress monitor={monitor}/>
     <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
     <ErasureEffects collections={declared.map(({record}) => record.collection)}/>
     {warning && <p>{warning}</p>}

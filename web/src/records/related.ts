@@ -31,10 +31,10 @@ export type Related = Referrer & {
   titles: Map<string, string>;
 };
 
-/** Leaves enough gas for each action of a transaction or dry run. */
+/** Leaves enough gas for each action of a dry run. */
 const ACTIONS_PER_PART = 16;
 
-export const splitIntoParts = <T>(items: T[]) =>
+const splitIntoParts = <T>(items: T[]) =>
   Array.from({length: Math.ceil(items.length / ACTIONS_PER_PART)},
     (_, part) => items.slice(part * ACTIONS_PER_PART, (part + 1) * ACTIONS_PER_PART));
 

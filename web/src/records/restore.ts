@@ -80,20 +80,30 @@ async function readEarlier(collection: string, key: string, revision?: number): 
     (await readVersions(collection, key, Infinity, {...options, isLast})).find(isLast);
   const [shown, stored] = await Promise.all([find({}), find({private: false})]);
   if (!shown || !stored) throw new Error(t.restore.notFound);
+  const erased =
+    findDigests(stored.value).length === 0
+      ? new Set<string>()
+      : await findErased(collection, key, revisionOf(stored.value));
+  return makeEarlier(collection, {shown: shown.value, stored: stored.value}, stored.iat, erased);
+}
+
+function makeEarlier(
+  collection: string,
+  {shown, stored}: Values,
+  time: number,
+  erased: Set<string>,
+): Earlier {
   const {removed, replaced} = describeCollection(collection);
   return {
-    shown: toCurrentForm(collection, shown.value),
-    stored: toCurrentForm(collection, stored.value),
-    time: stored.iat,
-    erased:
-      findDigests(stored.value).length === 0
-        ? new Set()
-        : await findErased(collection, key, revisionOf(stored.value)),
+    shown: toCurrentForm(collection, shown),
+    stored: toCurrentForm(collection, stored),
+    time,
+    erased,
     converted: listMembers(collection)
       .map(({name}) => name)
-      .filter((name) => hadEarlierType(collection, name, renameMembers(collection, stored.value))),
+      .filter((name) => hadEarlierType(collection, name, renameMembers(collection, stored))),
     retired: new Map(
-      entriesOf(renameMembers(collection, shown.value)).filter(
+      entriesOf(renameMembers(collection, shown)).filter(
         ([name]) => removed.includes(name) || replaced.has(name),
       ),
     ),
@@ -182,6 +192,24 @@ export async function planRestore(
     readPresent(collection, key),
   ]);
   if (present && revision === undefined) throw new Error(t.restore.exists);
+  const titles = await readTitles(listMembers(collection), [earlier.shown, present?.shown]);
+  return makeRestoration(collection, titles, earlier, present);
+}
+
+/** Brings back a deleted record without a request.  None of its last values may be erased. */
+export const planRecreation = (
+  collection: string,
+  last: Values,
+  titles: Titles,
+): Pick<Restoration, "action" | "lost"> =>
+  makeRestoration(collection, titles, makeEarlier(collection, last, 0, new Set()));
+
+function makeRestoration(
+  collection: string,
+  titles: Titles,
+  earlier: Earlier,
+  present?: Values,
+): Restoration {
   const called = present ? findUpdate(collection) : findCreate(collection);
   if (!called) throw new Error(t.restore.notAllowed);
   const {computed, removed} = describeCollection(collection);
@@ -192,7 +220,6 @@ export async function planRestore(
       !computed.has(one.name) &&
       !isSame(valueIn(earlier.shown, one), valueIn(present?.shown, one)),
   );
-  const titles = await readTitles(members, [earlier.shown, present?.shown]);
   const task = {called, earlier, present, titles};
   const taken = propertiesOf(propertyOf(called.params, "record"));
   const differences = members

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user has written in this tab, as the steps that Ctrl+Z undoes in a list.
-import {findChange} from "../state/changes";
+import {type Change, findChange} from "../state/changes";
 import {walletId} from "../state/session";
 import {Steps, type Write} from "./undo_stacks";
 
@@ -14,9 +14,14 @@ export function stepsOf(collection: string): Steps {
 }
 
 /** Makes a step of writes that `save` has just sent, without those that their block refuses. */
-export function rememberSent(collection: string, title: string, writes: Write[]): void {
+export function rememberSent(
+  collection: string,
+  title: string,
+  writes: Write[],
+  changeOf = (key: string): Change | undefined => findChange(collection, key),
+): void {
   const steps = stepsOf(collection);
-  const results = writes.map(({key}) => findChange(collection, key)?.waitUntilSaved());
+  const results = writes.map(({key}) => changeOf(key)?.waitUntilSaved());
   void steps.turns.run(async () => {
     const areSaved = await Promise.all(results);
     steps.add(

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// The steps that a user can undo and redo in one list.  table/undo.ts saves their reversals.
+// The steps that a user can undo and redo in one list.  table/undo.tsx saves their reversals.
 import {signal} from "@preact/signals";
 import {TaskQueue} from "jotchain/time";
 
 /** `before` has the private values that the user could read.  A new record has none. */
 export type Write = {key: string; before?: unknown; isDeleted?: boolean};
 export type Step = {title: string; writes: Write[]};
+/** `made` has the writes of a reversal, and `failed` those of its step that are not reversed. */
+export type Reversal = {made: Write[]; failed: Write[]};
 export type Direction = "undo" | "redo";
 
 const STEPS_MAX = 100;
@@ -25,18 +27,31 @@ export class Steps {
   }
 
   /**
-   * Reverses the newest step of a stack.  `save` returns the writes that it has made, or nothing if
-   * the user has cancelled.  A step whose writes are all refused is dropped.
+   * Reverses the newest step of a stack.  `save` returns nothing if the user has cancelled.  What
+   * has failed stays on the stack, so that it can be repeated.
    */
-  reverse(direction: Direction, save: (step: Step) => Promise<Write[] | undefined>): Promise<void> {
+  reverse(
+    direction: Direction,
+    save: (step: Step) => Promise<Reversal | undefined>,
+  ): Promise<void> {
     const [from, to] = direction === "undo" ? [this.undo, this.redo] : [this.redo, this.undo];
     return this.turns.run(async () => {
       const step = from.value.at(-1);
-      const writes = step && (await save(step));
-      if (!writes) return;
-      from.value = from.value.filter((other) => other !== step);
-      if (writes.length > 0) to.value = [...to.value, {title: step.title, writes}];
+      const reversal = step && (await save(step));
+      if (!reversal) return;
+      const toSteps = (writes: Write[]): Step[] => (writes.length > 0 ? [{...step, writes}] : []);
+      from.value = from.value.flatMap((other) =>
+        other === step ? toSteps(reversal.failed) : other,
+      );
+      to.value = [...to.value, ...toSteps(reversal.made)];
     });
+  }
+
+  /** Drops what is left of a step, so that the one before it can be reached. */
+  skip(direction: Direction, {writes}: Step): void {
+    this[direction].value = this[direction].value.filter(
+      (rest) => !writes.includes(rest.writes[0]),
+    );
   }
 
   /** Notes that a reversal has made the revision `later`, with the values of `earlier`. */

@@ -3,12 +3,13 @@
 import type {RecordName} from "jotchain/types";
 import {changes} from "../state/changes";
 import {isHiddenCollection} from "../state/descriptions";
+import {describeMessage} from "../state/errors";
 import {finalHeight} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkToRecord} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
-import {asSentence, formatTime, labelOf} from "../texts/format";
+import {formatTime, labelOf} from "../texts/format";
 import {Empty, Heading} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Badge} from "../widgets/values";
@@ -64,7 +65,7 @@ export function ChangesPage() {
                   <Item
                     title={labelOf(row.action) + (row.actions > 1 ? ` (${row.actions})` : "")}
                     link={linkToFirst(row.records)}
-                    note={row.refusal && asSentence(row.refusal)}
+                    note={row.refusal && describeMessage(row.refusal)}
                     time={row.iat}
                     state={
                       row.refusal ? "refused" : row.height > finalHeight.value ? "saved" : "final"

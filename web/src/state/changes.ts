@@ -11,8 +11,7 @@ import {TaskQueue} from "jotchain/time";
 import type {Accepted, Action, LedgerFunction, RecordName, Transaction} from "jotchain/types";
 import type {ComponentChildren} from "preact";
 import {t} from "../texts";
-import {asSentence} from "../texts/format";
-import {describeError} from "./errors";
+import {describeError, describeMessage} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
 import {functions} from "./network";
 import {acceptsReaders} from "./readers";
@@ -179,7 +178,7 @@ export class Change {
     const {id, status, shared, failure, reason} = this.transaction = transaction;
     const outcome = decideOutcome(transaction);
     if (outcome === "lost" || outcome === "refused")
-      return this.#refuse(asSentence(failure?.message ?? reason ?? t.states.refused));
+      return this.#refuse(describeMessage(failure?.message ?? reason ?? t.states.refused));
     if (outcome !== "waiting")
       this.description = this.#describeApplied?.(transaction) ?? this.description;
     // No event says that a second node has received the block.
@@ -201,7 +200,13 @@ const mayPassLater = (error: unknown) =>
   isTemporary(error) || error instanceof UnconfirmedError || error instanceof SignedOutError;
 
 const all = signal<Change[]>([]);
-const queues = new Map<string | undefined, Promise<void>>();  // by wallet
+const queues = new Map<string | undefined, TaskQueue>();  // by wallet
+
+/** Runs a task that uses the next numbers of the wallet.  The user's later changes wait for it. */
+export function sendInTurn<T>(task: () => Promise<T>): Promise<T> {
+  if (!queues.has(walletId.value)) queues.set(walletId.value, new TaskQueue());
+  return queues.get(walletId.value)!.run(task);
+}
 
 /** The changes of the user in this tab, the newest first. */
 export const changes = computed(() => all.value.filter(({wallet}) => wallet === walletId.value));
@@ -225,8 +230,7 @@ export async function save(
   const change = new Change(description);
   all.value = [change, ...all.value];
   const makeActions = typeof actions === "function" ? actions : async () => [actions].flat();
-  const previous = queues.get(change.wallet) ?? Promise.resolve();
-  queues.set(change.wallet, previous.then(() => change.send(makeActions, seen)));
+  sendInTurn(() => change.send(makeActions, seen));
   await unlessOffline(() => waitUntil(() => !isUnsent(change)));
   if (isUnsent(change)) change.note.value = t.changes.kept;
   if (!change.error) return change;

@@ -12,6 +12,12 @@ import {asSentence} from "../texts/format";
 export const isMissingScript = (error: unknown) =>
   error instanceof TypeError && /imported module|module script/.test(error.message);
 
+export const isOutOfGas = (message = ""): boolean => /^out of gas\.?$/i.test(message);
+
+/** Returns the message of a failure as a sentence for clerks, who do not know what gas is. */
+export const describeMessage = (message: string): string =>
+  isOutOfGas(message) ? t.errors.tooMuchWork : asSentence(message);
+
 /** Returns one or two sentences for the user.  The refusal of a contract keeps its words. */
 export function describeError(error: unknown): string {
   if (error instanceof NetworkError) return t.errors.noAnswer;
@@ -24,5 +30,5 @@ export function describeError(error: unknown): string {
     const known = Object.entries(t.errors).find(([code]) => code === error.code);
     if (known) return known[1];
   }
-  return asSentence(error instanceof Error ? error.message : String(error));
+  return describeMessage(error instanceof Error ? error.message : String(error));
 }

@@ -23,6 +23,9 @@ function noteMissing<T extends Page>(page: T) {
   return page;
 }
 
+/** For these two findings, the node reads the history of each record that they concern. */
+export const VALUES_ONLY: ListOptions = {emptied: undefined, sign_offs: undefined};
+
 export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
   client.list<V>(collection,
     {private: mayRead(collection), today: options.view && writeToday(),

@@ -6,12 +6,14 @@ import {openBulkAction} from "../records/bulk";
 import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
 import {type Offer, listOffers} from "../records/offers";
+import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {ListOutput} from "./list_output";
+import {showWork} from "./work_status";
 import type {Worksheet} from "./worksheet";
 
 export const isOffered = ({offered}: ListAdditions, name: string): boolean =>
@@ -28,7 +30,9 @@ export function isAllTicked({rows, ticked: {value: ticked}}: Worksheet): boolean
 
 /** It ticks the records that match now, so one that is added later is not changed unseen. */
 export async function tickAll(sheet: Worksheet): Promise<void> {
-  await readMatches(sheet.collection, sheet.list.options).then(
+  await showWork(sheet.collection, t.batches.reading, () =>
+    readMatches(sheet.collection, {...sheet.list.options, ...VALUES_ONLY}),
+  ).then(
     (rows) => (sheet.ticked.value = new Set(rows.map(({key}) => key))),
     reportFailure(t.grid.selectMatches),
   );
@@ -47,11 +51,13 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
     <Button
       class={isDangerous(offer) ? "danger" : undefined}
       onClick={() =>
-        openBulkAction(
-          offer,
-          sheet.collection,
-          {key: keys},
-          (refused) => (sheet.ticked.value = new Set(refused)),
+        showWork(sheet.collection, t.batches.reading, () =>
+          openBulkAction(
+            offer,
+            sheet.collection,
+            {key: keys},
+            (refused) => (sheet.ticked.value = new Set(refused)),
+          ),
         )
       }
     >

@@ -42,6 +42,7 @@ import {SaveViewSheet} from "./save_view";
 import {type ShownList, printout} from "./shown_list";
 import {GroupMenu, HeadButtons, UndoButtons} from "./tools";
 import {findTotals} from "./totals";
+import {WorkStatus} from "./work_status";
 import {type Worksheet, worksheetOf} from "./worksheet";
 
 type Props = {
@@ -305,6 +306,7 @@ export function CollectionPage(given: Props): VNode {
         </Tools>
         {suggestions.data}
         <PasteStatus />
+        <WorkStatus collection={sheet.collection} />
         {printout.value}
         <p class="printed">{t.register.onlyOnePage}</p>
         {!!totals.error && !error && <Note kind="bad" title={describeError(totals.error)} />}

@@ -19,7 +19,7 @@ import {findSign} from "../texts/locale_spelling";
 import {type CopiedCell, writeHtmlRange, writeRange} from "./range_text";
 import type {GridRange} from "./shown_list";
 
-export const RANGE_ROWS_MAX = 5000,
+export const RANGE_ROWS_MAX = 10_000,
   RANGE_CHARACTERS_MAX = 4_000_000;
 /** Spreadsheet programs round longer numbers, and disagree about earlier days. */
 const DIGITS_MAX = 15,

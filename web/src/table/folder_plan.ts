@@ -8,10 +8,10 @@ import {fileDetails, fileLimits, isFile} from "jotchain/file_values";
 import {uploadFile} from "jotchain/files";
 import {READERS} from "jotchain/schema";
 import type {Action, LedgerFunction, StoredFile} from "jotchain/types";
+import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {describeUploadFailure, findMisfit} from "../files/words";
 import {makeUpdate} from "../forms/revisions";
 import type {TitledRecord} from "../records/action_sheets";
-import {awaitRefusals, saveEach} from "../records/save_each";
 import {type Member, isRevision} from "../registers/members";
 import {propertiesOf, propertyOf} from "../registers/properties";
 import {takesFiles} from "../registers/schema";
@@ -200,7 +200,7 @@ export async function attachFiles(matches: Match[], task: Upload): Promise<Map<F
       collection,
       batch,
       (count) => ({title: t.folder.saved(t.register.records(count)), link: linkToList(collection)}),
-      [task.called],
+      {seen: [task.called]},
     );
     saving.push(
       awaitRefusals(outcomes).then((refusals) =>

@@ -3,12 +3,13 @@
 import type {LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
-import {staySignedIn} from "../account/idle";
+import {WaitNote} from "../bulk/progress";
 import {Reason, ReasonField} from "../forms/reason";
 import type {TitledRecord} from "../records/action_sheets";
 import {readTitledRecords} from "../records/bulk";
 import {listGivenSignOffs} from "../records/offers";
 import {readTitles} from "../registers/titles";
+import {staySignedIn} from "../state/activity";
 import {describeError} from "../state/errors";
 import {useQuery} from "../state/query";
 import {useLeaveWarning} from "../state/router";
@@ -232,6 +233,7 @@ function MatchSheet({list, called, folder}: Props & {folder: Folder}): VNode {
         </div>
         {run && (
           <Progress {...run} describe={t.folder.progress}>
+            <WaitNote />
             <p class="hint">{t.folder.keepOpen}</p>
           </Progress>
         )}

@@ -10,6 +10,7 @@ import type {Editing} from "./editing";
 import {clearRange, fillDown, readRange} from "./ranges";
 import {explainColumn} from "./read_only";
 import {setWidth} from "./widths";
+import {showWork} from "./work_status";
 import {type Worksheet, isPhone} from "./worksheet";
 
 const GROWTH_PIXELS = new Map([
@@ -140,7 +141,7 @@ function startTyping(editing: Editing, event: KeyboardEvent): boolean {
 
 function changeRange({collection, range}: Worksheet, change: typeof fillDown, title: string): void {
   stepsOf(collection)
-    .turns.run(() => change(range))
+    .turns.run(() => showWork(collection, title, (work) => change(range, work)))
     .catch(reportFailure(title));
 }
 

@@ -5,22 +5,23 @@ import {findFormatMismatch} from "jotchain/formats";
 import {listCreatedKeys} from "jotchain/outcome";
 import {TaskQueue} from "jotchain/time";
 import type {VNode} from "preact";
+import {WaitNote} from "../bulk/progress";
+import {findTransaction} from "../bulk/transactions";
 import {findObstacle} from "../forms/readers";
 import {warnOfFormerReaders} from "../forms/revisions";
 import {Job} from "../import/job";
 import {type Row, isChange} from "../import/row";
 import {Source} from "../import/source";
-import {findTransaction} from "../import/transactions";
 import {reportFailure} from "../records/failure";
 import {stepsOf} from "../records/steps";
 import {changes, waitUntil} from "../state/changes";
-import {readRecords} from "../state/records";
+import {VALUES_ONLY, readRecords} from "../state/records";
 import {useLeaveWarning} from "../state/router";
 import {isInTerminal, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_pages";
 import "../texts/en_transfer";
-import {formatNumber} from "../texts/format";
+import {Progress} from "../ui/progress";
 import {openDialog, showDialog} from "../widgets/sheet";
 import {checkSize} from "./copy";
 import {PastePlan} from "./paste_plan";
@@ -40,7 +41,7 @@ const isSettled = (job: Job): boolean =>
 /** The table may not show the user's last edits yet. */
 async function readBelow(collection: string, keys: string[]): Promise<Records> {
   await waitUntil(() => changes.value.every(({state}) => state.value !== "waiting"));
-  const records = await readRecords(collection, keys);
+  const records = await readRecords(collection, keys, VALUES_ONLY);
   if (records.size < keys.length) throw new Error(t.forms.deletedMeanwhile);
   return records;
 }
@@ -122,7 +123,8 @@ async function paste(
   const before = await readBelow(collection, keys);
   async function readOthers(all: string[]): Promise<void> {
     const others = all.filter((key) => !before.has(key) && !findFormatMismatch("key", key));
-    for (const [key, row] of await readRecords(collection, others)) before.set(key, row);
+    for (const [key, row] of await readRecords(collection, others, VALUES_ONLY))
+      before.set(key, row);
   }
   await readOthers(new PastePlan(range, cells, keys, before).ownKeys);
   const plan = new PastePlan(range, cells, keys, before);
@@ -200,13 +202,18 @@ export function PasteStatus(): VNode {
   const isRunning = openPastes.value > 0;
   useLeaveWarning(job?.phase.value === "sending" && !job.error.value && t.import.leaveRunning);
   const rows = job?.phase.value === "sending" ? job.rows.value.filter(isChange) : [];
-  const counts = [rows.filter(({receipt}) => receipt?.height), rows].map(({length}) =>
-    formatNumber(length),
-  );
+  const done = rows.filter(({receipt}) => receipt?.height).length;
   return (
     <div class="pasting" role="status" aria-busy={isRunning}>
       {isRunning && !openDialog.value && (
-        <p>{rows.length > 0 ? t.import.saving(counts[0], counts[1]) : t.clipboard.isRunning}</p>
+        <div class="working">
+          {rows.length > 0 ? (
+            <Progress done={done} all={rows.length} describe={t.import.saving} />
+          ) : (
+            <p>{t.clipboard.isRunning}</p>
+          )}
+          <WaitNote />
+        </div>
       )}
     </div>
   );

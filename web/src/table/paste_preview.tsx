@@ -2,6 +2,7 @@
 // The preview of the importer, for a paste.
 import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
+import {WaitNote} from "../bulk/progress";
 import {ReasonField} from "../forms/reason";
 import {Lists, Permissions, Summary} from "../import/check_step";
 import type {Job} from "../import/job";
@@ -101,7 +102,9 @@ export function PastePreview(props: Props): VNode {
             done={ready - rows.filter(isUnsaved).length}
             all={ready}
             describe={t.import.saving}
-          />
+          >
+            <WaitNote />
+          </Progress>
         ) : (
           <p role="status">{t.import.checksAgain}</p>
         )}

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Writes to several records that the grid makes itself: for a range of cells, and for an undo.
 import type {Action} from "jotchain/types";
+import type {VNode} from "preact";
+import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {describeFailure} from "../forms/refusals";
 import {findUpdate, makeUpdate, warnOfFormerReaders} from "../forms/revisions";
-import {awaitRefusals, saveEach} from "../records/save_each";
 import {showKey} from "../registers/titles";
 import {findFunction} from "../state/network";
 import {linkToList} from "../state/router";
@@ -12,6 +13,7 @@ import "../texts/en_grid";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {confirmWrite, warnOfSignOffs} from "./confirm";
+import type {GridWork} from "./work_status";
 
 export type Plan = {actions: Action[]; warnings: string[]};
 /** A record with digests, and the same with the private values that the user may read. */
@@ -32,11 +34,17 @@ export function planUpdate(
   };
 }
 
-function reportRefusals(collection: string, title: string, refusals: Map<string, string>): void {
+function reportRefusals(
+  collection: string,
+  title: string,
+  refusals: Map<string, string>,
+  advice?: VNode,
+): void {
   showDialog(
     <Sheet title={title}>
       <Note kind="warn" title={t.grid.notChanged(refusals.size)} />
-      <dl class="reasons">
+      {advice}
+      <dl class="reasons after" tabIndex={0}>
         {[...refusals].slice(0, REPORTED_MAX).map(([key, refusal]) => (
           <>
             <dt>
@@ -52,15 +60,15 @@ function reportRefusals(collection: string, title: string, refusals: Map<string,
 }
 
 /**
- * Makes a plan for each key, and saves them.  It reports those that throw or are refused.  Returns
- * the keys that were saved, or nothing if the user has cancelled.
+ * Makes a plan for each key, and saves them.  It reports those that throw or are refused, with
+ * `advice`.  Returns nothing if the user has cancelled.
  */
 export async function savePlans(
-  collection: string,
-  title: string,
+  {collection, title, monitor}: GridWork,
   keys: string[],
   makePlan: (key: string) => Promise<Plan>,
-): Promise<string[] | undefined> {
+  advice?: VNode,
+): Promise<{saved: string[]; refused: string[]} | undefined> {
   const plans = new Map<string, Plan>();
   const refusals = new Map<string, string>();
   for (const key of keys) {
@@ -83,9 +91,12 @@ export async function savePlans(
     collection,
     new Map([...plans].map(([key, {actions}]) => [key, actions.map(addReason)])),
     () => ({title, link: linkToList(collection)}),
-    functions,
+    {seen: functions, monitor},
   );
   for (const [key, refusal] of await awaitRefusals(outcomes)) refusals.set(key, refusal);
-  if (refusals.size > 0) reportRefusals(collection, title, refusals);
-  return [...plans.keys()].filter((key) => !refusals.has(key));
+  if (refusals.size > 0) reportRefusals(collection, title, refusals, advice);
+  return {
+    saved: [...plans.keys()].filter((key) => !refusals.has(key)),
+    refused: [...refusals.keys()],
+  };
 }

@@ -9,7 +9,7 @@ import {BULK_RECORDS_MAX} from "../records/matches";
 import {stepsOf} from "../records/steps";
 import type {Member} from "../registers/members";
 import {memberOf} from "../state/descriptions";
-import {readRecords} from "../state/records";
+import {VALUES_ONLY, readRecords} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_grid";
 import "../texts/en_transfer";
@@ -17,6 +17,7 @@ import {formatNumber} from "../texts/format";
 import {planUpdate, savePlans} from "./plans";
 import {explainColumn, explainValue} from "./read_only";
 import type {GridRange} from "./shown_list";
+import type {GridWork} from "./work_status";
 
 export function readRange({rowCount, readRows}: GridRange): Promise<TitledRow[]> {
   return rowCount <= BULK_RECORDS_MAX
@@ -33,15 +34,15 @@ function listEditable({list: {collection, columns}, column, columnCount}: GridRa
 }
 
 async function setCells(
-  collection: string,
-  title: string,
+  work: GridWork,
   rows: TitledRow[],
   values: Map<Member, unknown>,
 ): Promise<void> {
+  const {collection, title} = work;
   const steps = stepsOf(collection);
   const seen = new Map(rows.map((row) => [row.key, row]));
-  const current = await readRecords(collection, [...seen.keys()], {private: false});
-  const saved = await savePlans(collection, title, [...seen.keys()], async (key) => {
+  const current = await readRecords(collection, [...seen.keys()], {...VALUES_ONLY, private: false});
+  const result = await savePlans(work, [...seen.keys()], async (key) => {
     const [row, stored] = [seen.get(key)!, current.get(key)?.value];
     const edits = [...values].filter(
       ([{name}, value]) => !isSame(value, memberOf(row.value, name)),
@@ -58,10 +59,10 @@ async function setCells(
       new Map(edits.map(([{name}, value]) => [name, value])),
     );
   });
-  steps.add(title, saved?.map((key) => ({key, before: seen.get(key)!.value})) ?? []);
+  steps.add(title, result?.saved.map((key) => ({key, before: seen.get(key)!.value})) ?? []);
 }
 
-export async function clearRange(range: GridRange): Promise<void> {
+export async function clearRange(range: GridRange, work: GridWork): Promise<void> {
   const {collection} = range.list;
   const values = new Map(
     listEditable(range).map((member) => {
@@ -71,14 +72,14 @@ export async function clearRange(range: GridRange): Promise<void> {
       return [member, draft.value];
     }),
   );
-  await setCells(collection, t.grid.clear, await readRange(range), values);
+  await setCells(work, await readRange(range), values);
 }
 
 /** Gives the other rows the values of the first. */
-export async function fillDown(range: GridRange): Promise<void> {
+export async function fillDown(range: GridRange, work: GridWork): Promise<void> {
   const members = listEditable(range);
   const [first, ...others] = await readRange(range);
   const values = new Map(members.map((member) => [member, memberOf(first?.value, member.name)]));
   if (findDigests([...values.values()]).length > 0) throw new Error(t.grid.readOnly.hidden);
-  await setCells(range.list.collection, t.grid.fillDown, others, values);
+  await setCells(work, others, values);
 }

@@ -133,7 +133,9 @@ async function update(
     await markConflicts(edit, (before = shown));
     const warning = warnOfSignOffs(collection, shown);
     if (warning && warning !== warnOfSignOffs(collection, seen)) throw new Error(warning);
-    return [addReason(makeUpdate(edit.called, stored, edit.values, {shown}))];
+    // A cell that was only opened keeps its stored private value.
+    const edits = [...edit.values].filter(([name, value]) => !isSame(value, memberOf(shown, name)));
+    return [addReason(makeUpdate(edit.called, stored, new Map(edits), {shown}))];
   }
   const title = t.forms.corrected(titleOf(edit));
   try {

@@ -109,6 +109,8 @@ const texts: Texts = {
     noAnswer: "Der Knoten antwortet nicht.",
     missingScript: "Diese Seite konnte nicht geladen werden. Laden Sie sie neu, wenn der Knoten " +
       "wieder antwortet.",
+    tooMuchWork: "Diese Änderung ist zu groß für einen Schritt. Ändern Sie weniger auf einmal, " +
+      "oder fragen Sie einen Admin.",
     busy: "Der Knoten ist ausgelastet. Versuchen Sie es gleich noch einmal.",
     signedOut: "Sie sind nicht angemeldet.",
     functionReplaced: "Diese Funktion hat eine neue Version. Öffnen Sie das Formular erneut.",

@@ -281,6 +281,7 @@ const texts: DesignerTexts = {
         "„Register ändern“, alles andere nur im Quelltext.",
     },
     recompute: {
+      keepOpen: "Lassen Sie diesen Tab offen. Sonst bietet die Tabelle später den Rest an.",
       title: "Neu berechnen",
       outdated: (count, list) =>
         `Einträge in ${list}, die den Formeln noch nicht folgen: ${count}.`,

@@ -47,6 +47,11 @@ const texts: GridTexts = {
       undo: (title) => `Rückgängig: „${title}“`,
       redo: (title) => `Wiederholen: „${title}“`,
     },
+    staysOpen:
+      "Sie können es jetzt oder später erneut versuchen. Überspringen Sie diese Einträge, " +
+      "um zu Ihren anderen Schritten zu kommen.",
+    tryAgain: "Erneut versuchen",
+    skip: "Diese Einträge überspringen",
     changedSince: "Er wurde danach wieder geändert. Sein Verlauf zeigt die früheren Werte.",
     cannotReturn: (label) =>
       `Der frühere Wert von ${label} ist gelöscht, oder Sie können ihn nicht lesen.`,

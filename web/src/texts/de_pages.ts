@@ -242,8 +242,6 @@ const texts: PageTexts = {
       "Versuchen Sie es später.",
     registerChanged: "Das Register wurde während des Imports geändert. Wählen Sie die Datei neu.",
     walletUsed: "Ihr Wallet hat seit der Prüfung der Zeilen etwas anderes gespeichert.",
-    noProgress: "Der Import hat zehn Minuten gewartet. Die Seite Netzwerk nennt den Grund.",
-    lost: "Das Netzwerk hat nicht alle Zeilen bestätigt.",
     stoppedAdvice: "Der Import wurde angehalten. Eine neue Prüfung findet die fehlenden Zeilen.",
     checkAgain: "Erneut prüfen",
   },

@@ -77,7 +77,14 @@ const texts: TransferTexts = {
     tooMany: (max) =>
       `Das geht für höchstens ${max} Einträge auf einmal. Filtern Sie die Tabelle, ` +
       "und wiederholen Sie es für den Rest.",
-    progress: (done, all) => `${done} von ${all} Einträgen`,
+    reading: "Die Einträge werden gelesen",
+    checking: (done, all) => `${done} von ${all} Einträgen geprüft`,
+    saving: (done, all) => `${done} von ${all} Einträgen gespeichert`,
+    waits: "Das Speichern wartet und geht von selbst weiter.",
+    noProgress: "Das Speichern hat zehn Minuten gewartet. Die Seite Netzwerk nennt den Grund.",
+    lost: "Das Netzwerk hat nicht alle Zeilen bestätigt.",
+    unconfirmed: "Er wurde gesendet und wird vielleicht noch gespeichert. Sehen Sie zuerst nach.",
+    leaveRunning: "Noch sind nicht alle Einträge gespeichert. Trotzdem verlassen?",
     stopAdvice: "Lassen Sie diesen Tab offen. „Abbrechen“ hält an, und das Erledigte bleibt.",
     changedMeanwhile: "Jemand hat die Tabelle währenddessen geändert. Versuchen Sie es erneut.",
     allGroups: "Alle Gruppen",

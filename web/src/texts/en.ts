@@ -72,6 +72,7 @@ const texts = {
     noAnswer: "The node does not answer.",
     missingScript: "This page could not be loaded. Reload it when the node answers again.",
     busy: "The node is busy. Try again in a moment.",
+    tooMuchWork: "This change is too large for one step. Change less at once, or ask an admin.",
     signedOut: "You are not signed in.",
     functionReplaced: "This function has a new version. Open its form again.",
     insecure: "This browser can only sign over https. Ask the person who runs this node.",

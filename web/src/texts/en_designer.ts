@@ -267,6 +267,7 @@ const texts = {
         "needs a developer.",
     },
     recompute: {
+      keepOpen: "Keep this tab open. After an interruption, the table offers to do the rest.",
       title: "Recalculate",
       outdated: (count: string, list: string): string =>
         `Records of ${list} that do not follow the formulas yet: ${count}.`,

@@ -50,6 +50,9 @@ const texts = {
       undo: (title: string): string => `Undo “${title}”`,
       redo: (title: string): string => `Redo “${title}”`,
     },
+    staysOpen: "You can try these again, now or later. Skip them to reach your other steps.",
+    tryAgain: "Try again",
+    skip: "Skip these records",
     changedSince: "It was changed again afterwards. Its history has the earlier values.",
     cannotReturn: (label: string): string =>
       `The earlier value of ${label} is erased, or you cannot read it.`,

@@ -208,8 +208,6 @@ const texts = {
     notDecided: "It is not certain yet whether an earlier import has saved some rows. Try later.",
     registerChanged: "The register has changed during the import. Choose the file again.",
     walletUsed: "Your wallet has saved something else since the rows were checked.",
-    noProgress: "The import has been waiting for ten minutes. The Network page says why.",
-    lost: "The network has not confirmed all rows.",
     stoppedAdvice: "The import has stopped. A new check finds the rows that are missing.",
     checkAgain: "Check again",
   },

@@ -74,7 +74,14 @@ const texts = {
   batches: {
     tooMany: (max: string): string =>
       `This works for at most ${max} records at once. Filter the table, and repeat for the rest.`,
-    progress: (done: string, all: string): string => `${done} of ${all} records`,
+    reading: "Reading the records",
+    checking: (done: string, all: string): string => `${done} of ${all} records checked`,
+    saving: (done: string, all: string): string => `${done} of ${all} records saved`,
+    waits: "Saving waits, and will continue by itself.",
+    noProgress: "Saving has been waiting for ten minutes. The Network page says why.",
+    lost: "The network has not confirmed all rows.",
+    unconfirmed: "It was sent, and may still be saved. Look at it before you try again.",
+    leaveRunning: "Not all records are saved yet. Leave anyway?",
     stopAdvice: "Keep this tab open. “Cancel” stops, and what is done stays.",
     changedMeanwhile: "Somebody has changed the table while it was read. Try again.",
     allGroups: "All groups",

@@ -2,10 +2,10 @@
 // The forms that undo an enrolment and correct the ID of a student.
 import type {Action, Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {splitIntoParts} from "../../records/related";
+import {BulkProgress, Monitor} from "../../bulk/progress";
+import {saveInOrder} from "../../bulk/save_each";
 import {isEmptyList} from "../../registers/schema";
 import {save} from "../../state/changes";
-import {describeError} from "../../state/errors";
 import {findKeys, findLookAlike} from "../../state/keys";
 import {listAllRecords} from "../../state/records";
 import {linkTo, navigate} from "../../state/router";
@@ -56,7 +56,7 @@ export function CancelSheet({
 }
 
 /** The new ID and the first enrolments are one transaction.  Further ones follow it. */
-async function changeId(student: string, newId: string) {
+async function changeId(student: string, newId: string, monitor: Monitor) {
   const enrolments = await listAllRecords<Enrolment>("enrolments", {where: {student}});
   const actions: Action[] = [
     {action: "change_student_id", student, new_id: newId},
@@ -67,31 +67,24 @@ async function changeId(student: string, newId: string) {
       new_id: newId,
     })),
   ];
-  const description = {
-    title: t.campus.changedId(student, newId),
-    link: linkTo("students", newId),
-    records: [{collection: "students", key: newId}],
-  };
-  for (const [index, part] of splitIntoParts(actions).entries()) {
-    try {
-      await save(part, description);
-    } catch (error) {
-      if (index === 0) throw error;
-      return showDialog(
-        <Sheet title={t.campus.correctId}>
-          <Note kind="bad" title={describeError(error)}>
-            {t.campus.partlyMoved(student, newId)}
-          </Note>
-        </Sheet>,
-      );
-    }
-  }
-  navigate(description.link);
+  const description = {title: t.campus.changedId(student, newId), link: linkTo("students", newId)};
+  const record = {collection: "students", key: newId};
+  const rows = actions.map((action) => ({record, actions: [action]}));
+  const refusal = await saveInOrder(rows, description, monitor);
+  if (!refusal) return navigate(description.link);
+  showDialog(
+    <Sheet title={t.campus.correctId}>
+      <Note kind="bad" title={refusal}>
+        {t.campus.partlyMoved(student, newId)}
+      </Note>
+    </Sheet>,
+  );
 }
 
 export function ChangeIdSheet({row: {key, value}}: {row: Row<Entry>}) {
   const [error, setError] = useState("");
   const [warnedOf, setWarnedOf] = useState("");
+  const [monitor] = useState(() => new Monitor());
   async function submit(form: HTMLFormElement) {
     const newId = cleanText(String(new FormData(form).get("id")));
     const others = newId === warnedOf ? [] : await findKeys([newId]);
@@ -102,10 +95,11 @@ export function ChangeIdSheet({row: {key, value}}: {row: Row<Entry>}) {
     );
     setWarnedOf(newId);
     setError(similar ? t.forms.looksLike(similar) : newId ? "" : t.forms.missing(t.campus.newId));
-    return !!newId && !similar && changeId(key, newId);
+    return !!newId && !similar && changeId(key, newId, monitor);
   }
   return (
     <Sheet title={t.campus.correctId} action={t.common.save} onSubmit={submit}>
+      <BulkProgress monitor={monitor} />
       <p>{t.campus.changeIdEffect(titleOf("students", key, value.name), key)}</p>
       <p>{t.campus.certificatesChange}</p>
       <Field label={t.campus.newId} hint={t.campus.idIsPublic} error={error}>

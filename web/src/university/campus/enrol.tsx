@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Action} from "jotchain/types";
 import {useState} from "preact/hooks";
+import {BulkProgress, Monitor} from "../../bulk/progress";
+import {saveEach} from "../../bulk/save_each";
 import {useQuery} from "../../state/query";
 import {listRecords, readRecords} from "../../state/records";
 import {linkTo} from "../../state/router";
@@ -13,7 +15,6 @@ import {Sheet} from "../../widgets/sheet";
 import {
   type Enrolment, type Entry, type Registry, keysOfEnrolment, readText, titleOf,
 } from "./data";
-import {saveEach} from "../../records/save_each";
 
 const CHOICES_MAX = 12;
 
@@ -53,11 +54,12 @@ async function findChoices(props: EnrolProps, q: string, signal: AbortSignal) {
 type Refusal = {reason: string; choice: Choice; label: string};
 type Result = {count: number; refusals: Refusal[]};
 
-async function enrol(props: EnrolProps, chosen: Choice[]): Promise<Result> {
+async function enrol(props: EnrolProps, chosen: Choice[], monitor: Monitor): Promise<Result> {
   const actions = makeActions(props, chosen.map(({id}) => id));
   const [{course}] = actions.values();
   const outcomes = await saveEach("enrolments", actions,
-    (count) => ({title: t.campus.enrolled(count), link: linkTo("courses", String(course))}));
+    (count) => ({title: t.campus.enrolled(count), link: linkTo("courses", String(course))}),
+    {monitor});
   const refusals = chosen.flatMap((choice) => [...makeActions(props, [choice.id])]
     .flatMap(([key, {student}]) => {
       const reason = outcomes.get(key)?.refusal;
@@ -82,12 +84,13 @@ export function EnrolSheet(props: EnrolProps) {
   const [q, setQ] = useState("");
   const [chosen, setChosen] = useState<Choice[]>([]);
   const [result, setResult] = useState<Result>();
+  const [monitor] = useState(() => new Monitor());
   const found = useQuery([props.collection, "enrolments"],
     (signal) => findChoices(props, q, signal), [q]);
   async function submit() {
     setResult(undefined);
     if (chosen.length === 0) throw new Error(t.campus.chooseOne);
-    const outcome = await enrol(props, chosen);
+    const outcome = await enrol(props, chosen, monitor);
     setChosen([...new Set(outcome.refusals.map(({choice}) => choice))]);
     setResult(outcome);
     return outcome.refusals.length === 0;
@@ -105,6 +108,7 @@ export function EnrolSheet(props: EnrolProps) {
   }
   const title = props.collection === "students" ? t.campus.enrolStudents : t.campus.enrolInCourses;
   return <Sheet title={title} action={t.university.enrol} onSubmit={submit}>
+    <BulkProgress monitor={monitor}/>
     {result && <Refusals {...result}/>}
     <SearchField label={t.common.search} value={q} onInput={setQ}/>
     <Loaded query={found}>{({choices, more}) => <div class="after">

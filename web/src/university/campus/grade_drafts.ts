@@ -6,6 +6,8 @@
 import {signal} from "@preact/signals";
 import {NetworkError} from "jotchain";
 import type {Action, Row} from "jotchain/types";
+import {saveEach} from "../../bulk/save_each";
+import type {Outcome} from "../../bulk/work";
 import {Draft as FieldDraft} from "../../forms/draft";
 import {watchOverwrites} from "../../records/overwrites";
 import {propertyOf} from "../../registers/properties";
@@ -15,7 +17,6 @@ import {findFunction} from "../../state/network";
 import {readRecords} from "../../state/records";
 import {walletId} from "../../state/session";
 import {type Grade, type Seat, readText} from "./data";
-import {type Outcome, saveEach} from "../../records/save_each";
 import {cleanText} from "../../texts/unicode";
 
 type Draft = Outcome & {text: string; seen?: Row<Grade>};
@@ -102,7 +103,7 @@ export class GradeDrafts {
         actions.set(key, {action: "issue_grade", course, student, grade: cleanText(draft.text)});
     }
     if (actions.size < seats.length) notify(["grades"]);
-    const outcomes = await saveEach("grades", actions, describe);
+    const outcomes = await saveEach("grades", actions, describe, {tracksEach: true});
     outcomes.forEach((outcome, key) => finish(key, outcome));
     for (const change of new Set([...outcomes.values()].flatMap(({change}) => change ?? []))) {
       watchOverwrites(change, change.description.records!

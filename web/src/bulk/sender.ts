@@ -1,26 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
-// Sends rows in as few transactions as possible.  A row that the contract refuses becomes faulty,
+// Sends rows in as few transactions as possible.  A row that the contract refuses is reported,
 // and the other rows of its transaction are sent again.
 //
 // A row moves from the queue to the signed transactions, to the pending ones, and into a block.
 // While the node saves one batch, the sender signs the next, and blocks take the earlier ones.
 import {ApiError, RefusedError, UnconfirmedError} from "jotchain";
-import {FunctionChangedError, isTemporary} from "jotchain/errors";
+import {isTemporary} from "jotchain/errors";
 import {decideOutcome} from "jotchain/outcome";
-import {type SealedAction, sealEach} from "jotchain/submit";
+import type {SealedAction} from "jotchain/submit";
 import {sleep} from "jotchain/time";
-import type {Accepted, Action, Failure, LedgerFunction} from "jotchain/types";
-import {ACTIONS_MAX, costOf, countFitting} from "../state/batch";
+import type {Accepted, Failure, LedgerFunction} from "jotchain/types";
+import {ACTIONS_MAX, countFitting} from "../state/batch";
 import {awaitTransaction} from "../state/changes";
-import {notify} from "../state/events";
+import {isOutOfGas} from "../state/errors";
 import {network} from "../state/network";
-import {acceptsReaders} from "../state/readers";
 import {client} from "../state/session";
-import {requireTokenSigner} from "../state/signer";
 import {t} from "../texts";
-import {asSentence} from "../texts/format";
-import type {Journal} from "./journal";
-import type {Row} from "./row";
+import "../texts/en_transfer";
+import {type BulkRow, costOfRow, findRowOf, sealRows} from "./rows";
 import {
   APPLIED_IDS_MAX, BatchSender, type Signed, findApplied, findTransaction, sign,
 } from "./transactions";
@@ -33,9 +30,11 @@ const USELESS_ROUNDS_MAX = 3;
 const POLL_SECONDS = 0.4;
 const WAIT_MS_MAX = 600_000;
 
-type Sent = {accepted: Accepted; rows: Row[]; seq: number};
+/** `action` is the position of the row in the transaction. */
+export type Receipt = {transaction: string; action: number; height?: number};
+type Sent<Row> = {accepted: Accepted; rows: Row[]; seq: number};
 type Result = {status?: string; failure?: Failure; height?: number};
-type Settings = {
+type Settings<Row> = {
   /**
    * The wallet's next number at the time of the check.  The sender never asks for a newer one.  So
    * the node refuses to continue after a transaction that the check has not seen.
@@ -43,15 +42,20 @@ type Settings = {
   seq: number;
   /** The versions for which the user saw which columns become public.  The first is its choice. */
   functions: LedgerFunction[];
-  addReason: (action: Action) => Action;
-  journal: Journal;
   signal: AbortSignal;
-  onProgress: () => void;
+  /** The transactions are sent only when it has returned. */
+  onSigned?: (transactions: {id: string; rows: Row[]}[]) => Promise<void>;
+  /** A row loses its receipt if its transaction fails or is lost. */
+  onReceipt?: (row: Row, receipt?: Receipt) => void;
+  onRefused: (row: Row, failure: Partial<Failure>) => void;
+  onSaved?: (accepted: Accepted, rows: Row[]) => void;
+  onProgress?: () => void;
   /** Gets the first and the last one of the transactions that now wait for a block. */
-  onPending: (accepted: Accepted) => void;
+  onPending?: (accepted: Accepted) => void;
 };
 
-const hasCode = (error: unknown, code: string) => error instanceof ApiError && error.code === code;
+export const hasCode = (error: unknown, code: string) =>
+  error instanceof ApiError && error.code === code;
 
 /** Repeats `attempt` until it has a result, even while the node does not answer. */
 export async function poll<T>(signal: AbortSignal, attempt: () => Promise<T | undefined>) {
@@ -61,59 +65,53 @@ export async function poll<T>(signal: AbortSignal, attempt: () => Promise<T | un
       const result = await attempt();
       if (result !== undefined) return result;
     } catch (error) {
-      if (hasCode(error, "seq_used")) throw new Error(t.import.walletUsed);
-      if (hasCode(error, "low_disk_space")) notify([":status"]);  // The page then says so.
-      if (error instanceof FunctionChangedError) throw new Error(t.import.registerChanged);
       if (!isTemporary(error) && !(error instanceof UnconfirmedError)) throw error;
     }
   }
-  throw new Error(t.import.noProgress);
+  throw new Error(t.batches.noProgress);
 }
 
-/** Returns the rows that must be sent again. */
-function removeRefused(rows: Row[], {action = 0, message}: Partial<Failure>) {
-  const refused = rows[action];
-  if (action > 0 && message === "out of gas") {
-    refused.finding.gas = Infinity;  // The rows before it used the gas, so it is sent alone.
-    return rows;
-  }
-  refused.status = "faulty";
-  refused.remark = {text: asSentence(message || t.states.refused)};
-  return rows.filter((row) => row !== refused);
-}
-
-function setReceipts({accepted, rows}: Sent, height?: number) {
-  rows.forEach((row, action) => row.receipt = {transaction: accepted.id, action, height});
-}
-
-export class Sender {
-  #sealed = new Map<Row, SealedAction>();
+export class Sender<Row extends BulkRow> {
+  #sealed = new Map<Row, SealedAction[]>();
   #signed: (Signed & {rows: Row[]})[] = [];
-  #pending: Sent[] = [];
-  #saved: Sent[] = [];
+  #pending: Sent<Row>[] = [];
+  #saved: Sent<Row>[] = [];
   /** The id of the transaction in which a row was lost. */
   #lostIn = new Map<Row, string>();
   #batches = new BatchSender();
   #batchSize = BATCH_SIZE;
 
-  constructor(private queue: Row[], private settings: Settings) {}
+  constructor(private queue: Row[], private settings: Settings<Row>) {}
 
-  /** Returns when each row is faulty or in a block. */
+  /** Returns when each row is refused or in a block. */
   async send() {
     for (let uselessRounds = 0; this.queue.length > 0;) {
-      if (uselessRounds === USELESS_ROUNDS_MAX) throw new Error(t.import.lost);
+      if (uselessRounds === USELESS_ROUNDS_MAX) throw new Error(t.batches.lost);
       const before = this.queue.length;
       const again: Row[] = [];
       while (again.length === 0 && this.queue.length + this.#signed.length > 0) {
+        await this.#collectSaved();
         if (!await poll(this.settings.signal, () => this.#submitBatch())) break;
         if (this.#pending.length >= PENDING_MAX) again.push(...await this.#awaitOldest());
       }
       this.#takeBackSigned();
-      if (this.#pending.length > 1) this.settings.onPending(this.#pending.at(-1)!.accepted);
+      if (this.#pending.length > 1) this.settings.onPending?.(this.#pending.at(-1)!.accepted);
       while (this.#pending.length > 0) again.push(...await this.#awaitOldest());
       this.queue.unshift(...again);
       uselessRounds = this.queue.length < before ? 0 : uselessRounds + 1;
     }
+  }
+
+  /** Waits for the blocks of what was sent before `send` has thrown. */
+  async settle(signal: AbortSignal): Promise<void> {
+    this.settings.signal = signal;
+    while (this.#pending.length > 0) await this.#awaitOldest();
+  }
+
+  /** The rows that are in no block yet, but that the node may have. */
+  get unconfirmed(): Row[] {
+    const doubtful = this.#signed.filter((one) => this.#batches.mayHaveArrived(one));
+    return [...this.#pending, ...doubtful].flatMap(({rows}) => rows);
   }
 
   /** Waits for the last transaction unless finality is late.  Returns whether it is final. */
@@ -135,22 +133,32 @@ export class Sender {
         const [sent] = this.#saved;
         const known = applied.get(sent.accepted.id);
         const {height} = known?.final ? known : await client.follow(sent.accepted.id, options);
-        setReceipts(sent, height);
+        this.#setReceipts(sent, height);
       }
     } catch (cause) {
-      for (const sent of this.#saved) setReceipts(sent);
-      throw new Error(t.import.lost, {cause});
+      for (const sent of this.#saved) this.#setReceipts(sent);
+      throw new Error(t.batches.lost, {cause});
     }
   }
 
+  /** Returns the rows that must be sent again. */
+  #removeRefused(rows: Row[], failure: Partial<Failure>) {
+    const refused = findRowOf(rows, failure.action ?? 0);
+    if (rows.length > 1 && isOutOfGas(failure.message)) {
+      refused.gas = Infinity;  // The other rows used the gas, so it is sent alone.
+      return rows;
+    }
+    this.settings.onRefused(refused, failure);
+    return rows.filter((row) => row !== refused);
+  }
+
+  #setReceipts({accepted, rows}: Sent<Row>, height?: number) {
+    rows.forEach((row, action) =>
+      this.settings.onReceipt?.(row, {transaction: accepted.id, action, height}));
+  }
+
   async #seal(rows: Row[]) {
-    const {functions, addReason} = this.settings;
-    const actions = rows.map(({finding}) => addReason(finding.action!));
-    // A correction has another function than a new row.
-    if (actions.some(({action}) => !functions.some(({name}) => name === action)))
-      throw new Error(t.import.registerChanged);
-    const sealed = await sealEach(client, requireTokenSigner().keyId, actions,
-      {functions, acceptNewReaders: acceptsReaders(actions, functions)});
+    const sealed = await sealRows(rows, this.settings.functions);
     rows.forEach((row, index) => this.#sealed.set(row, sealed[index]));
   }
 
@@ -158,11 +166,11 @@ export class Sender {
   #pack(rows: Row[]) {
     const end = rows.findIndex((row) => this.#lostIn.get(row) !== this.#lostIn.get(rows[0]));
     const costs = rows.slice(0, end < 0 ? undefined : end)
-      .map((row) => costOf(this.#sealed.get(row)!, row.finding.gas));
+      .map((row) => costOfRow(this.#sealed.get(row)!, row.gas));
     return rows.slice(0, Math.max(1, countFitting(costs, network.value.params.tx_gas_max)));
   }
 
-  /** Signs rows of the queue until this many transactions are signed, and are in the journal. */
+  /** Signs rows of the queue until this many transactions are signed. */
   async #signUntil(count: number) {
     const missing = count - this.#signed.length;
     if (missing <= 0 || this.queue.length === 0) return;
@@ -172,9 +180,9 @@ export class Sender {
     while (groups.length < missing && rest.length > 0)
       groups.push(rest.splice(0, this.#pack(rest.slice(0, ACTIONS_MAX)).length));
     const seq = this.settings.seq + this.#signed.length;
-    const sealed = groups.map((rows) => rows.map((row) => this.#sealed.get(row)!));
+    const sealed = groups.map((rows) => rows.flatMap((row) => this.#sealed.get(row)!));
     const signed = (await sign(sealed, seq)).map((one, index) => ({...one, rows: groups[index]}));
-    await this.settings.journal.add(signed);
+    await this.settings.onSigned?.(signed);
     for (const row of this.queue.splice(0, groups.flat().length)) this.#sealed.delete(row);
     this.#signed.push(...signed);
   }
@@ -210,20 +218,31 @@ export class Sender {
     } else if (sending.reason instanceof RefusedError) {
       const {rows} = this.#signed[0];
       this.#takeBackSigned();
-      this.queue.splice(0, rows.length, ...removeRefused(rows, sending.reason.failure));
+      this.queue.splice(0, rows.length, ...this.#removeRefused(rows, sending.reason.failure));
       this.#batchSize = 1;  // The next rows may fail too.
     } else {
       throw sending.reason;
     }
-    this.settings.onProgress();
+    this.settings.onProgress?.();
     return true;
   }
 
   #addPending(accepted: Accepted) {
     const sent = {accepted, rows: this.#signed.shift()!.rows, seq: this.settings.seq++};
     this.#pending.push(sent);
-    if (this.#pending.length === 1) this.settings.onPending(accepted);
-    setReceipts(sent);
+    if (this.#pending.length === 1) this.settings.onPending?.(accepted);
+    this.#setReceipts(sent);
+  }
+
+  /** Lets the progress follow the blocks while rows are still being sent. */
+  async #collectSaved() {
+    if (this.#pending.length < BATCH_SIZE) return;
+    const applied = await findApplied(this.#pending.slice(0, -1).map(({accepted}) => accepted.id));
+    for (const sent of [...this.#pending]) {
+      const known = applied.get(sent.accepted.id);
+      if (!known?.shared) return;
+      this.#useResult(this.#pending.shift()!, known);
+    }
   }
 
   /** Waits for the blocks of pending transactions.  Returns the rows that must be sent again. */
@@ -240,7 +259,7 @@ export class Sender {
       const result = known?.shared ? known : await this.#waitForResult(id);
       again.push(...this.#useResult(this.#pending.shift()!, result));
     }
-    this.settings.onProgress();
+    this.settings.onProgress?.();
     return again;
   }
 
@@ -254,12 +273,13 @@ export class Sender {
   }
 
   /** Returns the rows that must be sent again. */
-  #useResult(sent: Sent, {status, failure, height}: Result) {
-    for (const row of sent.rows) row.receipt = undefined;
+  #useResult(sent: Sent<Row>, {status, failure, height}: Result) {
+    for (const row of sent.rows) this.settings.onReceipt?.(row);
     if (status === "lost") return this.#takeBack(sent);
-    if (failure) return removeRefused(sent.rows, failure);
-    setReceipts(sent, height);
+    if (failure) return this.#removeRefused(sent.rows, failure);
+    this.#setReceipts(sent, height);
     this.#saved.push(sent);
+    this.settings.onSaved?.(sent.accepted, sent.rows);
     return [];
   }
 
@@ -267,7 +287,7 @@ export class Sender {
    * If another member makes a pending row fail, the node loses all transactions from there on.
    * Other nodes may still have them, so their rows stay together and get the same numbers again.
    */
-  #takeBack({accepted, seq, rows}: Sent) {
+  #takeBack({accepted, seq, rows}: Sent<Row>) {
     this.settings.seq = Math.min(this.settings.seq, seq);
     for (const row of rows) this.#lostIn.set(row, accepted.id);
     return rows;

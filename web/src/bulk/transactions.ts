@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Signs, sends and finds the many transactions of an import with few requests.
+// Signs, sends and finds the many transactions of bulk work with few requests.
 import {UnconfirmedError} from "jotchain";
 import {joinSdJwt} from "jotchain/disclosures";
-import {hasStatus} from "jotchain/errors";
+import {SignedOutError, hasStatus} from "jotchain/errors";
 import {type SealedAction, sendTransaction} from "jotchain/submit";
 import type {Accepted, SignedTransaction, Transaction} from "jotchain/types";
-import {client} from "../state/session";
+import {client, walletId} from "../state/session";
 import {requireTokenSigner} from "../state/signer";
 
 const BATCH_BYTES_MAX = 524_288;
@@ -13,6 +13,14 @@ export const APPLIED_IDS_MAX = 64;
 
 export type Signed = SignedTransaction & {disclosures: string[]};
 export type Applied = {id: string; height: number; shared: boolean; final: boolean};
+
+/** Returns the wallet's next number, unless it has pending transactions.  Dry runs ignore those. */
+export async function readSeqUnlessPending(): Promise<number | undefined> {
+  const wallet = walletId.value;
+  if (!wallet) throw new SignedOutError();
+  const next = ((await client.record<{seq: number}>("seqs", wallet))?.seq ?? 0) + 1;
+  return (await client.member(wallet)).next_seq === next ? next : undefined;
+}
 
 /** Signs a transaction for each group.  The first one gets the number `seq`. */
 export async function sign(groups: SealedAction[][], seq: number): Promise<Signed[]> {
@@ -31,22 +39,30 @@ const resend = (signed: Signed): Promise<Accepted> =>
 export class BatchSender {
   /** These go alone, because the answer to their batch was lost or does not accept them. */
   #doubtful = new WeakSet<Signed>();
+  /** A node keeps no transaction that follows a refused one. */
+  #isFirstRefused = false;
 
   /**
    * Returns at least the first transaction, or throws why the node has refused it.  The caller must
    * send the others again.  A transaction without an answer counts as accepted.
    */
   async send(transactions: Signed[]): Promise<Accepted[]> {
+    this.#isFirstRefused = false;
     const [first] = transactions;
     const isAlone = transactions.length === 1 || this.#doubtful.has(first);
     const accepted = isAlone ? [] : await this.#sendTogether(transactions);
     if (accepted.length > 0) return accepted;
     return [
       await resend(first).catch((error: unknown) => {
-        if (!(error instanceof UnconfirmedError)) throw error;
-        return {id: error.id, resend: error.resend};
+        if (error instanceof UnconfirmedError) return {id: error.id, resend: error.resend};
+        this.#isFirstRefused = !hasStatus(error, 429);
+        throw error;
       }),
     ];
+  }
+
+  mayHaveArrived(transaction: Signed): boolean {
+    return !this.#isFirstRefused && this.#doubtful.has(transaction);
   }
 
   async #sendTogether(all: Signed[]): Promise<Accepted[]> {
