@@ -60,3 +60,10 @@ def write_xlsx(path: pathlib.Path, sheets: Mapping[str, Sequence[str | Sequence[
         texts = "".join(f"<si><t>{escape(text)}</t></si>" for text in strings)
         file.writestr("xl/strings.xml", f"<sst {MAIN}>{texts}</sst>")
     return path
+
+
+def make_wide_sheets(count: int, width: int) -> dict[str, list[str]]:
+    """Each sheet has a key, `width` further columns and two rows.  Their order is not that of the alphabet."""
+    header = ";".join(["ID", *(f"Measured value ({column})" for column in range(width))])
+    return {f"Site {site}": [header, *(f"S{site}{row}" + f";secret of {site}{row}" * width for row in "ab")]
+            for site in range(count, 0, -1)}

@@ -12,6 +12,7 @@
 #include "contract/disclosure.hpp"
 #include "lang/checker.hpp"
 #include "lang/clearing.hpp"
+#include "lang/contract_size.hpp"
 #include "lang/description.hpp"
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
@@ -226,18 +227,6 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
             1, {{}, "this file has no action", "add one: `action name(parameter: Type) { … }`"})};
     contract.tests = contract.file.tests;
     return contract;
-}
-
-// A transaction of 64 KiB encodes an action twice.  The signatures take more space with a larger
-// key.
-constexpr std::size_t kActionBytesWithAnyKey = 35'300;
-constexpr std::size_t kActionBytesMax = 36'200;
-
-std::size_t measure_largest_action(const Contract& contract) {
-    std::size_t bytes = 0;
-    for (const auto& action : contract.actions)
-        bytes = std::max(bytes, base::write_json(payload(action, {})).size());
-    return bytes;
 }
 
 /// Generation 4 writes more code.  Returns the contract of generation 3 if only that one fits.

@@ -14,6 +14,7 @@
 #include "lang/registers/certificates.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/literals.hpp"
+#include "lang/registers/outline.hpp"
 #include "lang/registers/presentation.hpp"
 #include "lang/registers/readers.hpp"
 
@@ -28,9 +29,9 @@ constexpr std::size_t kDescriptionBytesMax = 28 * 1024;
 constexpr std::size_t kDescribedCollectionsMax = 64;
 constexpr int kDescribedDepthMax = 24;
 
-/// Generation 4 describes more than the source says, and the transaction has room for that.
-std::size_t find_description_limit(const File& file) {
-    return kDescriptionBytesMax + (file.generation >= 4 ? 1024U : 0U);
+std::string name_description_limit(const File& file) {
+    return std::to_string(find_description_limit(file) / 1024) +
+           " KiB, or about 70 private columns";
 }
 
 void set_unless_empty(Json& entry, const char* name, Json object) {
@@ -136,6 +137,15 @@ std::optional<Json> describe_collection(const Collection& collection, const File
 
 }  // namespace
 
+std::size_t measure_description(const Json& collections, const Json& description) {
+    return base::write_json(collections).size() + base::write_json(description).size();
+}
+
+// Generation 4 describes more than the source says, and the transaction has room for that.
+std::size_t find_description_limit(const File& file) {
+    return kDescriptionBytesMax + (file.generation >= 4 ? 1024U : 0U);
+}
+
 Json describe_collections(const File& file, std::string_view source, const TypeTable& types,
                           std::vector<Diagnostic>& diagnostics) {
     auto all = Json::object();
@@ -150,7 +160,8 @@ Json describe_collections(const File& file, std::string_view source, const TypeT
         diagnostics.push_back(
             {collection.position,
              "with " + quoted(collection.name) + ", the collections of this contract are too large",
-             "a contract can have 64 collections, whose schemas have 28 KiB and 22 levels"});
+             "a contract can have 64 collections, whose schemas have 22 levels and " +
+                 name_description_limit(file)});
         break;
     }
     return all;
@@ -161,12 +172,18 @@ Json describe_contract(const File& file, const Json& collections, const TypeTabl
     auto description = describe_presentation(file, types, diagnostics);
     if (file.generation > 1) description.set("compiler", file.generation);
     if (file.utc_offset) description.set("utc_offset", file.utc_offset->minutes);
+    if (const auto outline = read_outline(file); outline && file.generation >= 4) {
+        const auto& [contracts, tables] = *outline;
+        description.set("register",
+                        Json::object({{"name", contracts.front()},
+                                      {"tables", Json::Array(tables.begin(), tables.end())}}));
+    }
     if (diagnostics.empty() &&
-        base::write_json(collections).size() + base::write_json(description).size() >
-            find_description_limit(file))
+        measure_description(collections, description) > find_description_limit(file))
         diagnostics.push_back({{},
                                "the description of this contract is too large",
-                               "its collections, parameters, views and labels can have 28 KiB"});
+                               "its collections, parameters, views and labels can have " +
+                                   name_description_limit(file)});
     return description;
 }
 

@@ -2,6 +2,7 @@
 // What a contract tells pages, commands and clients about its collections (SPEC, section 5,
 // "Contracts").
 #pragma once
+#include <cstddef>
 #include <string_view>
 #include <vector>
 
@@ -17,6 +18,10 @@ base::Json describe_collections(const File& file, std::string_view source, const
 /// Does the same for the member `description`.
 base::Json describe_contract(const File& file, const base::Json& collections,
                              const TypeTable& types, std::vector<Diagnostic>& diagnostics);
+
+/// Both count the bytes of these two members together.
+std::size_t measure_description(const base::Json& collections, const base::Json& description);
+std::size_t find_description_limit(const File& file);
 
 /// Returns `members`, `was`, `replaced` and `removed`, as far as they are not empty.
 base::Json describe_names(const Declaration& declared);

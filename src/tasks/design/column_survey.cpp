@@ -20,8 +20,6 @@ using tables::Doubt;
 namespace {
 
 constexpr std::size_t kColumnExamples = 3;
-constexpr std::size_t kChoicesMax = 20;
-constexpr std::size_t kTextCharactersMax = 10'000;
 constexpr std::size_t kWholeDigitsMax = 15;  // spreadsheet programs keep no more
 /// If most of these first cells do not have a type, the others are not tried.
 constexpr std::size_t kProbedCells = 200;

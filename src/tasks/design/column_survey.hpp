@@ -21,6 +21,8 @@
 namespace design {
 
 inline constexpr std::size_t kLineCharactersMax = 300;  // a longer value is a `text`
+inline constexpr std::size_t kTextCharactersMax = 10'000;
+inline constexpr std::size_t kChoicesMax = 64;  // as in a schema
 /// Money needs two decimals even if its cells have one.
 inline constexpr std::size_t kProposedDecimalsMin = 2;
 

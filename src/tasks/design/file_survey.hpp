@@ -14,7 +14,7 @@
 
 namespace design {
 
-/// A contract has at most 64 actions, and an action at most 16 collections.
+/// A wallet has at most 16 roles: one to write, and one to read each table.
 inline constexpr std::size_t kSheetsMax = 15;
 inline constexpr std::size_t kSurveyedCellsMax = 10'000'000;
 

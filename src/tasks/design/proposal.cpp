@@ -71,6 +71,8 @@ class Proposer {
     Proposal run() {
         const auto contract = Names{}.add(make_label(choices_.title), "register");
         names_ = reserve_collection_names(contract);
+        for (std::size_t part = 1; part < kSheetsMax; ++part)
+            names_.reserve(name_part(contract, part) + "_index");
         std::vector<std::size_t> included;
         for (std::size_t sheet = 0; sheet < surveys_.size(); ++sheet)
             if (!surveys_[sheet].is_left_out) included.push_back(sheet);
@@ -84,7 +86,8 @@ class Proposer {
                    std::ranges::none_of(sheets_[sheet].questions, &tables::Question::is_open);
         });
         Proposal proposal{contract, std::move(sheets_), std::move(order), {}};
-        if (is_complete && !included.empty()) proposal.source = write_source(proposal, choices_);
+        if (is_complete && !included.empty())
+            proposal.source = write_source(contract, {}, proposal, proposal.order, choices_);
         return proposal;
     }
 

@@ -64,6 +64,7 @@ struct Proposal {
     std::string contract;
     std::vector<ProposedSheet> sheets;
     std::vector<std::size_t> order;  // of the import: a sheet follows those to which it refers
+    /// All sheets as one contract, which may be too large: see partition.hpp.
     /// It is empty while a question is open or a sheet lacks a key, or if all sheets are left out.
     std::string source;
 };

@@ -11,8 +11,8 @@
 
 #include "client/errors.hpp"
 #include "design/design_json.hpp"
+#include "design/workbook_fixture.hpp"
 #include "lang/compiler.hpp"
-#include "sheets/zip_file.hpp"
 #include "tables/import_file.hpp"
 #include "tables/record_comparison.hpp"
 #include "workbench/calls.hpp"
@@ -28,60 +28,6 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
 using testing::Optional;
-using Table = std::vector<std::vector<std::string>>;
-using NamedTables = std::vector<std::pair<std::string, Table>>;
-
-std::string escape_for_xml(const std::string& text) {
-    std::string escaped;
-    for (const char c : text)
-        escaped +=
-            std::string_view{"<&'\n\t"}.contains(c) ? fmt::format("&#{};", int{c}) : std::string{c};
-    return escaped;
-}
-
-/// A cell `=12.5` is a number.  `=12.5 €` has the format with that name.
-std::string write_test_cell(const std::string& cell) {
-    constexpr std::array kFormats{"", "€", "$", "kg", "g", "whole", "%", "code"};
-    if (!cell.starts_with('='))
-        return "<c t='inlineStr'><is><t>" + escape_for_xml(cell) + "</t></is></c>";
-    const auto space = cell.find(' ');
-    const auto format = space == std::string::npos ? "" : cell.substr(space + 1);
-    return fmt::format("<c s='{}'><v>{}</v></c>",
-                       std::ranges::find(kFormats, format) - kFormats.begin(),
-                       cell.substr(1, space - 1));
-}
-
-std::string make_workbook(const NamedTables& named) {
-    std::vector<std::pair<std::string, std::string>> files{
-        {"_rels/.rels", "<Relationships><Relationship Id='0' Type='x/officeDocument' "
-                        "Target='book.xml'/></Relationships>"}};
-    files.emplace_back("styles.xml", R"(<styleSheet><numFmts>
-        <numFmt numFmtId='164' formatCode='#,##0.00 "€"'/>
-        <numFmt numFmtId='165' formatCode='"$"#,##0.00'/>
-        <numFmt numFmtId='166' formatCode='0 "kg"'/><numFmt numFmtId='167' formatCode='0 "g"'/>
-        <numFmt numFmtId='168' formatCode='"INV-"0000'/>
-        </numFmts><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/><xf numFmtId='165'/>
-        <xf numFmtId='166'/><xf numFmtId='167'/><xf numFmtId='1'/>
-        <xf numFmtId='9'/><xf numFmtId='168'/></cellXfs></styleSheet>)");
-    std::string links = "<Relationship Id='s' Type='x/styles' Target='styles.xml'/>";
-    std::string list;
-    for (const auto& [name, table] : named) {
-        const auto id = files.size();
-        links += fmt::format("<Relationship Id='{0}' Type='x/worksheet' Target='{0}.xml'/>", id);
-        list += fmt::format("<sheet name='{}' r:id='{}'/>", escape_for_xml(name), id);
-        std::string rows;
-        for (const auto& row : table) {
-            rows += "<row>";
-            for (const auto& cell : row) rows += write_test_cell(cell);
-            rows += "</row>";
-        }
-        files.emplace_back(fmt::format("{}.xml", id),
-                           "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
-    }
-    files.emplace_back("_rels/book.xml.rels", "<Relationships>" + links + "</Relationships>");
-    files.emplace_back("book.xml", "<workbook><sheets>" + list + "</sheets></workbook>");
-    return sheets::write_zip(files);
-}
 
 Proposal propose_for(std::string_view file, const Choices& choices = {.title = "Tools"}) {
     return propose(survey_file(file, choices, [] {}), choices);
@@ -470,6 +416,22 @@ TEST(Proposal, asks_what_the_cells_leave_open) {
     EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight: private decimal(3);"));
     choices.other_sheets.decimal_mark = "comma";
     EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight: private int;"));
+}
+
+TEST(Proposal, offers_as_many_choices_as_a_contract_can_have) {
+    const ColumnChoices chosen{.type = "choice", .is_public = true};
+    std::vector<std::string> cells;
+    while (cells.size() < 64) cells.push_back(fmt::format("Region {}", cells.size()));
+    EXPECT_THAT(declare("Region", cells, chosen), HasSubstr("Region 63"));
+    EXPECT_EQ(convert("Region", cells, chosen).value().values, cells);
+    cells.emplace_back("Abroad");
+    EXPECT_EQ(declare("Region", cells, chosen), "region: string(1..100);");
+}
+
+TEST(Proposal, takes_a_text_up_to_its_limit_and_the_import_names_it) {
+    const std::string longest(10'000, 'x');
+    EXPECT_THAT(convert("Notes", {longest, "a", longest + 'x'}).value().values,
+                ElementsAre(longest, "a", testing::ContainsRegex("10,?000")));
 }
 
 TEST(Proposal, refuses_bad_files_and_choices) {

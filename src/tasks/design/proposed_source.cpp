@@ -116,10 +116,12 @@ std::string write_collection(const ProposedSheet& sheet, const Choices& choices)
     return text + write_rights(sheet, choices) + '}';
 }
 
-std::string write_source(const Proposal& proposal, const Choices& choices) {
-    auto source = fmt::format("contract {} version 1;\n{}", proposal.contract,
-                              choices.utc_offset.write_declaration());
-    for (const auto sheet : proposal.order)
+std::string write_source(const std::string& name, const std::string& constants,
+                         const Proposal& proposal, const std::vector<std::size_t>& included,
+                         const Choices& choices) {
+    auto source = fmt::format("contract {} version 1;\n{}{}", name,
+                              choices.utc_offset.write_declaration(), constants);
+    for (const auto sheet : included)
         source += '\n' + write_collection(proposal.sheets[sheet], choices) + '\n';
     return source;
 }

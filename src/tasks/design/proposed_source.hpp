@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <string>
+#include <vector>
 
 #include "design/names.hpp"
 #include "design/proposal.hpp"
@@ -8,7 +10,9 @@
 namespace design {
 
 /// Texts of the file appear only as string literals, never in a comment.
-std::string write_source(const Proposal& proposal, const Choices& choices);
+std::string write_source(const std::string& name, const std::string& constants,
+                         const Proposal& proposal, const std::vector<std::size_t>& included,
+                         const Choices& choices);
 std::string write_collection(const ProposedSheet& sheet, const Choices& choices);
 
 /// These throw tables::ImportError if a source cannot have the choice.

@@ -7,9 +7,11 @@
 #include "api/json_response.hpp"
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
+#include "client/contracts/role_limit.hpp"
 #include "client/node.hpp"
 #include "design/corrections.hpp"
 #include "design/design_json.hpp"
+#include "design/partition.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/signed_writes.hpp"
@@ -26,6 +28,7 @@ namespace {
 
 constexpr std::size_t kChoicesBytesMax = 1 << 20;
 constexpr std::size_t kCellsBytesMax = 4 << 20;
+constexpr std::size_t kGrantsMax = 100;
 constexpr std::chrono::seconds kDesignTimeMax{120};
 
 /// The result sends a sign of life, and throws once the time is up.  It also throws if the client
@@ -65,8 +68,18 @@ api::Response answer_proposal(const tables::TableCall& call) {
                                    "admins switch with `jotchain network params "
                                    "--protocol-version 3`.");
     const auto surveys = survey_file(body.substr(end + 1), choices, tick);
-    return api::json_response(
-        Json::object({{"proposal", describe_proposal(surveys, propose(surveys, choices))}}));
+    const auto proposal = propose(surveys, choices);
+    auto described = describe_proposal(surveys, proposal);
+    Json::Array contracts;
+    // With a refusal, the page would have no form in which the user can leave columns out.
+    if (const auto partition = partition_register(proposal, choices, tick)) {
+        for (const auto& one : *partition)
+            contracts.push_back(Json::object({{"name", one.name}, {"source", one.source}}));
+    } else {
+        described.set("obstacle", tables::describe_remark(partition.error()));
+    }
+    described.set("contracts", std::move(contracts));
+    return api::json_response(Json::object({{"proposal", std::move(described)}}));
 }
 
 Json describe_diagnostics(const std::vector<lang::Diagnostic>& diagnostics,
@@ -134,15 +147,34 @@ api::Response answer_template(const tables::TableCall& call, const Json& name) {
         Json::object({{"compiled", compile_draft(call.node, source.text, tick)}}));
 }
 
+client::RoleGrants parse_grants(const Json::Array& list) {
+    if (list.size() > kGrantsMax) throw client::RefusedError{"The list is too long."};
+    client::RoleGrants grants;
+    for (const Json& grant : list)
+        for (auto& role : client::texts_of(grant, "give"))
+            grants[client::text_of(grant, "wallet")].insert(std::move(role));
+    return grants;
+}
+
+void check_grants(const client::Node& node, const client::RoleGrants& grants) {
+    const auto excess = client::find_role_excess(node, grants);
+    if (!excess) return;
+    throw tables::ImportError{{"too_many_roles", excess->describe(),
+                               Json::object({{"count", static_cast<std::int64_t>(excess->count)},
+                                             {"name", excess->name}})}};
+}
+
 api::Response answer_compiler(const tables::TableCall& call) {
     const auto json = base::parse_json(call.body).value_or(Json{});
     if (base::has_members(json, {"template"})) return answer_template(call, *json.find("template"));
     std::string source;
     std::vector<Edit> edits;
+    client::RoleGrants grants;
     try {
-        if (!base::has_members(json, {"source"}, {"edits"}))
+        if (!base::has_members(json, {"source"}, {"edits", "grants"}))
             return refuse_design_body("a DesignSource");
         source = client::text_of(json, "source");
+        if (json.find("grants") != nullptr) grants = parse_grants(client::list_of(json, "grants"));
         if (json.find("edits") != nullptr)
             for (const Json& edit : client::list_of(json, "edits"))
                 edits.push_back(parse_edit(edit));
@@ -153,6 +185,7 @@ api::Response answer_compiler(const tables::TableCall& call) {
         return api::problem(413, "Payload Too Large",
                             "The source is larger than 32 KiB. Split the contract.");
     const auto tick = start_time_limit(call);
+    check_grants(call.node, grants);
     const auto next =
         edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
     tick();

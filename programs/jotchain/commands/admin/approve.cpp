@@ -1,4 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <memory>
+#include <string>
+#include <vector>
+
 #include "cli/command_line.hpp"
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
@@ -18,15 +22,17 @@ namespace {
 
 struct ApproveOptions {
     cli::CommonOptions common;
-    std::string change;
+    std::vector<std::string> changes;
     bool yes = false;
 };
 
-void approve(const ApproveOptions& options) {
+/// Opens the wallet unless an earlier approval has done so.
+void approve(const ApproveOptions& options, const std::string& id,
+             std::unique_ptr<jose::Signer>& signer) {
     const auto& common = options.common;
     const auto& node = common.node();
     const OpenChanges changes{node};
-    const auto& change = changes.identify(options.change);
+    const auto& change = changes.identify(id);
     const auto warnings = changes.list_warnings(change);
     check_warnings(warnings);
     if (!common.json) {
@@ -37,14 +43,15 @@ void approve(const ApproveOptions& options) {
         (common.json ? print_error : print)(format_warning(warning));
     // The beginning of an id does not identify a change: an admin can search for two changes with
     // the same one, and exchange them after this one was read.
-    if (options.change != change.id)
+    if (id != change.id)
         throw UsageError{"Pass the whole id. To approve this change, run `jotchain approve " +
                          change.id + "`."};
     if (!options.yes) confirm_switch(warnings);
     // An agent would see only the id of the change.
-    const auto signer =
-        open_wallet(common, wallet::replaces_key(change.actions) ? Consent::passphrase
-                                                                 : Consent::unlocked_wallet);
+    if (wallet::replaces_key(change.actions))
+        signer = open_wallet(common, Consent::passphrase);
+    else if (!signer)
+        signer = open_wallet(common, Consent::unlocked_wallet);
     const auto action = base::Json::object({{"action", "approve_change"}, {"change", change.id}});
     const auto accepted = submit_or_propose(*signer, node, {action}, {}, {}, common.force);
     wait_until_saved(node, accepted.id, kBlockWaitSeconds);
@@ -63,13 +70,17 @@ void add_approve(cli::CommandLine& line) {
          .example = "jotchain approve 8f3a2b1c…"});
     auto& options = command.make_options<ApproveOptions>();
     command
-        .add_text("change", options.change,
-                  "id of the change. With only its beginning, the command shows the change.")
+        .add_list("change", options.changes,
+                  "id of the change, or several ids. With only its beginning, the command shows "
+                  "the change.")
         .required();
     command.add_flag("--yes", options.yes, kConfirmSwitchHelp);
     command.add_flag("--force", options.common.force, kForceHelp);
     add_common_options(command, options.common, {.node = true, .wallet = true});
-    command.set_action([&options] { approve(options); });
+    command.set_action([&options] {
+        std::unique_ptr<jose::Signer> signer;
+        for (const auto& id : options.changes) approve(options, id, signer);
+    });
 }
 
 }  // namespace programs

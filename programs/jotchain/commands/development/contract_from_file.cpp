@@ -10,6 +10,8 @@
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/user_files.hpp"
+#include "design/names.hpp"
+#include "design/partition.hpp"
 #include "design/proposal.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -30,6 +32,15 @@ std::string name_misfits(const design::PossibleType& type) {
                : fmt::format("{} cells, the first in row {}, do", type.misfits, type.row);
 }
 
+std::string name_text_limit(design::Kind kind) {
+    if (kind == design::Kind::string)
+        return fmt::format(" A string is a line of at most {} characters.",
+                           design::kLineCharactersMax);
+    if (kind == design::Kind::text)
+        return fmt::format(" A text has at most {} characters.", design::kTextCharactersMax);
+    return {};
+}
+
 /// Returns the declaration, and a line about the cells that are at fault.
 std::string write_proposed_column(const design::ProposedColumn& column) {
     auto text = fmt::format("  {:<8}{}", column.member.is_private ? "" : "PUBLIC",
@@ -38,7 +49,8 @@ std::string write_proposed_column(const design::ProposedColumn& column) {
         text += fmt::format("\n            It is a text, because {} not fit the type {}.",
                             name_misfits(*missed), missed->name());
     else if (column.type.misfits > 0)
-        text += fmt::format("\n            But {} not fit.", name_misfits(column.type));
+        text += fmt::format("\n            But {} not fit.{}", name_misfits(column.type),
+                            name_text_limit(column.type.kind));
     if (const auto& doubt = column.doubt) {
         const bool is_text =
             column.type.kind == design::Kind::string || column.type.kind == design::Kind::choice;
@@ -116,11 +128,18 @@ class ProposalCommand {
                                                  " To use it nevertheless, pass --sheet."
                                            : ""));
         require_complete_sheets();
-        const auto compiled = compile_proposal();
+        const auto contracts = partition();
+        std::vector<std::string> paths;
+        paths.reserve(contracts.size());
+        for (const auto& one : contracts) paths.push_back(choose_source_file(one.name));
         for (const auto sheet : proposal_.order) print_sheet(sheet);
-        confirm(path);
-        write_text(path, proposal_.source);
-        print_next_steps(path, compiled);
+        confirm(join(paths));
+        for (std::size_t part = 0; part < paths.size(); ++part)
+            write_text(paths[part], contracts[part].source);
+        if (paths.size() > 1)
+            print(fmt::format("The register has {} contracts. Keep their files in one folder: {}.",
+                              paths.size(), join(paths)));
+        print_next_steps(path, contracts);
     }
 
   private:
@@ -206,6 +225,11 @@ class ProposalCommand {
             throw UsageError{fmt::format("To keep its values, {} needs {} to {} decimals.",
                                          member.name, survey.decimals_min, survey.decimals_max)};
         if (chosen.type.empty() || chosen.type == column.type.name()) return;
+        if (chosen.type == "choice" && survey.choices.empty())
+            throw UsageError{fmt::format("{} cannot be a choice. A choice has 1 to {} different "
+                                         "values, each a line of at most {} characters.",
+                                         member.name, design::kChoicesMax,
+                                         design::kLabelCharactersMax)};
         std::vector<std::string> names;
         names.reserve(column.types.size());
         for (const auto& type : column.types)
@@ -250,15 +274,13 @@ class ProposalCommand {
                 sheet.label, write_key_fault(sheet))};
     }
 
-    [[nodiscard]] lang::Contract compile_proposal() const {
-        auto compiled = lang::compile(proposal_.source);
-        if (compiled) return std::move(*compiled);
-        const auto& error = compiled.error().front();
-        const auto cause = error.message + (error.hint.empty() ? "" : " (" + error.hint + ')');
-        throw RefusedError{fmt::format(
-            "The file gives no valid register: {}. Leave out columns with --omit, make some public "
-            "with --public, or choose fewer sheets with --sheet.",
-            proposal_.order.empty() ? "all sheets are hidden" : cause)};
+    [[nodiscard]] std::vector<design::ProposedContract> partition() const {
+        if (proposal_.order.empty())
+            throw RefusedError{"The file gives no valid register: all sheets are hidden. Choose "
+                               "some with --sheet."};
+        auto contracts = design::partition_register(proposal_, choices_, [] {});
+        if (!contracts) throw RefusedError{contracts.error().message};
+        return std::move(*contracts);
     }
 
     void print_sheet(std::size_t index) const {
@@ -298,13 +320,13 @@ class ProposalCommand {
 
     /// Has `--map` only if the importer does not find the fields by the names of the columns.
     [[nodiscard]] std::string write_import_command(const design::ProposedSheet& sheet,
-                                                   const lang::Contract& compiled) const {
+                                                   const lang::Contract& compiled,
+                                                   const std::string& source) const {
         const auto& action = *std::ranges::find(compiled.actions, "create_" + sheet.singular,
                                                 &lang::CompiledAction::name);
-        const ArgumentFields fields{
-            action.name,
-            action.params,
-            {lang::contract_payload(compiled, proposal_.source, {}), action.name}};
+        const ArgumentFields fields{action.name,
+                                    action.params,
+                                    {lang::contract_payload(compiled, source, {}), action.name}};
         auto unguided = sheet.import;
         unguided.maps.clear();
         unguided.header_row = 0;
@@ -327,7 +349,8 @@ class ProposalCommand {
         return command;
     }
 
-    void print_next_steps(const std::string& path, const lang::Contract& compiled) const {
+    void print_next_steps(const std::string& path,
+                          const std::vector<design::ProposedContract>& contracts) const {
         std::vector roles{options_.role};
         for (const auto index : proposal_.order)
             if (proposal_.sheets[index].has_private_members())
@@ -337,8 +360,11 @@ class ProposalCommand {
         print("  jotchain roles WALLET --give " + join(roles, ","));
         if (const auto& sign_off = choices_.audit.sign_off)
             print("  jotchain roles WALLET --give " + sign_off->role);
-        for (const auto index : proposal_.order)
-            print("  " + write_import_command(proposal_.sheets[index], compiled));
+        for (const auto& one : contracts) {
+            const auto compiled = lang::compile(one.source).value();
+            for (const auto index : one.sheets)
+                print("  " + write_import_command(proposal_.sheets[index], compiled, one.source));
+        }
     }
 
     const ProposalOptions& options_;

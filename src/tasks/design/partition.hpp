@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: Apache-2.0
+// Distributes the sheets of a proposal over contracts.
+//
+// The description of a contract must fit into one transaction, and a reference cannot leave its
+// contract.  So the sheets that references link form a group, the compiler measures each group, and
+// it goes into the first contract that still keeps a fifth free for later changes.  A larger group
+// gets a contract of its own.
+#pragma once
+#include <cstddef>
+#include <expected>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "design/proposal.hpp"
+#include "tables/remark.hpp"
+
+namespace design {
+
+struct ProposedContract {
+    std::string name;
+    std::vector<std::size_t> sheets;  // in the order of their import
+    std::string source;
+};
+
+/// The contracts, or why a group fits into none.
+using Partition = std::expected<std::vector<ProposedContract>, tables::Remark>;
+
+/// A proposal without a source gets no contracts.  It calls `tick` for each group, which may throw
+/// to stop it.
+Partition partition_register(const Proposal& proposal, const Choices& choices,
+                             const std::function<void()>& tick);
+
+}  // namespace design
