@@ -168,6 +168,7 @@ set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
 
 # Long tests start first, so that the run does not end with a few tests that only wait.
 set_tests_properties(sim_attacks sim_scenarios sim_scenarios_version_1 simulated_networks_first simulated_networks_second
+    office_wide_register
     office_organisations office_members office_certificates office_tabs office_register office_designer
     second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover

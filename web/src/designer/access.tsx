@@ -8,12 +8,7 @@ import {nameMember, showOrganisation, sortedMembers} from "../members/common";
 import {describeCollection} from "../state/descriptions";
 import {isManager, me, members, organisations, status} from "../state/network";
 import {t} from "../texts";
-import {formatList} from "../texts/format";
-import {Note} from "../ui/basics";
-import type {Compiled} from "./requests";
-
-/** Of one wallet, by the consensus rules. */
-const ROLES_MAX = 16;
+import {type Compiled, type Grant, checkGrants} from "./requests";
 
 /** A list is empty if the register needs no such role. */
 export type Roles = {write: string[]; read: string[]; sign?: string[]; erase?: string[]};
@@ -86,24 +81,8 @@ export const listNewReadingRoles = (compiled?: Compiled): string[] =>
     .filter(([name, one]) => one.private && !describeCollection(name).hasPrivate)
     .map(([name]) => `reads_${name}`);
 
-/** Returns the actions that belong into the same change as the contract. */
-export function listGrants(roles: Roles, ticks: Ticks): Action[] {
-  return listParties().flatMap((party): Action[] => {
-    const give = listNewRoles(party, roles, ticks);
-    if (give.length === 0) return [];
-    return [
-      party.isOrganisation
-        ? {action: "organisation.grant", organisation: party.id, give, take: []}
-        : setRoles(party.id, {give, take: []}),
-    ];
-  });
-}
-
-/** Once the roles are granted, a manager takes them, and lets this node of theirs read. */
-export function listOwnGrants({write, read}: Roles): Action[] {
-  const own = me.value?.organisation;
-  if (!isManager(own)) return [];
-  const granted = organisations.value.get(own!)!.roles;
+/** A manager takes the roles, and lets this node of theirs read. */
+function listStaffGrants({write, read}: Roles, granted: string[]): Grant[] {
   return [
     ...new Map([
       [status.value.wallet, read],
@@ -112,23 +91,55 @@ export function listOwnGrants({write, read}: Roles): Action[] {
   ].flatMap(([wallet, roles]) => {
     const member = members.value.get(wallet);
     const give = roles.filter((role) => granted.includes(role) && !member?.roles.includes(role));
-    return member?.organisation === own && give.length > 0
-      ? [{action: "staff.set_roles", wallet, give: give.toSorted(), take: []}]
+    return member?.organisation === me.value!.organisation && give.length > 0
+      ? [{wallet, give: give.toSorted()}]
       : [];
   });
+}
+
+/**
+ * Returns the actions that belong into the same change as the contract.  Throws if they, or the
+ * user's own grants after them, would give a wallet too many roles.
+ */
+export async function planGrants(
+  {source}: Compiled,
+  roles: Roles,
+  ticks: Ticks,
+): Promise<Action[]> {
+  const actions: Action[] = [];
+  const grants: Grant[] = [];
+  for (const party of listParties()) {
+    const {id, isOrganisation} = party;
+    const give = listNewRoles(party, roles, ticks);
+    if (isManager(id)) grants.push(...listStaffGrants(roles, [...party.roles, ...give]));
+    if (give.length === 0) continue;
+    if (isOrganisation) {
+      actions.push({action: "organisation.grant", organisation: id, give, take: []});
+    } else {
+      actions.push(setRoles(id, {give, take: []}));
+      grants.push({wallet: id, give});
+    }
+  }
+  if (grants.length > 0) await checkGrants(source, grants);
+  return actions;
+}
+
+/** Returns the actions of a manager whose organisation has been granted the roles. */
+export function listOwnGrants(roles: Roles): Action[] {
+  const own = me.value?.organisation;
+  if (!isManager(own)) return [];
+  return listStaffGrants(roles, organisations.value.get(own!)!.roles).map(({wallet, give}) => ({
+    action: "staff.set_roles",
+    wallet,
+    give,
+    take: [],
+  }));
 }
 
 type Props = {roles: Roles; ticks: Ticks; onChange: (ticks: Ticks) => void; children?: Children};
 
 export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
   const rights = listRights(roles);
-  const crowded = listParties()
-    .filter(
-      (party) =>
-        !party.isOrganisation &&
-        party.roles.length + listNewRoles(party, roles, ticks).length > ROLES_MAX,
-    )
-    .map(({name}) => name);
   return (
     <section>
       <h2>{t.designer.access}</h2>
@@ -166,9 +177,6 @@ export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
           ))}
         </tbody>
       </table>
-      {crowded.length > 0 && (
-        <Note kind="bad" title={t.designer.tooManyRoles(formatList(crowded), ROLES_MAX)} />
-      )}
       {organisations.value.size > 0 && <p class="under after">{t.designer.managersGive}</p>}
     </section>
   );

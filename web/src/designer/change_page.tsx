@@ -12,20 +12,22 @@ import {
   namesCompiler,
 } from "../state/descriptions";
 import {useQuery} from "../state/query";
-import {type PageProps, useLeaveWarning} from "../state/router";
+import {listParts, sortTables} from "../state/registers";
+import {type PageProps, linkTo, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {joinTexts} from "../texts/coded_text";
 import "../texts/en_organisations";
+import {labelOf} from "../texts/format";
 import {NodeText} from "../texts/node_text";
-import {Heading, NotFound, Note} from "../ui/basics";
+import {Button, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {
   Access,
   type Roles,
   type Ticks,
   listGivenRole,
-  listGrants,
+  planGrants,
   listNewReadingRoles,
 } from "./access";
 import {Approval, OwnGrants, useOpenChange} from "./approval";
@@ -89,6 +91,27 @@ const cannotSkipNumbers = ({collections, functions}: Contract): boolean =>
     (name) => describeCollection(name).number && !functions.includes(nameSkipAction(name)),
   );
 
+const listTables = (parts: Contract[]): string[] =>
+  sortTables(parts.flatMap(({collections}) => Object.keys(collections)).filter(isDeclared));
+
+/** One version changes one contract, so the tables of the others have their own pages. */
+function OtherTables({contract}: {contract: string}): JSX.Element | null {
+  const names = listTables(listParts(contract).filter(({name}) => name !== contract));
+  if (names.length === 0) return null;
+  return (
+    <section>
+      <h2>{t.designer.otherTables}</h2>
+      <div class="buttons">
+        {names.map((name) => (
+          <Button key={name} href={linkTo("design", describeCollection(name).contract)}>
+            {labelOf(name)}
+          </Button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
 function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const [entered, setEntered] = useState<Edits>(new Map());
   const [ticks, setTicks] = useState<Ticks>({});
@@ -107,9 +130,13 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
     read: listNewReadingRoles(compiled),
     sign: edits.flatMap(({sign}) => listGivenRole(sign?.role)),
   };
-  const names = Object.keys(contract.collections).filter(isDeclared);
+  const names = listTables([contract]);
   async function submit(version: Compiled): Promise<void> {
-    const change = await register(version, listGrants(roles, ticks), titleChange(contract.name));
+    const change = await register(
+      version,
+      await planGrants(version, roles, ticks),
+      titleChange(contract.name),
+    );
     onSent({change, sourceId: version.draft!.contract.source, roles});
   }
   if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared} />;
@@ -159,7 +186,7 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
   return (
     <div class="import designer">
       <Heading title={titleChange(contract.name)} under={t.designer.version(contract.version)}>
-        {query.data && <SourceButton name={contract.name} source={query.data.source} />}
+        {query.data && <SourceButton files={[query.data]} />}
       </Heading>
       <div role="status" ref={status} tabIndex={-1}>
         {isApplied && (
@@ -179,6 +206,7 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
             />
           ))}
       </div>
+      <OtherTables contract={contract.name} />
       {!waiting && (
         <Loaded query={query}>
           {({source, source_id: id, needs_correction: hasFaults = false}) => (
@@ -215,6 +243,6 @@ export function ChangeRegisterPage({args: [name, collection, member]}: PageProps
       {obstacle}
     </>
   ) : (
-    <ChangeRegister contract={contract} />
+    <ChangeRegister key={name} contract={contract} />
   );
 }

@@ -10,7 +10,7 @@ import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";
-import {Access, type Roles, type Ticks, listGrants, listNewReadingRoles} from "./access";
+import {Access, type Roles, type Ticks, planGrants, listNewReadingRoles} from "./access";
 import {type TypedColumn, hasRule, listNextTypes, nameType} from "./columns";
 import {ChoicesField, DecimalsField, SelectField, Tick} from "./controls";
 import type {Conversion} from "./conversion";
@@ -102,7 +102,14 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
     // The page can see the new version before it learns that its change is saved.
     conversion.accepted = new Set(check.data?.remarks.keys());
     try {
-      onSent(await register(version, listGrants(roles, ticks), titleChange(contract.name)), roles);
+      onSent(
+        await register(
+          version,
+          await planGrants(version, roles, ticks),
+          titleChange(contract.name),
+        ),
+        roles,
+      );
     } catch (error) {
       conversion.accepted = undefined;
       throw error;

@@ -7,9 +7,10 @@ import {contracts} from "../state/descriptions";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {Button, Loading, Note} from "../ui/basics";
-import {Access, type Roles, type Ticks, listGivenRole, listGrants} from "./access";
+import {Access, type Roles, type Ticks, listGivenRole, planGrants} from "./access";
 import {hasProtocol3} from "./columns";
 import {TextField} from "./controls";
+import {isRegistered, titleRegistration} from "./parts";
 import {type Plan, planSheets} from "./plan";
 import {register} from "./registration";
 import {
@@ -18,7 +19,7 @@ import {
   type Compiled,
   type Proposal,
   type SheetChoices,
-  compile,
+  compileEach,
   propose,
   useAnswer,
 } from "./requests";
@@ -26,7 +27,7 @@ import {SheetForm, nameColumn} from "./sheet_form";
 import {Submit} from "./submit";
 import {TrailForm} from "./trail_form";
 
-type Design = {proposal: Proposal; compiled?: Compiled};
+type Design = {proposal: Proposal; compiled: Compiled[]};
 type Props = {file: ChosenFile; onBack: () => void; onProposed: (plan: Plan) => void};
 type FormProps = Props & {
   answer: Answer<Design>;
@@ -63,6 +64,18 @@ function listRoles(proposal: Proposal, {role, history, erase_role, sign}: Choice
   };
 }
 
+function SizeNote({proposal}: {proposal: Proposal}): JSX.Element | null {
+  const {designer} = t;
+  if (proposal.obstacle) {
+    const {code, params} = proposal.obstacle;
+    const describe = code === "group_too_large" ? designer.groupTooLarge : designer.sheetTooLarge;
+    return <Note kind="bad" title={describe(params)} />;
+  }
+  const count = proposal.contracts.length;
+  if (count === 0) return <Note kind="warn" title={designer.incomplete} />;
+  return count > 1 ? <p class="under after">{designer.hasParts(count)}</p> : null;
+}
+
 function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.Element {
   const {proposal, compiled} = answer.last!;
   const [ticks, setTicks] = useState<Ticks>({});
@@ -71,7 +84,10 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
   const published = listPublicColumns(proposal);
   const isConfirmed = confirmed === JSON.stringify(published);
   const roles = listRoles(proposal, choices);
-  const isTaken = contracts.value.some(({name}) => name === proposal.contract);
+  // The same design finishes a registration that was interrupted in another browser.
+  const [next, ...further] = compiled.filter(({draft}) => !isRegistered(draft?.contract.source));
+  const isBegun = !!next && next !== compiled[0];
+  const isTaken = !isBegun && contracts.value.some(({name}) => name === proposal.contract);
   const findChoices = (name: string): SheetChoices =>
     choices.sheets.find((one) => one.name === name) ?? {name, columns: []};
   const changeSheet = (chosen: SheetChoices): void =>
@@ -82,19 +98,16 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
   async function submit(version: Compiled): Promise<void> {
     const {title} = choices;
     const sheets = await planSheets(proposal);
-    const change = await register(
-      version,
-      listGrants(roles, ticks),
-      `${t.designer.title}: ${title}`,
-    );
-    onProposed({
-      title,
-      roles,
-      sheets,
-      contract: proposal.contract,
-      sourceId: version.draft!.contract.source,
-      change,
-    });
+    const grants = await planGrants(version, roles, ticks);
+    const sourceId = version.draft!.contract.source;
+    const parts = [version, ...further].map(({source, draft}, index) => ({
+      source,
+      sourceId: draft!.contract.source,
+      grants: index === 0 ? grants : [],
+    }));
+    const plan = {title, roles, sheets, contract: proposal.contract, sourceId};
+    if (compiled.length > 1) onProposed({...plan, parts});
+    else onProposed({...plan, change: await register(version, grants, titleRegistration(title))});
   }
   return (
     <>
@@ -149,12 +162,14 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
           />
           {t.designer.confirmPublic}
         </label>
-        {!compiled && <Note kind="warn" title={t.designer.incomplete} />}
+        <SizeNote proposal={proposal} />
         {isTaken && <Note kind="bad" title={t.designer.nameTaken} />}
       </section>
       <Submit
         name={proposal.contract}
-        compiled={isTaken ? undefined : compiled}
+        compiled={isTaken ? undefined : next}
+        further={further}
+        files={proposal.contracts}
         error={answer.error}
         isReady={!answer.isLoading && !answer.error && isConfirmed}
         onSubmit={submit}
@@ -179,9 +194,7 @@ export function DesignStep(props: Props): JSX.Element {
   });
   const answer = useAnswer(choices, async (signal): Promise<Design> => {
     const proposal = await propose(bytes, choices, signal);
-    return proposal.source
-      ? {proposal, compiled: await compile(proposal.source, [], signal)}
-      : {proposal};
+    return {proposal, compiled: await compileEach(proposal.contracts, signal)};
   });
   if (answer.last)
     return <Form {...props} answer={answer} choices={choices} onChange={setChoices} />;

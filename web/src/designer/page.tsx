@@ -4,21 +4,20 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChosenFile, FileDrop} from "../import/file_drop";
 import {Steps} from "../import/progress";
-import {contracts} from "../state/descriptions";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {Button, Heading} from "../ui/basics";
 import {Approval, OwnGrants} from "./approval";
 import {DesignStep} from "./design_step";
 import {ImportStep} from "./import_step";
+import {PartsStep, isRegistered} from "./parts";
 import {type Plan, loadPlan, storePlan} from "./plan";
 import {findObstacle} from "./submit";
 
 function findStep(file?: ChosenFile, plan?: Plan): number {
   if (!plan) return file ? 1 : 0;
   if (plan.sheets.every(({result}) => result)) return 4;
-  // Another source with this name could publish other columns.
-  return contracts.value.some((one) => one.source_id === plan.sourceId && !one.retired) ? 3 : 2;
+  return (plan.parts ?? [plan]).every(({sourceId}) => isRegistered(sourceId)) ? 3 : 2;
 }
 
 function Designer(): JSX.Element {
@@ -44,7 +43,12 @@ function Designer(): JSX.Element {
       {step === 1 && (
         <DesignStep file={file!} onBack={() => changePlan()} onProposed={changePlan} />
       )}
-      {step === 2 && <Approval id={plan!.change} advice={designer.comeBack} />}
+      {step === 2 &&
+        (plan!.parts ? (
+          <PartsStep parts={plan!.parts} title={plan!.title} startsAtOnce={!!file} />
+        ) : (
+          <Approval id={plan!.change!} advice={designer.comeBack} />
+        ))}
       {step > 2 && (
         <>
           <OwnGrants roles={plan!.roles} />

@@ -83,7 +83,14 @@ export type Sheet = {
   number: boolean;
   key_fault?: {row: number; same_as: number; column?: number};
 };
-export type Proposal = {contract: string; sheets: Sheet[]; order: number[]; source: string};
+export type Proposal = {
+  contract: string;
+  sheets: Sheet[];
+  order: number[];
+  contracts: {name: string; source: string}[];
+  obstacle?: NodeRemark;
+};
+export type Grant = {wallet: string; give: string[]};
 
 export type Condition = {
   member: string;
@@ -177,6 +184,21 @@ export async function compile(
   signal: AbortSignal,
 ): Promise<Compiled> {
   return (await ask("compile", toBlob({source, edits}), signal)).compiled!;
+}
+
+/** A wallet has one request at a time. */
+export async function compileEach(
+  parts: {source: string}[],
+  signal: AbortSignal,
+): Promise<Compiled[]> {
+  const all: Compiled[] = [];
+  for (const {source} of parts) all.push(await compile(source, [], signal));
+  return all;
+}
+
+/** Throws if a wallet would have too many roles. */
+export async function checkGrants(source: string, grants: Grant[]): Promise<void> {
+  await ask("compile", toBlob({source, grants}), new AbortController().signal);
 }
 
 export async function compileTemplate(template: string): Promise<Compiled> {

@@ -69,7 +69,12 @@ function Misfits({column, type}: {column: Column; type: Column["types"][0]}): JS
   const count = type.misfits + blanks;
   if (count === 0) return null;
   const row = Math.min(type.row || Infinity, blanks > 0 ? column.blank_row : Infinity);
-  return <small class="error">{t.designer.misfits(formatNumber(count), row)}</small>;
+  const limits: Record<string, string> = t.designer.textLimits;
+  return (
+    <small class="error">
+      {t.designer.misfits(formatNumber(count), row)} {type.misfits > 0 && limits[type.type]}
+    </small>
+  );
 }
 
 function KeyNote({sheet}: Props): JSX.Element | null {

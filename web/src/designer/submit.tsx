@@ -8,6 +8,7 @@ import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
 import {textsOf} from "../state/descriptions";
 import {hasRole, me, network} from "../state/network";
+import {nameRegister} from "../state/registers";
 import {t} from "../texts";
 import {asEnglish, joinTexts} from "../texts/coded_text";
 import "../texts/en_designer";
@@ -33,14 +34,21 @@ export function findObstacle(): JSX.Element | null {
   ) : null;
 }
 
-export const SourceButton = ({name, source}: {name: string; source: string}): JSX.Element => (
-  <Button icon="export" onClick={() => downloadFile(`${name}.jot`, source)}>
+type SourceFile = {name: string; source: string};
+
+export const SourceButton = ({files}: {files: SourceFile[]}): JSX.Element => (
+  <Button
+    icon="export"
+    onClick={() => {
+      for (const {name, source} of files) downloadFile(`${name}.jot`, source);
+    }}
+  >
     {t.designer.download}
   </Button>
 );
 
 /** The page never takes functions or collections from others.  `--adopt` of the command does. */
-function listObstacles({draft, errors = []}: Compiled): CodedText[] {
+export function listObstacles({draft, errors = []}: Compiled): CodedText[] {
   return [
     ...(draft?.coded_obstacles ?? []),
     ...(draft?.coded_takeovers ?? []),
@@ -56,6 +64,7 @@ function listObstacles({draft, errors = []}: Compiled): CodedText[] {
 function describeRefusal(error: unknown): string {
   const {code = "", params = {}} = error instanceof FileError ? error.remark : {};
   const texts: Record<string, string> = t.designer.refusals;
+  if (code === "too_many_roles") return t.designer.tooManyRoles(params);
   if (code === "name_taken") return t.designer.columnTaken(String(params.label));
   return Object.hasOwn(texts, code) ? texts[code] : describeFailure(error);
 }
@@ -75,7 +84,7 @@ function Refusal({error}: {error: unknown}): JSX.Element {
 }
 
 export const titleChange = (contract: string): string =>
-  `${t.designer.change}: ${labelOf(contract)}`;
+  `${t.designer.change}: ${labelOf(nameRegister(contract))}`;
 
 /** Makes the next version with one edit that needs no new role.  Returns the id of the change. */
 export async function submitEdit(contract: string, edit: Edit): Promise<string> {
@@ -92,6 +101,9 @@ export async function submitEdit(contract: string, edit: Edit): Promise<string> 
 type Props = {
   name: string;
   compiled?: Compiled;
+  /** The further contracts that a new register needs, and the sources of all. */
+  further?: Compiled[];
+  files?: SourceFile[];
   /** Why the node has not answered. */
   error: unknown;
   /** The compiled source is that of the form, and the user has confirmed what it asks. */
@@ -103,10 +115,11 @@ type Props = {
 };
 
 export function Submit(props: Props): JSX.Element {
-  const {compiled, error} = props;
+  const {compiled, further = [], error} = props;
+  const all = compiled ? [compiled, ...further] : [];
   const [isBusy, setBusy] = useState(false);
   const [refusal, setRefusal] = useState<unknown>();
-  const obstacles = compiled ? listObstacles(compiled) : [];
+  const obstacles = all.flatMap(listObstacles);
   const others = neededApprovals.value - 1;
   const canSubmit = props.isReady && !!compiled && obstacles.length === 0 && !isBusy;
   function submit(): void {
@@ -121,9 +134,11 @@ export function Submit(props: Props): JSX.Element {
   return (
     <section>
       {[error, refusal].map((one) => !!one && <Refusal error={one} />)}
-      {compiled?.coded_warnings?.map((one) => (
-        <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
-      ))}
+      {all
+        .flatMap((one) => one.coded_warnings ?? [])
+        .map((one) => (
+          <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
+        ))}
       {obstacles.length > 0 && (
         <Note kind="bad" title={props.advice}>
           <NodeText text={joinTexts(obstacles)} />
@@ -133,7 +148,9 @@ export function Submit(props: Props): JSX.Element {
         <button class="main" aria-disabled={!canSubmit} onClick={submit}>
           {props.labels[others > 0 ? 1 : 0]}
         </button>
-        {compiled && <SourceButton name={props.name} source={compiled.source} />}
+        {compiled && (
+          <SourceButton files={props.files ?? [{name: props.name, source: compiled.source}]} />
+        )}
         {props.children}
       </div>
       <p class="under after" role="status">

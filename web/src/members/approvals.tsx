@@ -13,6 +13,7 @@ import {ChangePage, useOpenChanges} from "./change";
 import {nameWithOrganisation, neededApprovals, showInvitation} from "./common";
 import {describeActions, findLeading, titleChange} from "./describe_actions";
 import {type EndedChange, listEndedChanges} from "./ended_changes";
+import {joinChanges} from "./joined_changes";
 
 type ItemProps = {id: string; actions: Action[]; iat: number; proposer: string; children: Children};
 
@@ -58,7 +59,9 @@ function Overview() {
     <section>
       <h2>{t.members.open}</h2>
       <Loaded query={open}>{(changes) => changes.length
-        ? <ul class="votes">{changes.map((change) => <OpenItem key={change.id} {...change}/>)}</ul>
+        ? <ul class="votes">
+          {joinChanges(changes).map((change) => <OpenItem key={change.id} {...change}/>)}
+        </ul>
         : <p class="under">{t.members.nothingWaits}</p>}
       </Loaded>
     </section>

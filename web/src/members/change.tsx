@@ -10,7 +10,6 @@ import {describeError} from "../state/errors";
 import {hasRole, me, members, network, organisations} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
-import {client} from "../state/session";
 import {t} from "../texts";
 import {asSentence, formatClock, formatDay, formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
@@ -24,10 +23,10 @@ import {
   type ActionText, type Line, describeActions, findLeading, formatJson, titleChange,
 } from "./describe_actions";
 import {type EndedChange, readEndedChange} from "./ended_changes";
+import {type JoinedChange, joinChanges, requestOpenChanges} from "./joined_changes";
 
 /** Any transaction of an admin can end a warning, so the query follows each block. */
-export const useOpenChanges = () => useQuery([":block"],
-  async () => (await client.attention()).changes);
+export const useOpenChanges = () => useQuery([":block"], requestOpenChanges);
 
 const Details = ({title, text}: {title: string; text: string}) =>
   <details><summary>{title}</summary><pre>{showInvisible(text)}</pre></details>;
@@ -111,21 +110,27 @@ function describeStanding(change: OpenChange): ["good" | "lock" | "warn", string
   return ["warn", t.members.impossible, asSentence(showInvisible(change.reason ?? ""))];
 }
 
-function Decision({change, title}: {change: OpenChange; title: string}) {
+function Decision({change, title}: {change: JoinedChange; title: string}) {
   const {id} = change;
   const [refusal, setRefusal] = useState("");
-  function send(action: Action, verb: string) {
+  async function send(makeAction: (id: string) => Action, verb: string) {
     setRefusal("");
-    const records = [{collection: "changes", key: id}];
-    save(action, {title: `${verb}: ${title}`, link: linkTo("approvals", id), records})
-      .catch((error) => setRefusal(describeError(error)));
+    try {
+      for (const key of change.ids) {
+        const records = [{collection: "changes", key}];
+        const link = linkTo("approvals", key);
+        await save(makeAction(key), {title: `${verb}: ${title}`, link, records});
+      }
+    } catch (error) {
+      setRefusal(describeError(error));
+    }
   }
   const {approve, withdraw} = t.members;
   const buttons = mayAdminister() && findChange("changes", id)?.state.value !== "waiting" && <>
     {change.can_approve && !isForbidden(change) &&
-      <Button class="main" onClick={() => send(approveChange(id), approve)}>{approve}</Button>}
+      <Button class="main" onClick={() => send(approveChange, approve)}>{approve}</Button>}
     {change.proposer.wallet === me.value?.id &&
-      <Button onClick={() => send(withdrawChange(id), withdraw)}>{withdraw}</Button>}
+      <Button onClick={() => send(withdrawChange, withdraw)}>{withdraw}</Button>}
   </>;
   const signIn = <Button href="#sign-in">{t.common.signIn}</Button>;
   const [kind, standing, advice] = describeStanding(change);
@@ -142,7 +147,7 @@ const ProgramWarning = ({id}: {id: string}) => <>
   <Copyable text={`jotchain proposals --source ${id}`}/>
 </>;
 
-type LayoutProps = {change: OpenChange | EndedChange; children: Children};
+type LayoutProps = {change: JoinedChange | EndedChange; children: Children};
 
 /** The button comes after the last action, so that a long change cannot hide one below it. */
 function ChangeLayout({change, children}: LayoutProps) {
@@ -174,7 +179,7 @@ function ChangeLayout({change, children}: LayoutProps) {
   </>}</Loaded>;
 }
 
-const Open = ({change}: {change: OpenChange}) => <ChangeLayout change={change}>
+const Open = ({change}: {change: JoinedChange}) => <ChangeLayout change={change}>
   <h2>{t.members.count(change.approvals.length, change.needed)}</h2>
   <People proposer={change.proposer.wallet} approvals={change.approvals.map(({wallet}) => wallet)}
     absent={change.waiting_for.map(({wallet}) => wallet)}/>
@@ -188,9 +193,16 @@ function Ended({id}: {id: string}) {
   </ChangeLayout>}</Loaded>;
 }
 
+/** A change that arrives while the user reads must not slip under the button. */
+function OpenGroup({id, changes}: {id: string; changes: OpenChange[]}) {
+  const find = (among: OpenChange[]) => joinChanges(among).find(({ids}) => ids.includes(id));
+  const [seen] = useState(() => find(changes)?.ids ?? [id]);
+  const open = changes.filter((one) => seen.includes(one.id));
+  const change = find(open) ?? joinChanges(open).at(0);
+  return change ? <Open change={change}/> : <Ended id={id}/>;
+}
+
 export function ChangePage({id}: {id: string}) {
-  return <Loaded query={useOpenChanges()}>{(changes) => {
-    const change = changes.find((one) => one.id === id);
-    return change ? <Open change={change}/> : <Ended id={id}/>;
-  }}</Loaded>;
+  return <Loaded query={useOpenChanges()}>{(changes) =>
+    <OpenGroup key={id} id={id} changes={changes}/>}</Loaded>;
 }

@@ -5,6 +5,7 @@ import {NetworkError} from "jotchain/errors";
 import type {Attention, JoinRequest, LedgerFunction, Organisation, Welcome} from "jotchain/types";
 import {contracts, isHiddenCollection, isOfCertificate} from "./descriptions";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
+import {sortTables} from "./registers";
 import {client, walletId} from "./session";
 import {NO_TEMPLATE, type TemplateLoader, template} from "./template";
 
@@ -70,7 +71,7 @@ export const admins = computed(() => [...members.value.values()]
   .filter(({roles, revoked}) => roles.includes("admin") && !revoked));
 /** The collections that the functions of contracts use. */
 export const collections = computed(() =>
-  [...new Set(functions.value.flatMap((one) => one.collections))].sort());
+  sortTables([...new Set(functions.value.flatMap((one) => one.collections))]));
 
 export const nameOf = (wallet: string) => members.value.get(wallet)?.name ?? wallet;
 export const hasRole = (role: string) => me.value?.roles.includes(role) ?? false;

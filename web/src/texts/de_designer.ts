@@ -18,7 +18,7 @@ const texts: DesignerTexts = {
     privateAdvice:
       "Private Werte liest nur, wen Sie unten wählen, und sie lassen sich löschen. " +
       "Lassen Sie persönliche Daten privat. Eine öffentliche Spalte können alle Teilnehmer " +
-      "lesen, und ihre Werte bleiben dauerhaft. Nur sie kann eine Auswahl anbieten.",
+      "lesen, und ihre Werte bleiben dauerhaft. Nur sie kann bis zu 64 Werte zur Auswahl anbieten.",
     leaveSheetOut: "Dieses Blatt auslassen",
     name: "Name",
     examples: "Beispiele",
@@ -101,9 +101,9 @@ const texts: DesignerTexts = {
     you: "Sie",
     thisNode: "dieser Knoten",
     organisation: "Organisation",
-    tooManyRoles: (names, max) =>
-      `Eine Person kann ${max} Rollen haben, und bei ${names} ` +
-      "wären es mehr. Jede Tabelle mit privaten Spalten braucht eine zum Lesen. Lassen Sie " +
+    tooManyRoles: ({name, count}) =>
+      `${name} hätte ${count} Rollen, und die Grenze ist 16. ` +
+      "Jede Tabelle mit privaten Spalten braucht eine zum Lesen. Lassen Sie " +
       "Tabellen weg, oder entziehen Sie zuerst Rollen unter „Personen und Knoten“.",
     managersGive:
       "In einer Organisation gibt die Leitung diese Rollen unter „Organisationen“ an " +
@@ -121,6 +121,25 @@ const texts: DesignerTexts = {
     cannotCreate:
       "Dieses Register lässt sich nicht anlegen. Benennen Sie seine Tabellen um, " +
       "lassen Sie Spalten aus, oder machen Sie einige öffentlich.",
+    sheetTooLarge: ({sheets, columns}) =>
+      `Die Tabelle ${sheets} ist mit ihren ${columns} Spalten zu groß. Eine Tabelle kann 128 ` +
+      "haben, davon 64 private, bei langen Namen weniger. Lassen Sie Spalten aus, oder machen " +
+      "Sie einige öffentlich.",
+    groupTooLarge: ({sheets, columns}) =>
+      `Die verknüpften Tabellen ${sheets} sind mit ihren ${columns} Spalten zu groß. Zwei ` +
+      "verknüpfte Tabellen können etwa 70 private Spalten haben, und jede weitere kostet 5. " +
+      "Geben Sie einer Spalte, die auf eine andere Tabelle verweist, den Typ Text, lassen Sie " +
+      "Spalten aus, oder machen Sie einige öffentlich.",
+    hasParts: (count) =>
+      `Wegen seiner Größe wird das Register in ${count} Teilen gespeichert. Wählen Sie die ` +
+      "Verweise zwischen den Tabellen jetzt: Ein späterer kann nur in denselben Teil führen.",
+    unfinished: "Einige Tabellen des Registers fehlen noch.",
+    finish: "Register fertigstellen",
+    otherTables: "Andere Tabellen dieses Registers ändern",
+    textLimits: {
+      string: "Ein Text ist eine Zeile mit bis zu 300 Zeichen.",
+      text: "Ein langer Text hat bis zu 10.000 Zeichen.",
+    },
     tooLarge: "Das Register ist zu groß für eine Transaktion. Lassen Sie Spalten aus.",
     error: (line, message, text) => `Zeile ${line} des Quelltexts, „${text}“: ${message}`,
     leave: "Ihr Entwurf ist nicht gespeichert. Seite verlassen?",

@@ -21,7 +21,7 @@ const texts = {
     privateAdvice:
       "Only those whom you choose below can read private values, and they can be " +
       "erased. Keep personal data private. All participants can read a public column, and its " +
-      "values are permanent. Only a public column can offer choices.",
+      "values are permanent. Only a public column can offer choices, up to 64.",
     leaveSheetOut: "Leave this sheet out",
     name: "Name",
     examples: "Examples",
@@ -99,8 +99,8 @@ const texts = {
     you: "you",
     thisNode: "this node",
     organisation: "organisation",
-    tooManyRoles: (names: string, max: number): string =>
-      `A person can have ${max} roles, and ${names} would get more. Each table with private ` +
+    tooManyRoles: ({name, count}: Values): string =>
+      `${name} would have ${count} roles, and the limit is 16. Each table with private ` +
       "columns needs one for reading. Leave out tables, or first take roles away under " +
       "“People and nodes”.",
     managersGive:
@@ -118,6 +118,23 @@ const texts = {
     cannotCreate:
       "This register cannot be made. Rename its tables, leave some columns out, or " +
       "make some public.",
+    sheetTooLarge: ({sheets, columns}: Values): string =>
+      `The table ${sheets} is too large with its ${columns} columns. A table can have 128, of ` +
+      "which 64 are private, or fewer with long names. Leave some out, or make some public.",
+    groupTooLarge: ({sheets, columns}: Values): string =>
+      `The linked tables ${sheets} are too large with their ${columns} columns. Two linked tables ` +
+      "can have about 70 private columns, and each further one costs 5. Give a column that " +
+      "refers to another table the type Text, leave some columns out, or make some public.",
+    hasParts: (count: number): string =>
+      `Because of its size, the register is saved in ${count} parts. Choose the references ` +
+      "between its tables now: a later one can only lead to a table of the same part.",
+    unfinished: "Some tables of the register are still missing.",
+    finish: "Finish the register",
+    otherTables: "Change other tables of this register",
+    textLimits: {
+      string: "A text is one line of up to 300 characters.",
+      text: "A long text has up to 10,000 characters.",
+    },
     tooLarge: "The register is too large for a transaction. Leave some columns out.",
     error: (line: number, message: string, text: string): string =>
       `Line ${line} of the source, “${text}”: ${message}`,
