@@ -45,13 +45,12 @@ def check_upgrade(old, new):
     def register(node, number):
         assert "final after" in node.cli("submit", "--final", student(number, f"Student {number}"))
 
-    def restart(node, deleting=()):
+    def restart(node):
         """Stops the node as systemd does.  It must save its state again, and repair nothing."""
         head = wait_until_idle(nodes)
         saved = wait_for("a saved state", lambda: node.status()["storage"]["saved"])
         node.kill(signal.SIGTERM)
         assert node.process.returncode == 0
-        run("rm", "-rf", *(path for pattern in deleting for path in node.home.glob(pattern)))
         offset = os.path.getsize(node.log.name)
         node.start(port=node.port)
         wait_for("the saved state", lambda: node.status()["storage"]["saved"] >= saved)
@@ -83,7 +82,7 @@ def check_upgrade(old, new):
         shown = subprocess.run([harness.JOTCHAIN, "status", "--home", node.home], capture_output=True, text=True)
         assert f"jotchain {old_version}" in shown.stdout, shown
         restart(node)
-        assert (node.home / "format_version").exists()
+        assert (node.home / "format_version").read_text() == "2\n"
         register(node, number)  # `first` is the only witness, so its votes.json has survived
     wait_until_idle(nodes)
     for node in nodes:
@@ -91,10 +90,13 @@ def check_upgrade(old, new):
     assert sorted(path.name for path in keys) == sorted(2 * ["private.jwe", "wallet.jwe", "wallet.recovery.jwe"]), keys
     assert all(path.read_bytes() == content for path, content in keys.items())
 
-    # Only derived files have newer formats, so the operator can go back after deleting them.
+    # The old program would take the converted private values for damaged, so it must refuse the directory.
+    first.kill(signal.SIGTERM)
+    values = (first.home / "private.log").read_bytes()
     install(old)
-    restart(first, deleting=["read_model.db*", "state"])
-    register(first, 4)
+    refusal = subprocess.run([harness.JOTCHAIN, "node", "--home", first.home], capture_output=True, text=True, env=harness.ENV)
+    assert refusal.returncode and "format_version: it has version 2" in refusal.stderr, refusal
+    assert (first.home / "private.log").read_bytes() == values
 
 
 if os.geteuid() != 0 or subprocess.run([*OWN_MOUNTS, "true"]).returncode:

@@ -91,7 +91,7 @@ def ask_as_stranger(node):
 def open_store(node):
     """Returns all that the operator can decrypt in `private.log`, including deposits for this node."""
     keys = decrypt_key_file((node.home / "private.jwe").read_text(), ENV["JOTCHAIN_PASSPHRASE"])
-    text = json.dumps(decrypt_private_log((node.home / "private.log").read_text(), keys))
+    text = json.dumps(decrypt_private_log((node.home / "private.log").read_bytes(), keys))
     key = X25519PrivateKey.from_private_bytes(next(from_base64url(jwk["d"]) for jwk in keys["keys"] if "d" in jwk))
     for deposit in re.findall(r"[\w-]+(?:\.[\w-]+){4}", text):
         try:

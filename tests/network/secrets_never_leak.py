@@ -68,7 +68,7 @@ class DemoNode(Node):
         return command(*arguments, "--home", self.home, **{"env": self.env, **options})
 
     def stores_canary(self):
-        content = decrypt_private_log((self.home / "private.log").read_text(), self.keys)
+        content = decrypt_private_log((self.home / "private.log").read_bytes(), self.keys)
         return bool(find_leaks({"canary": CANARY}, {"store": json.dumps(content).encode()}))
 
     def shows_canary(self):

@@ -1,13 +1,14 @@
-"""Decrypts the three kinds of JWE that nodes write: key files, `private.log` and deposits."""
+"""Decrypts what nodes encrypt: key files, `private.log` and deposits."""
 import hashlib
 import json
+import re
 import struct
 
 from cryptography.hazmat.primitives.asymmetric.x25519 import X25519PublicKey
 from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_unwrap
 
-from encoding import from_base64url
+from encoding import base64url, from_base64url
 
 
 def decrypt(jwe, algorithm, content_key):
@@ -36,8 +37,19 @@ def decrypt_deposit(jwe, private_key):
     return decrypt(jwe, "ECDH-ES+A256KW", content_key).decode()
 
 
-def decrypt_private_log(text, key_set):
-    """Returns the content of each line. `key_set` is the content of `private.jwe`."""
-    key = next(from_base64url(jwk["k"]) for jwk in key_set["keys"] if jwk["kty"] == "oct")
-    lines = [line for line in text.split("\n")[:-1] if line == line.strip()]
-    return [json.loads(decrypt(line.split()[1], "dir", lambda *_: key))["content"] for line in lines]
+def read_private_line(plain: bytes) -> dict[str, str]:
+    flags, rest = plain[0], plain[38:]
+    if flags & 8:
+        rest = rest[70 if rest[0] == 2 else 38:]
+    if flags & 16:
+        return {"disclosure": base64url(b'["%s",%s]' % (base64url(rest[:16]).encode(), rest[16:]))}
+    name, ids = {1: ("disclosure", 1), 2: ("deposit", 3), 3: ("token", 2)}[flags & 3]
+    return {name: rest[32 * ids:].decode()}
+
+
+def decrypt_private_log(log, key_set):
+    """Returns the text of each line under the name of its kind. `key_set` is the content of `private.jwe`."""
+    cipher = AESGCM(next(from_base64url(jwk["k"]) for jwk in key_set["keys"] if jwk["kty"] == "oct"))
+    bodies = [re.sub(b"=(.)", lambda escaped: bytes([escaped[1][0] ^ 64]), line[25:])
+              for line in log.split(b"\n")[:-1] if line == line.strip(b" ")]
+    return [read_private_line(cipher.decrypt(body[:12], body[12:], None)) for body in bodies]

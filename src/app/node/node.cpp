@@ -12,7 +12,6 @@
 #include "node/files/pinned_block.hpp"
 #include "node/files/restored_sessions.hpp"
 #include "node/loop.hpp"
-#include "node/no_space.hpp"
 #include "node/snapshot/provisional_store.hpp"
 #include "node/snapshot/snapshot_start.hpp"
 #include "store/data_format.hpp"
@@ -50,9 +49,7 @@ struct Node::Impl {
 
     void run(const wire::Magnet* link) {
         manager.set_status("Starting");
-        // A missing file means format 1, so a node whose disk is full can start without it.
-        static_assert(store::kDataFormat == 1, "write the file before any file of the new format");
-        write_if_space([this] { store::write_data_format(options.home); });
+        store::write_data_format(options.home);  // before any file of that format
         end_restored_sessions(dir, options.home);
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
         const bool is_missing = !dir.read_file(store::kGenesisFile, kGenesisBytesMax) &&

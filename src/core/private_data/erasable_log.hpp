@@ -17,6 +17,7 @@ struct Line {
     std::uint64_t length = 0;  // without the newline
 
     [[nodiscard]] std::uint64_t end() const { return offset + length + 1; }
+    bool operator==(const Line&) const = default;
 };
 
 /// A file of lines.  New lines are appended, and old ones are overwritten with spaces, so that

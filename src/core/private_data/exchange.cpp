@@ -88,10 +88,13 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
     std::map<ValueId, int> copies;
     for (const auto& disclosure : disclosures) {
         const auto id = ledger::value_id(tx, disclosure.digest);
-        if (const auto stored = values_.find(id); !stored || !store_.read(*stored))
-            values_.add(id, {tx, time_of_receipt(situation)}, disclosure.text, {},
-                        situation.find_used(id, tx).has_value());
-        if (values_.needs_copy(id)) submission.ids.push_back(id);
+        const auto stored = values_.find(id);
+        const bool is_new = !stored || !store_.read(*stored);
+        const bool needs_copy =
+            is_new ? situation.find_used(id, tx).has_value() : stored->needs_copy;
+        if (is_new)
+            values_.add(id, {tx, time_of_receipt(situation)}, disclosure.text, {}, needs_copy);
+        if (needs_copy) submission.ids.push_back(id);
     }
     const auto push = [&](std::vector<ValueId> ids, CopyCheck* check) {
         for (const auto& [peer, member] : situation.members) {
@@ -107,7 +110,8 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
     };
     auto rest = submission.ids;
     push(rest, nullptr);
-    std::erase_if(rest, [&](const ValueId& id) { return copies[id] > 0; });
+    std::erase_if(rest,
+                  [&](const ValueId& id) { return copies.contains(id) && copies.at(id) > 0; });
     auto check = copy_check(situation);
     if (!rest.empty()) push(rest, &check);
     submissions_.push_back(std::move(submission));
@@ -119,8 +123,7 @@ wire::PutPrivate Exchange::pack(std::span<const ValueId> ids, const ledger::Wall
     ItemList list;
     for (const auto& id : ids) {
         const auto stored = values_.find(id);
-        const auto value =
-            stored ? situation.find_used(id, stored->origin.transaction) : std::nullopt;
+        const auto value = stored ? values_.find_used(*stored, situation) : std::nullopt;
         if (!value) continue;
         const bool is_reader = may_give(member, *value, situation);
         const auto disclosure = is_reader || check ? store_.read(*stored) : std::nullopt;
@@ -130,19 +133,19 @@ wire::PutPrivate Exchange::pack(std::span<const ValueId> ids, const ledger::Wall
             items.push_back({id, value->transaction, {}, *disclosure});
         else
             for (const auto* reader : check->recipients(*value))
-                if (auto item = encrypt(*stored, *disclosure, *reader))
+                if (auto item = encrypt({id, value->transaction, {}, *disclosure}, *reader))
                     items.push_back(std::move(*item));
         if (!list.add(items)) break;
     }
     return {list.take()};
 }
 
-std::optional<PrivateItem> Exchange::encrypt(const Item& stored, const std::string& disclosure,
+std::optional<PrivateItem> Exchange::encrypt(const PrivateItem& plain,
                                              const Readers::Reader& reader) {
     ++output_.key_agreements;
-    auto jwe = jose::encrypt_for(disclosure, reader.jwk, random_bytes_);
+    auto jwe = jose::encrypt_for(plain.text, reader.jwk, random_bytes_);
     if (!jwe) return std::nullopt;
-    return PrivateItem{stored.id, stored.origin.transaction, reader.id, std::move(*jwe)};
+    return PrivateItem{plain.id, plain.transaction, reader.id, std::move(*jwe)};
 }
 
 void Exchange::put(PeerId to, wire::PutPrivate message) {
@@ -171,7 +174,7 @@ std::vector<ValueId> Exchange::take_due(const Situation& situation) {
 bool Exchange::suits(const ValueId& id, const ledger::Wallet& member, std::span<const PeerId> idle,
                      CopyCheck& check, const Situation& situation) const {
     const auto stored = values_.find(id);
-    const auto value = stored ? situation.find_used(id, stored->origin.transaction) : std::nullopt;
+    const auto value = stored ? values_.find_used(*stored, situation) : std::nullopt;
     if (!value) return false;
     const auto& copy = stored->copy;
     const auto age = copy ? situation.now.seconds - copy->confirmed.seconds : 0;
@@ -266,8 +269,7 @@ void Exchange::on(PeerId from, const wire::PrivateStored& message, const Situati
         const auto deposit = peer.deposited.extract(id);
         if (deposit) peer.refusals.clear();
         const auto stored = values_.find(id);
-        const auto value =
-            stored ? situation.find_used(id, stored->origin.transaction) : std::nullopt;
+        const auto value = stored ? values_.find_used(*stored, situation) : std::nullopt;
         // Anyone can compute the ids, so only a member that can have the value may confirm it.
         if (!value || (!deposit && !may_give(keeper, *value, situation))) continue;
         const auto copy =
@@ -345,7 +347,7 @@ void Exchange::on(PeerId from, const wire::GetPrivate& message, const Situation&
             continue;
         } else if (is_direct) {
             items.push_back({id, value->transaction, {}, *disclosure});
-        } else if (auto item = encrypt(*stored, *disclosure, *reader)) {
+        } else if (auto item = encrypt({id, value->transaction, {}, *disclosure}, *reader)) {
             items.push_back(std::move(*item));
         }
         list.add(items);
@@ -512,6 +514,7 @@ Output Exchange::finish(const Situation& situation) {
             if (const auto stored = values_.find(id); stored && stored->is_only_here) {
                 if (!stored->copy && situation.now < submission.deadline) return false;
                 answer.is_saved = false;
+                if (situation.now >= submission.deadline) break;
             }
         output_.answers.push_back(answer);
         return true;

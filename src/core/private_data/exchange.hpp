@@ -112,7 +112,7 @@ class Exchange {
     /// deposits of the others.
     wire::PutPrivate pack(std::span<const ValueId> ids, const ledger::Wallet& member,
                           CopyCheck* check, const Situation& situation);
-    std::optional<wire::PrivateItem> encrypt(const Item& stored, const std::string& disclosure,
+    std::optional<wire::PrivateItem> encrypt(const wire::PrivateItem& plain,
                                              const Readers::Reader& reader);
     void put(wire::PeerId to, wire::PutPrivate message);
     void repeat_hand_over(CopyCheck& check, const Situation& situation);

@@ -40,7 +40,9 @@ struct PrivateData : testing::Test {
         std::shared_ptr<const Snapshot> operator->() const { return exchange->snapshot(); }
         std::string log() { return disk::read_file(disk, kLogFile, SIZE_MAX).value(); }
         /// A space and the ciphertext follow the id.  The note of a deletion ends with the id.
-        bool has(const ValueId& value) { return log().contains(value.hex() + ' '); }
+        bool has(const ValueId& value) {
+            return log().contains(value.hex().substr(0, kNameDigits) + ' ');
+        }
     };
 
     PrivateData() {
@@ -516,7 +518,7 @@ TEST_F(PrivateData, each_wallet_has_its_own_limits_for_deposits_and_reader_token
         return deposits.add({{base::sha256(random(32))}, {}, {}, std::string(20'000, 'x')},
                             {base::sha256(wallet)}, now);
     };
-    while (add("malicious")) ASSERT_LE(store.totals().deposits * 20'000 * 4 / 3, kLimit);
+    while (add("malicious")) ASSERT_LE(store.totals().deposits * 20'000, kLimit);
     EXPECT_TRUE(add("honest"));
 
     disk::MemoryDisk disk;

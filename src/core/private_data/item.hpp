@@ -1,23 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a node stores: the encrypted lines of `private.log`, and their entries in its index.
+// The entries in the index of `private.log`.
 #pragma once
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
-#include "jose/data_keys.hpp"
-#include "jose/value_jwe.hpp"
 #include "private_data/erasable_log.hpp"
+#include "private_data/parties.hpp"
 #include "wire/messages.hpp"
 
 namespace private_data {
-
-/// The times and the transaction on which the deletion of a value depends.
-struct Origin {
-    base::EntryId transaction;
-    base::Time received;  // when its transaction was valid, or later
-};
 
 /// A copy of a value that the node of another member has confirmed.
 struct Copy {
@@ -31,48 +25,32 @@ struct Copy {
     base::WalletId keeper;
     base::Time confirmed;
     wire::ReaderId opener = {};  // of a deposit: the node on which the count relies
+
+    bool operator==(const Copy&) const = default;
 };
 
 /// What the index knows about a line.  None of this is secret.
 struct Item {
+    /// The numbers are in `private.log`.
     enum class Kind : std::uint8_t { value = 1, deposit, token };
     Kind kind = Kind::value;
     base::Hash key = {};  // in the index
     Line line = {};
-    base::ValueId id = {};  // of a value, or of the value in a deposit
-    Origin origin = {};
+    base::ValueId id = {};  // of a value
+    base::Time received = {};
     base::WalletId depositor = {};
     std::optional<Copy> copy = {};  // of a value: the one on which this node relies
     bool is_only_here = false;      // there is no such copy, or it does not count
     bool needs_copy = false;        // and a record or a pending transaction has the value
 
-    static constexpr std::size_t kEncodedBytes = 136;
-    [[nodiscard]] std::string encode() const;
-    [[nodiscard]] static Item decode(const base::Hash& key, std::string_view bytes);
-};
+    bool operator==(const Item&) const = default;
+    /// Its ids are zeros if the item has neither a copy nor a depositor.
+    [[nodiscard]] Party party() const;
 
-/// The decrypted line.
-struct Content {
-    base::Hash key;
-    base::Json json;
-
-    [[nodiscard]] static Content of_value(const base::ValueId& id, const Origin& origin,
-                                          const std::string& disclosure,
-                                          const std::optional<Copy>& copy, bool is_only_here);
-    [[nodiscard]] static Content of_deposit(const wire::PrivateItem& deposit,
-                                            const base::WalletId& from, base::Time received);
-    [[nodiscard]] static Content of_token(const wire::ReaderId& id, const std::string& token);
-
-    /// Returns nullopt for a line that only older programs need.
-    [[nodiscard]] std::optional<Item> describe() const;
-    /// Returns the disclosure, the deposit or the token.  Requires: `describe` returns an item.
-    [[nodiscard]] const std::string& text() const;
-
-    [[nodiscard]] std::string encrypt(const jose::DataKeys& keys,
-                                      const jose::RandomBytes& random_bytes) const;
-    /// Returns nullopt if the line is damaged or erased.
-    [[nodiscard]] static std::optional<Content> decrypt(std::string_view line,
-                                                        const jose::DataKeys& keys);
+    static constexpr std::size_t kEncodedBytes = 24;
+    [[nodiscard]] std::string encode(std::size_t party_number) const;
+    [[nodiscard]] static Item decode(const base::Hash& key, std::string_view bytes,
+                                     const std::vector<Party>& parties);
 };
 
 /// The keys of all deposits of one value for one reader begin with the same 16 bytes, and those of

@@ -16,8 +16,13 @@ constexpr std::size_t kItemsCountedPerTick = 32'768;
 }  // namespace
 
 std::optional<std::string> Store::read(const Item& item) {
+    auto content = read_content(item);
+    return content ? std::optional{std::move(content->text)} : std::nullopt;
+}
+
+std::optional<Content> Store::read_content(const Item& item) {
     const auto line = log_.read(item.line);
-    if (auto text = items().decrypt(item, line)) return text;
+    if (auto content = items().decrypt(item, line)) return content;
     // After a crash, the index can still have a line that was erased.
     if (!line.starts_with(' ') && !line.ends_with(' ')) ++damaged_lines_;
     erase(item);
@@ -25,42 +30,49 @@ std::optional<std::string> Store::read(const Item& item) {
 }
 
 void Store::add(const Content& content) {
-    auto item = content.describe().value();
-    item.line = log_.append(content.encrypt(*keys_, random_bytes_));
     is_sealed_ = false;
-    put(item);
+    put(content.describe(log_.append(content.encrypt(*keys_, random_bytes_))));
 }
 
 void Store::put(const Item& item) {
     if (const auto old = items().find(item.key)) erase(*old);
-    index_.put(item.key, item.encode());
-    count(item, 1);
+    insert(item);
 }
 
 void Store::update(const Item& before, const Item& after) {
-    const auto encoded = after.encode();
-    if (encoded == before.encode()) return;
-    index_.put(after.key, encoded);
-    count(before, -1);
-    count(after, 1);
+    if (after == before) return;
+    release(before);
+    insert(after);
+}
+
+void Store::insert(const Item& item) {
+    index_.put(item.key, item.encode(parties_.add_use(item.party())));
+    count(item, 1);
+}
+
+/// The caller erases or replaces the entry in the index.
+void Store::release(const Item& item) {
+    parties_.remove_use(item.party());
+    count(item, -1);
 }
 
 void Store::erase(const Item& item) {
     log_.erase(item.line);
     is_sealed_ = false;
     index_.erase(item.key);
-    count(item, -1);
+    release(item);
 }
 
 void Store::erase_with_note(const Item& item) {
-    const auto key = log_.read({item.line.offset, 2 * sizeof(base::Hash)});
-    if (base::hash_from_hex(key)) log_.append(std::string{kDeletionPrefix} + key);
+    const auto name = log_.read({item.line.offset, kNameDigits});
+    if (name.find_first_not_of("0123456789abcdef") == name.npos)
+        log_.append(std::string{kDeletionPrefix} + name);
     erase(item);
 }
 
 void Store::count(const Item& item, std::int64_t sign) {
     totals_.add(item, sign);
-    if (item.needs_copy && since_ && item.origin.received >= *since_ &&
+    if (item.needs_copy && since_ && item.received >= *since_ &&
         (!next_counted_ || item.key < *next_counted_))
         need_copy_since_ += sign;
 }
@@ -76,7 +88,7 @@ void Store::continue_count() {
     constexpr std::size_t kPart = 1'024;
     for (std::size_t done = 0; next_counted_ && done < kItemsCountedPerTick; done += kPart)
         for (const auto& item : items().list(next_counted_, kPart))
-            if (item.needs_copy && item.origin.received >= *since_) ++need_copy_since_;
+            if (item.needs_copy && item.received >= *since_) ++need_copy_since_;
 }
 
 void Store::check_some_lines() {

@@ -27,7 +27,7 @@ namespace private_data {
 inline constexpr const char* kLogFile = "private.log";
 inline constexpr const char* kIndexFolder = "private_index";
 inline constexpr std::string_view kSealPrefix = " seal ";
-/// The key of a deleted line follows.  This line counts as erased too.
+/// The name of a deleted line follows.  This line counts as erased too.
 inline constexpr std::string_view kDeletionPrefix = " deleted ";
 
 /// The key does not decrypt the log.  Nothing in the log was changed.
@@ -47,17 +47,22 @@ class DamagedIndex : public ledger::DamagedFile {
 class Store {
   public:
     struct Options {
-        std::size_t unsaved_max = 8'192;  // changes of the index, which take 3 MiB of memory
+        std::size_t unsaved_max = 8'192;  // changes of the index, which take 2 MiB of memory
         std::function<void()> note_progress = [] {};  // is called during a long start
     };
-    /// Throws WrongKey.  Removes the erased lines if they are more than half of the log.
+    /// Throws WrongKey.  If the disk has the space, writes the log again when it has lines of the
+    /// old format, or more erased lines than others.
     Store(disk::Disk& disk, std::shared_ptr<const jose::DataKeys> keys,
           jose::RandomBytes random_bytes, Options options);
 
     /// Other threads can read the lines of these items after `write`.
-    [[nodiscard]] StoredItems items() const { return {index_.version(), log_.file(), keys_}; }
+    [[nodiscard]] StoredItems items() const {
+        return {index_.version(), parties_.list(), log_.file(), keys_};
+    }
     [[nodiscard]] const Totals& totals() const { return totals_; }
     /// If the line is damaged, erases the item and returns nullopt.
+    std::optional<Content> read_content(const Item& item);
+    /// Does the same, but returns only the text.
     std::optional<std::string> read(const Item& item);
     /// How many items were lost because of damage, since the store was opened.
     [[nodiscard]] std::int64_t damaged_lines() const { return damaged_lines_; }
@@ -88,6 +93,8 @@ class Store {
   private:
     [[nodiscard]] bool is_save_due() const;
     void count(const Item& item, std::int64_t sign);
+    void insert(const Item& item);
+    void release(const Item& item);
     void put(const Item& item);
     void continue_count();
     void check_some_lines();
@@ -97,6 +104,7 @@ class Store {
     [[nodiscard]] std::optional<std::uint64_t> load_mark();
     void require_key() const;
     void read_lines(std::uint64_t offset);
+    [[nodiscard]] std::string convert_line(std::string line) const;
     void compact();
     void add_seal();
     [[nodiscard]] std::string hash_seal() const;
@@ -109,7 +117,9 @@ class Store {
     Options options_;
     ErasableLog log_;
     hash_index::Index index_;
+    Parties parties_;
     Totals totals_;
+    bool has_old_lines_ = false;
     Line seal_;
     bool is_sealed_ = false;  // the log has not changed since its last seal
     int ticks_since_save_ = 0;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "private_data/old_lines.hpp"
 #include "private_data/store.hpp"
 
 namespace private_data {
@@ -33,7 +34,8 @@ Store::Store(disk::Disk& disk, std::shared_ptr<const jose::DataKeys> keys,
     check_some_lines();
     const auto used = static_cast<std::uint64_t>(totals_.bytes);
     log_.write();
-    if (log_.size() > 2 * used && disk_.free_bytes() > 2 * used) compact();
+    // The new index and its merges need space too.
+    if ((has_old_lines_ || log_.size() > 2 * used) && disk_.free_bytes() > 3 * used) compact();
 }
 
 hash_index::Index Store::open_index(disk::Disk& disk) {
@@ -42,9 +44,12 @@ hash_index::Index Store::open_index(disk::Disk& disk) {
         throw DamagedIndex{path};
     };
     disk.create_folder(kIndexFolder);
+    // The index of data format 1 is larger than the new one, so even a full disk gets the space.
+    for (const auto& name : disk.list(kIndexFolder))
+        if (name.starts_with("run-")) disk.remove(disk::join(kIndexFolder, name));
     for (;;) {
         try {
-            return {disk, {disk::join(kIndexFolder, "run"), on_damage}, Item::kEncodedBytes};
+            return {disk, {disk::join(kIndexFolder, "items"), on_damage}, Item::kEncodedBytes};
         } catch (const DamagedIndex&) {  // The runs before this one are still of use.
         }
     }
@@ -61,6 +66,8 @@ std::optional<std::uint64_t> Store::load_mark() {
     if (std::max(seal_.end(), number("indexed")) > log_.size() ||
         *mark->find("seal") != Json{hash_seal()})
         return std::nullopt;
+    has_old_lines_ = *mark->find("old_lines")->boolean();
+    parties_ = Parties::from_json(*mark->find("parties"));
     totals_ = Totals::from_json(*mark->find("totals"));
     return number("indexed");
 }
@@ -96,9 +103,9 @@ void Store::read_lines(std::uint64_t offset) {
             text.find_first_not_of(' ') == text.npos)
             return true;
         const auto content = Content::decrypt(text, *keys_);
-        if (auto item = content ? content->describe() : std::nullopt) {
-            item->line = line;
-            put(*item);
+        if (content && content->kind) {
+            put(content->describe(line));
+            if (is_old_line(text)) has_old_lines_ = true;
         } else {
             if (!content && !text.starts_with(' ') && !text.ends_with(' ')) ++damaged_lines_;
             log_.erase(line);
@@ -112,16 +119,23 @@ void Store::read_lines(std::uint64_t offset) {
     });
 }
 
+std::string Store::convert_line(std::string line) const {
+    const auto content = is_old_line(line) ? decrypt_old_line(line, *keys_) : std::nullopt;
+    return content && content->kind ? content->encrypt(*keys_, random_bytes_) : std::move(line);
+}
+
 /// The saves in between have no mark, so a crash makes the next start read all lines.
 void Store::compact() {
     const auto path = std::string{kLogFile} + ".new";
     ErasableLog compacted{disk_, path};
     const auto old = items();
+    index_.clear();
     std::optional<base::Hash> next;
     do {
         for (auto item : old.list(next, options_.unsaved_max)) {
-            item.line = compacted.append(log_.read(item.line));
-            index_.put(item.key, item.encode());
+            release(item);
+            item.line = compacted.append(convert_line(log_.read(item.line)));
+            insert(item);
         }
         compacted.write();
         if (next) index_.save("");
@@ -129,7 +143,7 @@ void Store::compact() {
     } while (next);
     disk_.rename(path, kLogFile);
     log_ = ErasableLog{disk_, kLogFile};
-    is_sealed_ = false;
+    is_sealed_ = has_old_lines_ = false;
     save();
 }
 
@@ -142,6 +156,8 @@ void Store::add_seal() {
 
 void Store::save_index(std::uint64_t indexed_bytes) {
     index_.save(base::write_json(Json::object({{"indexed", json_of(indexed_bytes)},
+                                               {"old_lines", has_old_lines_},
+                                               {"parties", parties_.to_json()},
                                                {"seal", hash_seal()},
                                                {"seal_length", json_of(seal_.length)},
                                                {"seal_offset", json_of(seal_.offset)},

@@ -5,6 +5,8 @@
 
 #include <random>
 
+#include "contract/disclosure.hpp"
+#include "ledger/private_values/digests.hpp"
 #include "private_data/store_fixture.hpp"
 
 namespace private_data {
@@ -39,12 +41,27 @@ struct PrivateStore : testing::Test {
         if (const auto item = store->items().find_value(id_of(number))) store->erase(*item);
         model.erase(id_of(number));
     }
-    void confirm(std::uint64_t number) {
+    void confirm(std::uint64_t number, const base::WalletId& keeper = {}) {
         const auto before = store->items().find_value(id_of(number)).value();
         auto after = before;
-        after.copy = Copy{Copy::Kind::reader, {}, {77}};
+        after.copy = Copy{Copy::Kind::reader, keeper, {77}};
         after.is_only_here = after.needs_copy = false;
         store->update(before, after);
+    }
+    void write_old_files() {
+        store.reset();
+        std::string lines;
+        for (std::uint64_t number = 0; number < 20; ++number)
+            lines += make_old_value_line(id_of(number),
+                                         model[id_of(number)] = "old " + std::to_string(number));
+        disk::replace_file(disk, kLogFile, lines + "    \n seal 00\n");
+        disk.remove(kIndexFolder);
+        disk.create_folder(kIndexFolder);
+        disk::replace_file(disk, "private_index/run-0-0", std::string(4'104, 'x'));
+    }
+    bool has_old_data() {
+        return log().contains(id_of(0).hex()) || disk.exists("private.log.new") ||
+               disk.exists("private_index/run-0-0");
     }
     Texts read_index() {
         Texts texts;
@@ -61,7 +78,7 @@ struct PrivateStore : testing::Test {
         Texts texts;
         ErasableLog{disk, kLogFile}.for_each(0, [&](const Line&, std::string_view line) {
             if (const auto content = Content::decrypt(line, *make_test_keys('k')))
-                EXPECT_TRUE(texts.emplace(base::ValueId{content->key}, content->text()).second);
+                EXPECT_TRUE(texts.emplace(content->id, content->text).second);
             else
                 EXPECT_TRUE(line.starts_with(" seal ") || line.find_first_not_of(' ') == line.npos);
             return true;
@@ -109,6 +126,78 @@ TEST_F(PrivateStore, keeps_each_written_value_and_no_erased_one_if_the_power_fai
         }
         model = std::move(found);
     }
+}
+
+// Threat: deleted-value, lost-values
+TEST_F(PrivateStore, converts_old_files_although_the_power_fails_or_it_is_killed_at_any_write) {
+    std::mt19937_64 random{1};
+    const auto choose = [&](std::uint64_t bound) { return random() % bound; };
+    bool is_complete = false;
+    for (std::uint64_t round = 0; !is_complete; ++round) {
+        write_old_files();
+        disk.cut_power_after(round / 2);
+        try {
+            open();
+            is_complete = true;
+        } catch (const disk::PowerCut&) {
+            ASSERT_LT(round, 1'000U);
+        }
+        round % 2 == 0 ? disk.restart(choose) : disk.restart_process();
+        open();
+        ASSERT_FALSE(has_old_data());
+        ASSERT_EQ(store->damaged_lines(), 0);
+        erase(3);
+        ASSERT_EQ(read_index(), model);
+        ASSERT_EQ(read_log(), model);
+    }
+}
+
+TEST_F(PrivateStore, works_with_old_lines_until_the_disk_has_the_space_to_convert_them) {
+    for (std::uint64_t space = 0; space < 30'000; space += 3'000) {
+        write_old_files();
+        disk.set_capacity(disk.used_bytes() + space);
+        open();
+        erase(3);
+        ASSERT_EQ(read_index(), model);
+        ASSERT_EQ(read_log(), model);
+        disk.set_capacity(SIZE_MAX);
+        add(4, "new");
+        store->close();
+        open();
+        ASSERT_FALSE(has_old_data());
+        ASSERT_EQ(read_index(), model);
+    }
+}
+
+TEST_F(PrivateStore, needs_less_than_200_bytes_for_a_short_value) {
+    constexpr std::uint64_t kValues = 1'000;
+    store.emplace(open_test_store(disk));
+    for (std::uint64_t number = 0; number < kValues; ++number) {
+        const auto value = contract::make_disclosure(
+            base::view(id_of(number).hash).substr(0, contract::kSaltBytes), "ten bytes!");
+        store->add(Content::of_value(ledger::value_id({}, value.digest), {}, value.text, {}, true));
+    }
+    store->close();
+    EXPECT_LT(disk.used_bytes(), 200 * kValues);
+}
+
+TEST_F(PrivateStore, remembers_each_keeper_while_others_come_and_go) {
+    const auto wallet = [](std::uint64_t number) { return base::WalletId{id_of(number).hash}; };
+    fill(3);
+    confirm(0, wallet(0));
+    confirm(1, wallet(0));
+    confirm(2, wallet(2));
+    const auto earlier = store->items();
+    store->close();
+    open();
+    for (std::uint64_t number = 3; number < 100; ++number)
+        confirm(1 + (number % 2), wallet(number));
+    store->close();
+    open();
+    EXPECT_EQ(earlier.find_value(id_of(2))->copy->keeper, wallet(2));
+    EXPECT_EQ(store->items().find_value(id_of(0))->copy->keeper, wallet(0));
+    EXPECT_EQ(store->items().find_value(id_of(1))->copy->keeper, wallet(98));
+    EXPECT_LT(disk.used_bytes(), 10'000U);
 }
 
 TEST_F(PrivateStore, reads_only_the_last_lines_at_a_start_and_keeps_confirmations) {

@@ -9,7 +9,7 @@ using base::Json;
 
 std::optional<Item> StoredItems::find(const base::Hash& key) const {
     const auto bytes = index_.find(key);
-    return bytes.empty() ? std::nullopt : std::optional{Item::decode(key, bytes)};
+    return bytes.empty() ? std::nullopt : std::optional{Item::decode(key, bytes, *parties_)};
 }
 
 std::optional<Item> StoredItems::find_value(const base::ValueId& id) const {
@@ -21,7 +21,7 @@ std::vector<Item> StoredItems::find_group(const base::Hash& first) const {
     std::vector<Item> items;
     hash_index::Cursor cursor{index_, first};
     for (auto at = cursor.next(); at && is_same_group(at->key, first); at = cursor.next())
-        if (!at->value.empty()) items.push_back(Item::decode(at->key, at->value));
+        if (!at->value.empty()) items.push_back(Item::decode(at->key, at->value, *parties_));
     return items;
 }
 
@@ -30,13 +30,14 @@ std::vector<Item> StoredItems::list(std::optional<base::Hash>& next, std::size_t
     hash_index::Cursor cursor{index_, next.value_or(base::Hash{})};
     auto at = cursor.next();
     for (; at && max > 0; at = cursor.next(), --max)
-        if (!at->value.empty()) items.push_back(Item::decode(at->key, at->value));
+        if (!at->value.empty()) items.push_back(Item::decode(at->key, at->value, *parties_));
     next = at ? std::optional{at->key} : std::nullopt;
     return items;
 }
 
 std::optional<std::string> StoredItems::read(const Item& item) const {
-    return decrypt(item, log_->read_at(item.line.offset, item.line.length));
+    auto content = decrypt(item, log_->read_at(item.line.offset, item.line.length));
+    return content ? std::optional{std::move(content->text)} : std::nullopt;
 }
 
 std::optional<std::string> StoredItems::read_disclosure(const base::ValueId& id) const {
@@ -44,10 +45,11 @@ std::optional<std::string> StoredItems::read_disclosure(const base::ValueId& id)
     return item ? read(*item) : std::nullopt;
 }
 
-std::optional<std::string> StoredItems::decrypt(const Item& item, std::string_view line) const {
-    const auto content = Content::decrypt(line, *keys_);
-    const auto found = content ? content->describe() : std::nullopt;
-    return found && found->key == item.key ? std::optional{content->text()} : std::nullopt;
+std::optional<Content> StoredItems::decrypt(const Item& item, std::string_view line) const {
+    auto content = Content::decrypt(line, *keys_);
+    if (content && (!content->kind || content->describe(item.line).key != item.key))
+        content.reset();
+    return content;
 }
 
 void Totals::add(const Item& item, std::int64_t sign) {

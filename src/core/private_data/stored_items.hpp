@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "hash_index/version.hpp"
-#include "private_data/item.hpp"
+#include "private_data/content.hpp"
 
 namespace private_data {
 
@@ -17,9 +17,12 @@ namespace private_data {
 class StoredItems {
   public:
     StoredItems() = default;
-    StoredItems(hash_index::Version index, std::shared_ptr<const disk::File> log,
-                std::shared_ptr<const jose::DataKeys> keys)
-        : index_{std::move(index)}, log_{std::move(log)}, keys_{std::move(keys)} {}
+    StoredItems(hash_index::Version index, std::shared_ptr<const std::vector<Party>> parties,
+                std::shared_ptr<const disk::File> log, std::shared_ptr<const jose::DataKeys> keys)
+        : index_{std::move(index)},
+          parties_{std::move(parties)},
+          log_{std::move(log)},
+          keys_{std::move(keys)} {}
 
     [[nodiscard]] std::optional<Item> find(const base::Hash& key) const;
     [[nodiscard]] std::optional<Item> find_value(const base::ValueId& id) const;
@@ -31,11 +34,12 @@ class StoredItems {
     /// Returns nullopt if the line is damaged, or was erased after this moment.
     [[nodiscard]] std::optional<std::string> read(const Item& item) const;
     [[nodiscard]] std::optional<std::string> read_disclosure(const base::ValueId& id) const;
-    /// Returns the text in the line if it is that of the item.
-    [[nodiscard]] std::optional<std::string> decrypt(const Item& item, std::string_view line) const;
+    /// Returns the content of the line if it is that of the item.
+    [[nodiscard]] std::optional<Content> decrypt(const Item& item, std::string_view line) const;
 
   private:
     hash_index::Version index_;
+    std::shared_ptr<const std::vector<Party>> parties_;
     std::shared_ptr<const disk::File> log_;
     std::shared_ptr<const jose::DataKeys> keys_;
 };

@@ -97,6 +97,21 @@ void Values::confirm_sent(std::uint64_t bytes) {
     });
 }
 
+/// Reads the line only if no block has written the value.
+std::optional<base::EntryId> Values::find_transaction(
+    const Item& value, const std::optional<ledger::PrivateValue>& known) const {
+    if (known) return known->transaction;
+    const auto content = store_.read_content(value);
+    return content ? std::optional{content->origin.transaction} : std::nullopt;
+}
+
+std::optional<ledger::PrivateValue> Values::find_used(const Item& value,
+                                                      const Situation& situation) const {
+    auto known = situation.tip->digests.find(value.id);
+    const auto transaction = find_transaction(value, known);
+    return transaction ? situation.if_used(std::move(known), value.id, *transaction) : std::nullopt;
+}
+
 bool Values::needs_copy(const ValueId& id) const {
     const auto value = find(id);
     return value && value->needs_copy;
@@ -155,9 +170,12 @@ void Values::sweep(const Item& value, const Situation& situation,
                    const Circumstances& circumstances, CopyCheck& check) {
     const auto& tip = *situation.tip;
     auto known = tip.digests.find(value.id);
+    const auto transaction = find_transaction(value, known);
+    if (!transaction) return;
     const bool is_removed = known && known->is_removed_at(tip.header().iat);
     if ((!known || is_removed) && !circumstances.keeps(value.id, tip) &&
-        must_delete(value.id, value.origin, tip, *situation.final, situation.now)) {
+        must_delete(value.id, {*transaction, value.received}, tip, *situation.final,
+                    situation.now)) {
         store_.erase_with_note(value);
         due_.erase(value.id);
         return;
@@ -165,8 +183,8 @@ void Values::sweep(const Item& value, const Situation& situation,
     if (is_removed) ++cleared_in_sweep_;
     if (known && known->removed && known->is_erased_by_others)
         ++restricted_in_sweep_.erased_by_others;
-    check_copy(value, situation.if_used(std::move(known), value.id, value.origin.transaction),
-               situation.now, check);
+    check_copy(value, situation.if_used(std::move(known), value.id, *transaction), situation.now,
+               check);
 }
 
 void Values::end_sweep() {

@@ -63,6 +63,9 @@ class Values {
     [[nodiscard]] std::optional<Item> find(const ValueId& id) const {
         return store_.items().find_value(id);
     }
+    /// Returns what Situation::find_used does.  Erases the item if it finds its line damaged.
+    [[nodiscard]] std::optional<ledger::PrivateValue> find_used(const Item& value,
+                                                                const Situation& situation) const;
     [[nodiscard]] bool needs_copy(const ValueId& id) const;
     /// Returns true if the value needs a copy, or a new confirmation of its copy.
     [[nodiscard]] bool is_due(const ValueId& id, base::Time now) const;
@@ -78,6 +81,8 @@ class Values {
     [[nodiscard]] base::Height deleted_up_to() const { return deleted_up_to_; }
 
   private:
+    [[nodiscard]] std::optional<base::EntryId> find_transaction(
+        const Item& value, const std::optional<ledger::PrivateValue>& known) const;
     void check_copy(const Item& value, const std::optional<ledger::PrivateValue>& used,
                     base::Time now, CopyCheck& check);
     [[nodiscard]] bool is_sent(const Item& value) const { return value.line.end() <= sent_bytes_; }

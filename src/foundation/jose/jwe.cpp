@@ -23,7 +23,6 @@ namespace {
 
 using base::Fault;
 using CipherContext = OpenSslPtr<EVP_CIPHER_CTX, EVP_CIPHER_CTX_free>;
-using Cipher = OpenSslPtr<EVP_CIPHER, EVP_CIPHER_free>;
 
 constexpr std::string_view kAlg = "PBES2-HS512+A256KW";
 constexpr std::string_view kEnc = "A256GCM";
@@ -49,13 +48,18 @@ void derive_key(std::string_view passphrase, std::string_view p2s, int iteration
                   "PKCS5_PBKDF2_HMAC");
 }
 
-CipherContext cipher_context(const char* name, std::string_view key, std::string_view iv,
+/// Fetching a cipher takes longer than encrypting a short text, so it is done once.
+const EVP_CIPHER* gcm_cipher() {
+    static const EVP_CIPHER* const kCipher =
+        check_openssl(EVP_CIPHER_fetch(nullptr, "AES-256-GCM", nullptr), "EVP_CIPHER_fetch");
+    return kCipher;
+}
+
+CipherContext cipher_context(const EVP_CIPHER* cipher, std::string_view key, std::string_view iv,
                              bool encrypt) {
-    const Cipher cipher{
-        check_openssl(EVP_CIPHER_fetch(nullptr, name, nullptr), "EVP_CIPHER_fetch")};
     CipherContext context{check_openssl(EVP_CIPHER_CTX_new(), "EVP_CIPHER_CTX_new")};
     EVP_CIPHER_CTX_set_flags(context.get(), EVP_CIPHER_CTX_FLAG_WRAP_ALLOW);
-    check_openssl(EVP_CipherInit_ex2(context.get(), cipher.get(), bytes(key),
+    check_openssl(EVP_CipherInit_ex2(context.get(), cipher, bytes(key),
                                      iv.empty() ? nullptr : bytes(iv), encrypt ? 1 : 0, nullptr),
                   "EVP_CipherInit_ex2");
     return context;
@@ -71,14 +75,14 @@ bool update(const CipherContext& context, unsigned char* out, std::string_view i
 std::string wrap_key(const Secret& key_encryption_key, std::string_view content_key) {
     std::string wrapped(kWrappedSize, '\0');
     const CipherContext context =
-        cipher_context("AES-256-WRAP", key_encryption_key.bytes, {}, true);
+        cipher_context(EVP_aes_256_wrap(), key_encryption_key.bytes, {}, true);
     check_openssl(update(context, bytes(wrapped), content_key) ? 1 : 0, "AES-256-WRAP");
     return wrapped;
 }
 
 bool unwrap_key(const Secret& key_encryption_key, std::string_view wrapped, Secret& content_key) {
     const CipherContext context =
-        cipher_context("AES-256-WRAP", key_encryption_key.bytes, {}, false);
+        cipher_context(EVP_aes_256_wrap(), key_encryption_key.bytes, {}, false);
     // OpenSSL needs a buffer as long as the wrapped key, although the result is shorter.
     Secret buffer{std::string(kWrappedSize, '\0')};
     if (!update(context, bytes(buffer.bytes), wrapped)) return false;
@@ -94,7 +98,7 @@ struct GcmResult {
 GcmResult encrypt_gcm(std::string_view key, std::string_view iv, std::string_view authenticated,
                       std::string_view plaintext) {
     GcmResult encrypted{std::string(plaintext.size(), '\0'), std::string(kTagSize, '\0')};
-    const CipherContext context = cipher_context("AES-256-GCM", key, iv, true);
+    const CipherContext context = cipher_context(gcm_cipher(), key, iv, true);
     int size = 0;
     const bool done = update(context, nullptr, authenticated) &&
                       update(context, bytes(encrypted.ciphertext), plaintext) &&
@@ -108,7 +112,7 @@ GcmResult encrypt_gcm(std::string_view key, std::string_view iv, std::string_vie
 base::Result<std::string> decrypt_gcm(const Secret& key, std::string_view iv,
                                       std::string_view authenticated, std::string_view ciphertext,
                                       std::string tag) {
-    const CipherContext context = cipher_context("AES-256-GCM", key.bytes, iv, false);
+    const CipherContext context = cipher_context(gcm_cipher(), key.bytes, iv, false);
     Secret plaintext{std::string(ciphertext.size(), '\0')};
     int size = 0;
     std::string unused(kTagSize, '\0');

@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "os/whole_file.hpp"
+#include "store/sector_file.hpp"
 
 namespace store {
 
@@ -39,8 +40,10 @@ void check_data_format(const std::string& folder) {
 
 void write_data_format(const std::string& folder) {
     const auto path = folder + '/' + kDataFormatFile;
-    if (!std::filesystem::exists(path) || read_version_file(path) < kDataFormat)
-        os::write_file(path, std::to_string(kDataFormat) + '\n', 0600);
+    const auto text = std::to_string(kDataFormat) + '\n';
+    // A node whose disk is full must start after an upgrade too.
+    if (read_version_file(path) < kDataFormat && !overwrite_sector(path, text))
+        os::write_file(path, text, 0600);
 }
 
 }  // namespace store

@@ -11,7 +11,7 @@
 namespace store {
 
 /// The format of the data directory.  docs/DEVELOPING.md says when to raise it.
-inline constexpr std::int64_t kDataFormat = 1;
+inline constexpr std::int64_t kDataFormat = 2;
 inline constexpr const char* kDataFormatFile = "format_version";
 
 /// This program must not use the data directory.  The message says why and what to do.  It is no

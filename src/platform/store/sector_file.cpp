@@ -14,13 +14,14 @@ namespace store {
 
 void SectorFile::write(std::string_view text) {
     // After an exception, the next call replaces the file.
-    if (!std::exchange(is_name_synced_, false) || text.size() > kSectorBytes || !overwrite(text))
+    if (!std::exchange(is_name_synced_, false) || text.size() > kSectorBytes ||
+        !overwrite_sector(path_, text))
         os::write_file(path_, text, 0600);
     is_name_synced_ = true;
 }
 
-bool SectorFile::overwrite(std::string_view text) const {
-    const auto file = os::File::try_open(path_, O_WRONLY | O_NOFOLLOW);
+bool overwrite_sector(const std::string& path, std::string_view text) {
+    const auto file = os::File::try_open(path, O_WRONLY | O_NOFOLLOW);
     struct stat info{};
     if (!file.is_open() || ::fstat(file.descriptor(), &info) != 0 ||
         info.st_size != std::ssize(text))
@@ -28,7 +29,7 @@ bool SectorFile::overwrite(std::string_view text) const {
     errno = EIO;  // for a short write
     if (::pwrite(file.descriptor(), text.data(), text.size(), 0) != info.st_size ||
         !file.sync_data())
-        os::throw_errno(path_);
+        os::throw_errno(path);
     return true;
 }
 

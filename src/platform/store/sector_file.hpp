@@ -23,12 +23,13 @@ class SectorFile {
     void write(std::string_view text);
 
   private:
-    /// Returns false if the file is missing or has another length.
-    [[nodiscard]] bool overwrite(std::string_view text) const;
-
     std::string path_;
     /// Until this object has replaced the file, a power failure could bring back an older one.
     bool is_name_synced_ = false;
 };
+
+/// Writes a text of at most one sector in place, which needs no free space.  Returns false if the
+/// file is missing or has another length.  Throws std::system_error.
+[[nodiscard]] bool overwrite_sector(const std::string& path, std::string_view text);
 
 }  // namespace store

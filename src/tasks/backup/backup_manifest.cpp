@@ -36,6 +36,11 @@ std::int64_t first_format_with(std::string_view name) {
     return is_new_in_2 ? 2 : 1;
 }
 
+std::int64_t first_format_of(const BackupFile& file) {
+    if (file.name == "format_version" && file.sha256 != base::sha256("1\n")) return 4;
+    return is_attached_file(file) ? 2 : first_format_with(file.name);
+}
+
 bool may_be_in_backup(std::string_view name) {
     constexpr std::string_view kSegments = "segments/";
     if (name.starts_with(kSegments))
@@ -94,8 +99,7 @@ std::string write_manifest(const BackupManifest& manifest) {
         files.push_back(Json::object(
             {{"bytes", file.bytes}, {"name", file.name}, {"sha256", base::hex(file.sha256)}}));
     std::int64_t format = 1;
-    for (const auto& file : manifest.files)
-        format = std::max(format, is_attached_file(file) ? 2 : first_format_with(file.name));
+    for (const auto& file : manifest.files) format = std::max(format, first_format_of(file));
     return store::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
                                                    {"created", manifest.created.seconds},
                                                    {"files", files},

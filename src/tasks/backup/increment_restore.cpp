@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/increment_restore.hpp"
+#include "store/data_format.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -14,6 +15,7 @@
 #include "base/time_text.hpp"
 #include "client/errors.hpp"
 #include "private_data/store.hpp"
+#include "store/data_format.hpp"
 
 namespace backup {
 
@@ -85,6 +87,9 @@ std::optional<base::Time> apply_increments(const IncrementSource& source, Output
     };
     extend("blocks.log", join_block_records);
     extend(private_data::kLogFile, join_private_lines);
+    // The daily backup can be older than the upgrade of the node.
+    if (!path.empty() && manifest.contains(store::kDataFormatFile))
+        store::write_data_format(output.folder());
     const auto& newest = source.series.back();
     return !path.empty() && path.back().id == newest.id ? std::nullopt : std::optional{newest.time};
 }

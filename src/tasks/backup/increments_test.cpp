@@ -112,7 +112,8 @@ class ContinuedBackup : public testing::Test {
         return os::read_file(*target_ / name, 1 << 20).value_or("");
     }
     bool has_value(int number) {
-        return read_restored("private.log").contains(id_of(number).hex());
+        return read_restored("private.log")
+            .contains(id_of(number).hex().substr(0, private_data::kNameDigits));
     }
 
     TemporaryFolder home_;
@@ -176,6 +177,21 @@ TEST_F(ContinuedBackup, does_not_take_a_lost_value_or_file_for_a_deleted_one) {
     ASSERT_TRUE(restore());
     EXPECT_TRUE(has_value(1));
     EXPECT_EQ(read_restored(file), "scan");
+}
+
+// Threat: deleted-value
+TEST_F(ContinuedBackup, deletes_a_value_that_it_has_in_both_formats) {
+    for (const int number : {31, 32})
+        disk_.open(private_data::kLogFile)
+            ->append(private_data::make_old_value_line(id_of(number), "a secret"));
+    send();
+    restart();
+    send();
+    delete_value(31);
+    send();
+    ASSERT_TRUE(restore());
+    EXPECT_FALSE(has_value(31));
+    EXPECT_TRUE(has_value(32));
 }
 
 TEST_F(ContinuedBackup, restores_many_increments_from_a_few) {

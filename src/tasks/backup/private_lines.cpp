@@ -16,11 +16,11 @@
 namespace backup {
 
 using private_data::kDeletionPrefix;
+using private_data::kNameDigits;
 
 namespace {
 
 constexpr std::size_t kLogPartBytes = 256 * 1024;
-constexpr std::size_t kLineKeyDigits = 2 * sizeof(base::Hash);
 
 void seek_log(const os::File& log, std::int64_t offset) {
     if (::lseek(log.descriptor(), offset, SEEK_SET) < 0) os::throw_errno(private_data::kLogFile);
@@ -38,7 +38,7 @@ void visit_log_lines(const os::File& log, std::int64_t offset,
     }
 }
 
-bool is_value_line(std::string_view line) { return std::ranges::count(line, ' ') == 1; }  // KEY JWE
+bool is_value_line(std::string_view line) { return std::ranges::count(line, ' ') == 1; }
 
 void add_to_part(std::string& part, std::string_view line, const Sink& to) {
     if (part.append(line).size() >= kLogPartBytes) to(std::exchange(part, {}));
@@ -93,11 +93,11 @@ void join_private_lines(const std::vector<std::string>& paths, const Sink& to) {
     std::map<std::string, std::int64_t, std::less<>> deleted;  // by the line with this number
     visit_all([&](std::string_view line, std::int64_t number) {
         if (line.starts_with(kDeletionPrefix))
-            deleted[std::string{line.substr(kDeletionPrefix.size(), kLineKeyDigits)}] = number;
+            deleted[std::string{line.substr(kDeletionPrefix.size(), kNameDigits)}] = number;
     });
     std::string part;
     visit_all([&](std::string_view line, std::int64_t number) {
-        const auto deletion = deleted.find(line.substr(0, kLineKeyDigits));
+        const auto deletion = deleted.find(line.substr(0, kNameDigits));
         if (is_value_line(line) && (deletion == deleted.end() || deletion->second < number))
             add_to_part(part, line, to);
     });

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // How backups read `private.log`, while the node appends to it and overwrites it.
 //
-// Each line begins with the id of its value, and each deletion appends a line with that id.  So the
-// lines behind an offset are all changes since then, and finding them needs no key and no index.
+// Each line begins with a name for its value, and each deletion appends a line with that name.  So
+// the lines behind an offset are all changes since then, and finding them needs no key and no
+// index.
 #pragma once
 #include <cstdint>
 #include <string>

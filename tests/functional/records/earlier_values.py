@@ -55,7 +55,7 @@ def names(node, collection, key):
 def stored_texts(node):
     """Returns the texts and the names of the files that the key of this node opens."""
     keys = decrypt_key_file((node.home / "private.jwe").read_text(), ENV["JOTCHAIN_PASSPHRASE"])
-    entries = decrypt_private_log((node.home / "private.log").read_text(), keys)
+    entries = decrypt_private_log((node.home / "private.log").read_bytes(), keys)
     values = [open_disclosure(entry["disclosure"]) for entry in entries if "disclosure" in entry]
     return {value["name"] if isinstance(value, dict) else value for value in values}
 

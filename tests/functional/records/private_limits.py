@@ -29,7 +29,7 @@ keeper.start("--member", "--deposit-limit", 1, link=office.magnet, mine=False)
 wait_for_peers(office, keeper)
 wait_for("the first deposits", lambda: read_private()["only_here"] == 0)
 students = FOLDER / "students.csv"
-students.write_text("id,name,department\n" + "".join(f"L{number},Name {number},CS\n" for number in range(1_200)))
+students.write_text("id,name,department\n" + "".join(f"L{number},Name {number},CS\n" for number in range(2_200)))
 office.cli("import", "--action", "register_student", students, "--yes")
 wait_for("the advice", lambda: "The node of keeper takes no more encrypted copies" in str(office.status()["advice"]))
 assert "--deposit-limit" in office.status()["advice"][-1] and "Start or connect" not in str(office.status()["advice"])

@@ -118,13 +118,13 @@ wait_for("the second copy", lambda: node.get(f"/v1/transactions/{second['id']}")
 office.kill()
 log = office.home / "private.log"
 keys = decrypt_key_file((office.home / "private.jwe").read_text(), ENV["JOTCHAIN_PASSPHRASE"])
-stored = [entry["disclosure"] for entry in decrypt_private_log(log.read_text(), keys) if "disclosure" in entry]
+stored = [entry["disclosure"] for entry in decrypt_private_log(log.read_bytes(), keys) if "disclosure" in entry]
 assert sorted(map(open_disclosure, stored)) == ["Yan Li", "Zoë Ünal"]
 assert log.stat().st_mode & 0o777 == 0o600
 
 # A damaged value is fetched again.
-damaged = value_id(token, name).hex()
-log.write_text(log.read_text().replace(damaged + " e", damaged + " x") + "half a line")
+damaged = value_id(token, name).hex()[:24].encode()
+log.write_bytes(log.read_bytes().replace(damaged + b" ", damaged + b" x") + b"half a line")
 office.start("--member", mine=False, port=office.port)
 assert any("private.log had damaged lines: 1" in event["text"] for event in office.events())
 wait_for("the repair", lambda: (now := office.status()["private"])["values"] == 2 and now["is_current"])

@@ -19,7 +19,7 @@ wait_until_saved(node)
 wait_for("the read model", lambda: node.status()["read_model"]["height"] == 18)
 block = node.get("/v1/blocks/4")["id"]
 node.kill(signal.SIGTERM)
-assert (node.home / "format_version").read_text() == "1\n"
+assert (node.home / "format_version").read_text() == "2\n"
 intact = shutil.copytree(node.home, FOLDER / "intact")
 
 
@@ -65,8 +65,8 @@ def page_checksum(page):
 
 
 reset()
-(node.home / "format_version").write_text("2\n")
-check_untouched("format_version: it has version 2, and this program supports only versions up to 1. Nothing was changed",
+(node.home / "format_version").write_text("3\n")
+check_untouched("format_version: it has version 3, and this program supports only versions up to 2. Nothing was changed",
                 ("node", "--detach"), ("join", node.magnet), ("chain", "pin", f"4.{block}"), ("resume",),
                 ("wallet", "new", "--wallet", "second"), ("wallet", "passwd"))
 (node.home / "format_version").write_text("two\n")

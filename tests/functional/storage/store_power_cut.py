@@ -82,7 +82,7 @@ print(f"{CUTS} power cuts in {len(recording.entries)} entries of {len(kinds)} ki
 # If the very first private value is torn, the node must not conclude that it has the wrong key.
 entry = kinds["write", "privatelog"][0]
 files = recording.files_at(entry.position + 1, lambda: True)
-files["private.log"] = b"".join(line[:80] + bytes(len(line) - 81) + b"\n" for line in files["private.log"].splitlines(True))
+files["private.log"] = b"".join(line[:80] + bytes(len(line) - 80) + b"\n" for line in files["private.log"].split(b"\n")[:-1])
 check_power_cut(entry, files)
 
 last = recording.entries[-1]

@@ -43,11 +43,15 @@ std::optional<Response> refuse_unready(const engine::View& view) {
 }
 
 /// Returns the stored value unless it must be deleted.
-std::optional<private_data::Item> find_stored(const engine::View& view, const ledger::ValueId& id) {
+std::optional<private_data::Item> find_stored(const engine::View& view, const ledger::ValueId& id,
+                                              const base::EntryId& transaction) {
     const auto stored = view.private_values->values.find_value(id);
     if (!stored || view.private_values->circumstances.keeps(id, *view.tip)) return stored;
     const base::Time clock{view.now.seconds + view.clock_jump};
-    return must_delete(id, stored->origin, *view.tip, *view.final, clock) ? std::nullopt : stored;
+    return private_data::must_delete(id, {transaction, stored->received}, *view.tip, *view.final,
+                                     clock)
+               ? std::nullopt
+               : stored;
 }
 
 std::vector<private_data::Item> values_of_token(const engine::View& view,
@@ -56,7 +60,7 @@ std::vector<private_data::Item> values_of_token(const engine::View& view,
     const base::EntryId id{base::sha256(token)};
     const auto payload = base::write_json(payload_of(token).value_or(Json{}));
     for (const auto digest : contract::find_digests(payload))
-        if (const auto stored = find_stored(view, ledger::value_id(id, digest));
+        if (const auto stored = find_stored(view, ledger::value_id(id, digest), id);
             stored && std::ranges::count(values, stored->id, &private_data::Item::id) == 0)
             values.push_back(*stored);
     return values;
@@ -220,7 +224,7 @@ Json PrivateReader::describe(const std::optional<ledger::ValueId>& id) const {
     if (!value) return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
     const bool is_allowed = may_show_value(*value);
     auto item = Json::object({{"missing", "deleted"}});
-    const auto stored = is_allowed ? find_stored(view_, *id) : std::nullopt;
+    const auto stored = is_allowed ? find_stored(view_, *id, value->transaction) : std::nullopt;
     if (const auto text = stored ? view_.private_values->values.read(*stored) : std::nullopt)
         item = Json::object(
             {{"disclosure", *text}, {"value", contract::parse_disclosure(*text)->value}});
