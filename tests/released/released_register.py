@@ -71,7 +71,10 @@ def check_restored(node, facts):
 
 
 for node, facts in open_registers("register"):
+    old_bytes = (node.home / "private.log").stat().st_size
     check_register(node, facts)
+    assert (node.home / "private.log").stat().st_size < old_bytes / 3
+    assert (node.home / "format_version").read_text() == "2\n"
     node.kill(signal.SIGTERM)
     check_work_goes_on(node, facts)
     node.kill(signal.SIGTERM)

@@ -14,7 +14,6 @@ namespace private_data {
 
 namespace {
 
-constexpr std::size_t kNonceBytes = 12;
 constexpr char kEscape = '=';
 constexpr char kEscapedBit = 0x40;
 
@@ -165,9 +164,7 @@ Item Content::describe(const Line& line) const {
     return item;
 }
 
-std::string Content::encrypt(const jose::DataKeys& keys,
-                             const jose::RandomBytes& random_bytes) const {
-    const auto nonce = random_bytes(kNonceBytes);
+std::string Content::encrypt(const jose::DataKeys& keys, std::string_view nonce) const {
     auto line = name_line(*this) + ' ';
     append_escaped(line, nonce);
     append_escaped(line, jose::seal_gcm(keys.store, nonce, write_plaintext(*this)));
@@ -178,10 +175,10 @@ std::optional<Content> Content::decrypt(std::string_view line, const jose::DataK
     if (is_old_line(line)) return decrypt_old_line(line, keys);
     if (line.find(' ') != kNameDigits) return std::nullopt;
     const auto bytes = unescape(line.substr(kNameDigits + 1));
-    if (bytes.size() < kNonceBytes) return std::nullopt;
+    if (bytes.size() < kLineNonceBytes) return std::nullopt;
     const std::string_view sealed = bytes;
-    const auto plaintext =
-        jose::open_gcm(keys.store, sealed.substr(0, kNonceBytes), sealed.substr(kNonceBytes));
+    const auto plaintext = jose::open_gcm(keys.store, sealed.substr(0, kLineNonceBytes),
+                                          sealed.substr(kLineNonceBytes));
     if (!plaintext) return std::nullopt;
     auto content = read_plaintext(*plaintext);
     // A line with a wrong name would escape its deletion from the continuous backup.

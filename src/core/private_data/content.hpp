@@ -10,13 +10,13 @@
 #include <string_view>
 
 #include "jose/data_keys.hpp"
-#include "jose/value_jwe.hpp"
 #include "private_data/item.hpp"
 
 namespace private_data {
 
 /// A line of any format begins with this many hex digits of its key, which are its *name*.
 inline constexpr std::size_t kNameDigits = 24;
+inline constexpr std::size_t kLineNonceBytes = 12;
 
 /// The times and the transaction on which the deletion of a value depends.
 struct Origin {
@@ -44,9 +44,8 @@ struct Content {
 
     /// Requires: it has a kind.
     [[nodiscard]] Item describe(const Line& line) const;
-    /// The line has one space, and no newline or zero.  Requires: it has a kind.
-    [[nodiscard]] std::string encrypt(const jose::DataKeys& keys,
-                                      const jose::RandomBytes& random_bytes) const;
+    /// The line has one space, and no newline or zero.  Requires: a kind, and a random nonce.
+    [[nodiscard]] std::string encrypt(const jose::DataKeys& keys, std::string_view nonce) const;
     /// Reads a line of any format.  Returns nullopt if it is damaged or erased.
     [[nodiscard]] static std::optional<Content> decrypt(std::string_view line,
                                                         const jose::DataKeys& keys);

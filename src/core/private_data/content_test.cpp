@@ -23,8 +23,7 @@ struct PrivateLine : testing::Test {
     }
     [[nodiscard]] std::string encrypt(const Content& content) const {
         // The nonce has all bytes that a line must escape.
-        return content.encrypt(
-            *keys, [](std::size_t size) { return std::string{"\n \0==\r123456", size}; });
+        return content.encrypt(*keys, {"\n \0==\r123456", kLineNonceBytes});
     }
     void expect_content(const std::string& line, const Content& expected) const {
         EXPECT_EQ(std::ranges::count(line, ' '), 1);

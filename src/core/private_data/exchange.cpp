@@ -86,6 +86,7 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
     const base::EntryId tx{base::sha256(token)};
     Submission submission{{ticket, tx}, {}, situation.now};
     std::map<ValueId, int> copies;
+    std::vector<Content> added;
     for (const auto& disclosure : disclosures) {
         const auto id = ledger::value_id(tx, disclosure.digest);
         const auto stored = values_.find(id);
@@ -93,9 +94,11 @@ Output Exchange::submit(std::uint64_t ticket, const std::string& token,
         const bool needs_copy =
             is_new ? situation.find_used(id, tx).has_value() : stored->needs_copy;
         if (is_new)
-            values_.add(id, {tx, time_of_receipt(situation)}, disclosure.text, {}, needs_copy);
+            added.push_back(Content::of_value(id, {tx, time_of_receipt(situation)}, disclosure.text,
+                                              {}, needs_copy));
         if (needs_copy) submission.ids.push_back(id);
     }
+    values_.add(added);
     const auto push = [&](std::vector<ValueId> ids, CopyCheck* check) {
         for (const auto& [peer, member] : situation.members) {
             std::erase_if(ids, [&](const ValueId& id) { return copies[id] >= kCopiesMax; });
@@ -252,8 +255,9 @@ bool Exchange::accept(PeerId from, const PrivateItem& item, const Situation& sit
     if (!disclosure || disclosure->digest != value->digest ||
         contract::depth_of(disclosure->value) > kValueDepthMax)
         return false;
-    values_.add(item.id, {value->transaction, time_of_receipt(situation)}, text,
-                is_encrypted(item) ? std::nullopt : std::optional{copy}, is_encrypted(item));
+    values_.add({Content::of_value(item.id, {value->transaction, time_of_receipt(situation)}, text,
+                                   is_encrypted(item) ? std::nullopt : std::optional{copy},
+                                   is_encrypted(item))});
     missing_.remove(item.id);
     return true;
 }

@@ -22,7 +22,7 @@ inline void append_time(std::string& bytes, base::Time time) {
     append_number(bytes, static_cast<std::uint64_t>(time.seconds), kTimeBytes);
 }
 
-/// Requires: a tag or a checksum has shown that a node wrote these bytes.
+/// Requires: the bytes have the fields.  For those from a file, a tag or a checksum shows that.
 class FieldReader {
   public:
     explicit FieldReader(std::string_view bytes) : rest_{bytes} {}

@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "base/json.hpp"
+#include "jose/value_jwe.hpp"
 
 namespace private_data {
 

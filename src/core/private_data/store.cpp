@@ -2,7 +2,11 @@
 #include "private_data/store.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
+#include <vector>
+
+#include "private_data/fields.hpp"
 
 namespace private_data {
 
@@ -29,25 +33,37 @@ std::optional<Content> Store::read_content(const Item& item) {
     return std::nullopt;
 }
 
-void Store::add(const Content& content) {
+void Store::add_all(std::span<const Content> contents) {
+    if (contents.empty()) return;
     is_sealed_ = false;
-    put(content.describe(log_.append(content.encrypt(*keys_, random_bytes_))));
+    const auto nonces = random_bytes_(contents.size() * kLineNonceBytes);
+    FieldReader unused_nonces{nonces};
+    std::set<base::Hash> added;
+    std::vector<std::pair<base::Hash, std::string>> entries;
+    for (const auto& content : contents) {
+        auto item = content.describe({});
+        if (!added.insert(item.key).second) continue;
+        item.line = log_.append(content.encrypt(*keys_, unused_nonces.take(kLineNonceBytes)));
+        erase_key(item.key);
+        entries.emplace_back(item.key, make_entry(item));
+    }
+    index_.put_all(std::move(entries));
 }
 
-void Store::put(const Item& item) {
-    if (const auto old = items().find(item.key)) erase(*old);
-    insert(item);
+void Store::erase_key(const base::Hash& key) {
+    if (const auto old = items().find(key)) erase(*old);
 }
 
 void Store::update(const Item& before, const Item& after) {
     if (after == before) return;
     release(before);
-    insert(after);
+    index_.put(after.key, make_entry(after));
 }
 
-void Store::insert(const Item& item) {
-    index_.put(item.key, item.encode(parties_.add_use(item.party())));
+/// Counts the item.  The caller puts the entry into the index.
+std::string Store::make_entry(const Item& item) {
     count(item, 1);
+    return item.encode(parties_.add_use(item.party()));
 }
 
 /// The caller erases or replaces the entry in the index.

@@ -14,11 +14,13 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <stdexcept>
 #include <string>
 #include <string_view>
 
 #include "hash_index/index.hpp"
+#include "jose/value_jwe.hpp"
 #include "ledger/state.hpp"
 #include "private_data/stored_items.hpp"
 
@@ -68,7 +70,9 @@ class Store {
     [[nodiscard]] std::int64_t damaged_lines() const { return damaged_lines_; }
 
     /// Replaces the item with the same key, if there is one.
-    void add(const Content& content);
+    void add(const Content& content) { add_all({&content, 1}); }
+    /// Is faster than single calls.  If a key occurs twice, only its first content counts.
+    void add_all(std::span<const Content> contents);
     /// Changes what the index says about an item, but not its line.
     void update(const Item& before, const Item& after);
     void erase(const Item& item);
@@ -93,9 +97,9 @@ class Store {
   private:
     [[nodiscard]] bool is_save_due() const;
     void count(const Item& item, std::int64_t sign);
-    void insert(const Item& item);
+    [[nodiscard]] std::string make_entry(const Item& item);
     void release(const Item& item);
-    void put(const Item& item);
+    void erase_key(const base::Hash& key);
     void continue_count();
     void check_some_lines();
 

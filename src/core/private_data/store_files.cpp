@@ -104,7 +104,9 @@ void Store::read_lines(std::uint64_t offset) {
             return true;
         const auto content = Content::decrypt(text, *keys_);
         if (content && content->kind) {
-            put(content->describe(line));
+            const auto item = content->describe(line);
+            erase_key(item.key);
+            index_.put(item.key, make_entry(item));
             if (is_old_line(text)) has_old_lines_ = true;
         } else {
             if (!content && !text.starts_with(' ') && !text.ends_with(' ')) ++damaged_lines_;
@@ -121,7 +123,8 @@ void Store::read_lines(std::uint64_t offset) {
 
 std::string Store::convert_line(std::string line) const {
     const auto content = is_old_line(line) ? decrypt_old_line(line, *keys_) : std::nullopt;
-    return content && content->kind ? content->encrypt(*keys_, random_bytes_) : std::move(line);
+    return content && content->kind ? content->encrypt(*keys_, random_bytes_(kLineNonceBytes))
+                                    : std::move(line);
 }
 
 /// The saves in between have no mark, so a crash makes the next start read all lines.
@@ -135,7 +138,7 @@ void Store::compact() {
         for (auto item : old.list(next, options_.unsaved_max)) {
             release(item);
             item.line = compacted.append(convert_line(log_.read(item.line)));
-            insert(item);
+            index_.put(item.key, make_entry(item));
         }
         compacted.write();
         if (next) index_.save("");

@@ -36,7 +36,9 @@ inline std::string make_old_value_line(const base::ValueId& id, const std::strin
 inline Store open_test_store(disk::MemoryDisk& disk, Store::Options options = {}, char key = 'k') {
     const auto seed = std::make_shared<base::Hash>(base::sha256(std::to_string(disk.writes())));
     const auto random_bytes = [seed](std::size_t size) {
-        return std::string{base::view(*seed = base::sha256(base::view(*seed))).substr(0, size)};
+        std::string bytes;
+        while (bytes.size() < size) bytes += base::view(*seed = base::sha256(base::view(*seed)));
+        return bytes.substr(0, size);
     };
     return {disk, make_test_keys(key), random_bytes, std::move(options)};
 }

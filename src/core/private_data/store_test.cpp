@@ -169,6 +169,15 @@ TEST_F(PrivateStore, works_with_old_lines_until_the_disk_has_the_space_to_conver
     }
 }
 
+// Threat: deleted-value
+TEST_F(PrivateStore, keeps_one_line_of_a_value_that_a_batch_repeats) {
+    fill(2);
+    store->add_all(std::vector(2, Content::of_value(id_of(0), {}, "twice", {}, true)));
+    erase(0);
+    store->write();
+    EXPECT_EQ(read_log(), model);
+}
+
 TEST_F(PrivateStore, needs_less_than_200_bytes_for_a_short_value) {
     constexpr std::uint64_t kValues = 1'000;
     store.emplace(open_test_store(disk));

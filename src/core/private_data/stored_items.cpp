@@ -19,7 +19,7 @@ std::optional<Item> StoredItems::find_value(const base::ValueId& id) const {
 
 std::vector<Item> StoredItems::find_group(const base::Hash& first) const {
     std::vector<Item> items;
-    hash_index::Cursor cursor{index_, first};
+    hash_index::Cursor cursor{index_.narrowed_to(first), first};
     for (auto at = cursor.next(); at && is_same_group(at->key, first); at = cursor.next())
         if (!at->value.empty()) items.push_back(Item::decode(at->key, at->value, *parties_));
     return items;

@@ -59,9 +59,10 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
         if (!matched.contains(value.digest))
             return base::Refusal{base::Fault::missing_disclosure, "digest " + value.digest};
         // A pending transaction keeps only reasons.  A contract that requires one sees its digest.
+        if (value.kept_until.empty()) continue;
         const auto given =
             std::ranges::find(disclosures, value.digest, &contract::Disclosure::digest);
-        if (!value.kept_until.empty() && given->value == base::Json{})
+        if (given->value == base::Json{})
             return base::Refusal{base::Fault::bad_arguments, "/reason must not be null"};
     }
     return {};

@@ -61,10 +61,9 @@ bool must_delete(const ValueId& id, const Origin& origin, const chain::ValidBloc
     return origin.received.seconds + kUnusedSeconds < std::min(final.header().iat, limit).seconds;
 }
 
-void Values::add(const ValueId& id, const Origin& origin, const std::string& disclosure,
-                 const std::optional<Copy>& copy, bool needs_copy) {
-    store_.add(Content::of_value(id, origin, disclosure, copy, needs_copy));
-    set_due(id, needs_copy);
+void Values::add(const std::vector<Content>& values) {
+    store_.add_all(values);
+    for (const auto& value : values) set_due(value.id, value.needs_copy);
 }
 
 void Values::confirm(const Item& value, const Copy& copy, bool counts) {

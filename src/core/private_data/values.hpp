@@ -45,9 +45,8 @@ class Values {
   public:
     explicit Values(Store& store) : store_{store} {}
 
-    /// Requires: the node lacks the value.
-    void add(const ValueId& id, const Origin& origin, const std::string& disclosure,
-             const std::optional<Copy>& copy, bool needs_copy);
+    /// Requires: the node lacks the values.
+    void add(const std::vector<Content>& values);
     /// Takes a new confirmation, unless the node relies on another copy that is as good.
     void confirm(const Item& value, const Copy& copy, bool counts);
     /// The values in these first bytes of the log have their second copy at the place of backups.
