@@ -2,6 +2,7 @@
 #include "contract/disclosure.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -28,13 +29,24 @@ bool has_reserved_member(const Json& value) {
            });
 }
 
-/// Gets a private value, the schema of its plain form, and a JSON pointer to it.
+bool is_private_schema(const Json& schema) {
+    const Json* items = schema.find("items");
+    const Json* properties = items ? items->find("properties") : nullptr;
+    return properties != nullptr && properties->find("...") != nullptr;
+}
+
+std::string_view description_in(const Json& schema) {
+    const Json* description = schema.find("description");
+    return description && description->string() ? *description->string() : std::string_view{};
+}
+
+/// Gets a private value, its schema on the ledger, and a JSON pointer to it.
 using ReplacePrivate =
     std::function<base::RuleResult<Json>(const Json&, const Json&, const std::string&)>;
 
 base::RuleResult<Json> replace_private(const Json& schema, const Json& value, const std::string& at,
                                        const ReplacePrivate& replace) {
-    if (const auto plain = plain_schema(schema)) return replace(value, *plain, at);
+    if (is_private_schema(schema)) return replace(value, schema, at);
     Json result = value;
     if (const Json* items = schema.find("items"); items && value.array())
         for (std::size_t i = 0; i < value.array()->size(); ++i) {
@@ -54,9 +66,16 @@ base::RuleResult<Json> replace_private(const Json& schema, const Json& value, co
     return result;
 }
 
-base::RuleResult<void> check_plain(const Json& value, const Json& schema, const std::string& at) {
+/// The schemas of plain values, by their descriptions.  The columns of a row share a few types.
+using PlainSchemas = std::map<std::string_view, base::RuleResult<Schema>>;
+
+base::RuleResult<void> check_plain(const Json& value, const Json& schema, const std::string& at,
+                                   PlainSchemas& known) {
     if (value.is_null()) return {};
-    const auto parsed = Schema::parse(schema);
+    const auto description = description_in(schema);
+    if (!known.contains(description))
+        known.emplace(description, Schema::parse(plain_schema(schema).value()));
+    const auto& parsed = known.at(description);
     if (!parsed)
         return Refusal{Fault::bad_arguments, at + ": the schema of the private value is not valid"};
     const auto valid = parsed->check(value);
@@ -146,23 +165,21 @@ Json private_schema(const Json& value_schema) {
 }
 
 std::optional<Json> plain_schema(const Json& schema) {
-    const Json* items = schema.find("items");
-    const Json* properties = items ? items->find("properties") : nullptr;
-    if (properties == nullptr || properties->find("...") == nullptr) return std::nullopt;
+    if (!is_private_schema(schema)) return std::nullopt;
     // Without a valid description the value is still private, so that no client sends it in plain.
-    const Json* description = schema.find("description");
-    const auto* text = description ? description->string() : nullptr;
-    if (text == nullptr || !text->starts_with(kPrivatePrefix)) return Json{};
-    return base::parse_json(text->substr(kPrivatePrefix.size())).value_or(Json{});
+    const auto text = description_in(schema);
+    if (!text.starts_with(kPrivatePrefix)) return Json{};
+    return base::parse_json(text.substr(kPrivatePrefix.size())).value_or(Json{});
 }
 
 base::RuleResult<Json> seal(const Json& schema, const Json& arguments,
                             const std::function<std::string(std::size_t)>& random_bytes,
                             std::vector<Disclosure>& disclosures) {
-    const auto seal_one = [&](const Json& value, const Json& plain,
+    PlainSchemas known;
+    const auto seal_one = [&](const Json& value, const Json& field,
                               const std::string& at) -> base::RuleResult<Json> {
         if (digest_in(value) || (value.array() && value.array()->empty())) return value;
-        if (const auto valid = check_plain(value, plain, at); !valid) return valid.error();
+        if (const auto valid = check_plain(value, field, at, known); !valid) return valid.error();
         disclosures.push_back(make_disclosure(random_bytes(kSaltBytes), value));
         if (disclosures.back().text.size() > kDisclosureBytesMax)
             return Refusal{Fault::bad_arguments, at + ": a private value has at most 12,000 bytes"};
@@ -184,13 +201,15 @@ bool has_readers_argument(const Json& schema) {
 base::RuleResult<std::vector<std::string>> check_disclosures(
     const Json& schema, const Json& arguments, std::span<const Disclosure> disclosures) {
     std::vector<std::string> digests;
-    const auto check_one = [&](const Json& value, const Json& plain,
+    PlainSchemas known;
+    const auto check_one = [&](const Json& value, const Json& field,
                                const std::string& at) -> base::RuleResult<Json> {
         const auto* digest = digest_in(value);
         if (digest == nullptr) return value;
         const auto found = std::ranges::find(disclosures, *digest, &Disclosure::digest);
         if (found == disclosures.end()) return value;
-        if (const auto valid = check_plain(found->value, plain, at); !valid) return valid.error();
+        if (const auto valid = check_plain(found->value, field, at, known); !valid)
+            return valid.error();
         digests.push_back(*digest);
         return value;
     };
