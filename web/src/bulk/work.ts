@@ -34,8 +34,8 @@ export type Settings = {
   /** Each row needs those before it, so the first refusal ends the work. */
   isChain?: boolean;
   /**
-   * A `Change` asks the node after each block.  So the last transaction normally stands for the
-   * others, which are final with it.  With this, each gets its own.
+   * A `Change` asks the node after each block.  So normally only the last transaction gets one,
+   * because the others are final with it.  With this, each gets its own.
    */
   tracksEach?: boolean;
 };
