@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "csv/table.hpp"
 
+#include <algorithm>
+
 namespace csv {
 
 namespace {
 
-constexpr std::string_view kCellEnds = ",;\t\r\n";
+bool ends_cell(char c) { return c == ',' || c == ';' || c == '\t' || c == '\r' || c == '\n'; }
 
 /// Returns true if a cell could begin at this position, and would be a formula without its
 /// leading apostrophes, quotes and spaces.
 bool begins_formula(std::string_view cell, std::size_t at) {
-    if (at > 0 && !kCellEnds.contains(cell[at - 1])) return false;
+    if (at > 0 && !ends_cell(cell[at - 1])) return false;
     const auto first = cell.find_first_not_of("'\" ", at);
     return first < cell.size() && std::string_view{"=+-@"}.contains(cell[first]);
 }
@@ -27,8 +29,8 @@ std::string escape_formulas(std::string_view cell) {
 }
 
 std::string quote_if_needed(const std::string& cell) {
-    if (cell.find_first_of(kCellEnds) == std::string::npos && !cell.contains('"') &&
-        !cell.starts_with(' ') && !cell.ends_with(' '))
+    if (std::ranges::none_of(cell, ends_cell) && !cell.contains('"') && !cell.starts_with(' ') &&
+        !cell.ends_with(' '))
         return cell;
     std::string quoted{'"'};
     for (const char c : cell) quoted.append(c == '"' ? 2 : 1, c);

@@ -36,7 +36,15 @@ bool fits_into_transaction(std::size_t action_bytes, std::size_t disclosure_byte
 std::expected<SealedAction, std::string> SealedAction::seal(const contract::Schema& schema,
                                                             const base::Json& plain) {
     SealedAction sealed;
-    auto action = contract::seal(schema.document(), plain, os::random_bytes, sealed.disclosures);
+    // A call of the generator costs far more than its bytes, so one serves several salts.
+    std::string unused;
+    const auto take_salt = [&unused](std::size_t size) {
+        if (unused.size() < size) unused = os::random_bytes(16 * size);
+        auto salt = unused.substr(0, size);
+        unused.erase(0, size);
+        return salt;
+    };
+    auto action = contract::seal(schema.document(), plain, take_salt, sealed.disclosures);
     if (!action) return std::unexpected{std::string{RefusedError{action.error()}.what()}};
     sealed.action = std::move(*action);
     sealed.action_bytes = base::write_json(sealed.action).size() + 1;

@@ -32,7 +32,7 @@ using base::Json;
 namespace {
 
 /// Progress is reported after each part.  It needs several dry runs, so that they can overlap.
-constexpr std::size_t kRowsPerPart = 2'048;
+constexpr std::size_t kRowsPerPart = 1'024;
 
 void check_import_role(const std::string& action, const Json& function, const Json& wallet) {
     std::string needed;
@@ -57,11 +57,17 @@ std::int64_t request_applied_height(const Node& node, const std::string& id) {
     return number_of(*found, "height");
 }
 
-void check_in_parts(auto checker, const RowList& rows, const RowProgress& progress) {
-    for (std::size_t done = 0; done < rows.size();) {
+/// Calls `check` with each part and the one after it.
+void check_in_parts(const auto& check, const RowList& rows, const RowProgress& progress) {
+    const auto part_from = [&rows](std::size_t first) {
         RowList part;
-        while (done < rows.size() && part.size() < kRowsPerPart) part.push_back(rows[done++]);
-        checker.check(part);
+        while (first < rows.size() && part.size() < kRowsPerPart) part.push_back(rows[first++]);
+        return part;
+    };
+    for (std::size_t done = 0; done < rows.size();) {
+        const auto part = part_from(done);
+        done += part.size();
+        check(part, part_from(done));
         if (progress) progress(done, rows.size());
     }
 }
@@ -154,9 +160,13 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
         numbers.put_unnumbered_last(valid);
         std::set<std::string> readers{settings_.readers.begin(), settings_.readers.end()};
         if (!readers.empty()) readers.insert(organisation_of(node_.get("/v1/wallets/" + wallet)));
-        check_in_parts(RegisterChecker{runner, columns_, node_, readers}, valid, progress);
+        RegisterChecker checker{runner, columns_, node_, readers};
+        check_in_parts([&](const auto& part, const auto& next) { checker.check(part, next); },
+                       valid, progress);
     } else {
-        check_in_parts(RowChecker{runner, columns_, settings_.correction}, valid, progress);
+        RowChecker checker{runner, columns_, settings_.correction};
+        check_in_parts([&](const auto& part, const auto& /*next*/) { checker.check(part); }, valid,
+                       progress);
     }
     auto collections = texts_of(function, "collections");
     std::erase_if(collections, [&](const auto& name) { return runner.describe(name).is_hidden; });

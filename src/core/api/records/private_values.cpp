@@ -224,11 +224,15 @@ Json PrivateReader::describe(const std::optional<ledger::ValueId>& id) const {
     if (!value) return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
     const bool is_allowed = may_show_value(*value);
     auto item = Json::object({{"missing", "deleted"}});
-    const auto stored = is_allowed ? find_stored(view_, *id, value->transaction) : std::nullopt;
+    const bool is_removed = value->is_removed_at(view_.tip->header().iat);
+    std::optional<private_data::Item> stored;
+    if (is_allowed)
+        stored = is_removed ? find_stored(view_, *id, value->transaction)
+                            : view_.private_values->values.find_value(*id);
     if (const auto text = stored ? view_.private_values->values.read(*stored) : std::nullopt)
         item = Json::object(
             {{"disclosure", *text}, {"value", contract::parse_disclosure(*text)->value}});
-    else if (!value->is_removed_at(view_.tip->header().iat) && is_allowed)
+    else if (!is_removed && is_allowed)
         item = Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
                              {"missing", "not_delivered"}});
     else if (!is_allowed && (!value->organisations.empty() || !reads_common()))

@@ -34,24 +34,32 @@ RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns
       update_{request_update_fields(node, columns.fields())},
       readers_{std::move(readers)},
       paths_{columns.paths().begin(), columns.paths().end()},
-      description_{runner.describe(columns.fields().description().collection())} {}
+      description_{runner.describe(columns.fields().description().collection())},
+      reads_ahead_{node.transport().is_thread_safe()},
+      reader_{runner.reader(columns.fields().description().collection())} {}
 
-std::map<std::string, ListedRecord> RegisterChecker::read_records(
-    const std::vector<std::string>& keys) {
-    auto& reader = runner_.reader(columns_.fields().description().collection());
+std::vector<std::string> RegisterChecker::list_keys(const RowList& rows) const {
+    std::vector<std::string> keys;
+    for (const auto* row : rows) keys.push_back(find_record_key(columns_.fields(), row->action));
+    return keys;
+}
+
+RegisterChecker::Records RegisterChecker::read_records(const std::vector<std::string>& keys) {
     try {
-        return read_records_by_key(reader, {.keys = keys, .with_earlier = has_earlier_versions_});
+        return read_records_by_key(reader_, {.keys = keys, .with_earlier = has_earlier_versions_});
     } catch (const RefusedError&) {
         if (!std::exchange(has_earlier_versions_, false)) throw;
         return read_records(keys);
     }
 }
 
-void RegisterChecker::check(const RowList& rows) {
+void RegisterChecker::check(const RowList& rows, const RowList& next) {
     const auto& collection = columns_.fields().description().collection();
-    std::vector<std::string> keys;
-    for (const auto* row : rows) keys.push_back(find_record_key(columns_.fields(), row->action));
-    const auto records = read_records(keys);
+    const auto keys = list_keys(rows);
+    const auto records = next_records_.valid() ? next_records_.get() : read_records(keys);
+    if (reads_ahead_ && !records.empty() && !next.empty())
+        next_records_ =
+            std::async(std::launch::async, &RegisterChecker::read_records, this, list_keys(next));
     RowList unsaved;
     for (std::size_t i = 0; i < rows.size(); ++i) {
         auto& row = *rows[i];

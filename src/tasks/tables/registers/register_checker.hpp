@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <future>
 #include <map>
 #include <set>
 #include <string>
@@ -19,11 +20,15 @@ class RegisterChecker {
     RegisterChecker(DryRunner& runner, const ImportColumns& columns, const client::Node& node,
                     std::set<std::string> readers);
 
-    /// Checks a part of the rows.  Requires: they are sorted by level.
-    void check(const RowList& rows);
+    /// Checks a part of the rows, while the node reads the records of the next one.  Requires: the
+    /// rows are sorted by level, and the next call has the rows `next`.
+    void check(const RowList& rows, const RowList& next);
 
   private:
-    std::map<std::string, client::ListedRecord> read_records(const std::vector<std::string>& keys);
+    using Records = std::map<std::string, client::ListedRecord>;
+
+    [[nodiscard]] std::vector<std::string> list_keys(const RowList& rows) const;
+    Records read_records(const std::vector<std::string>& keys);
     void try_rows(const RowList& rows);
     void check_new(ImportRow& row) const;
     void compare(ImportRow& row, const client::ListedRecord& record) const;
@@ -37,7 +42,13 @@ class RegisterChecker {
     std::set<std::string> readers_;
     std::set<std::string> paths_;  // of the fields that have a column
     registers::CollectionDescription description_;
+    bool reads_ahead_;
+
+    // Only `read_records` uses these two, in one thread at a time.
+    client::RecordReader& reader_;
     bool has_earlier_versions_ = true;  // the node can add them to a list
+
+    std::future<Records> next_records_;  // comes last, because its thread uses the other members
 };
 
 }  // namespace tables
