@@ -50,13 +50,12 @@ async function selectAll(page) {
   await expect(page.getByRole("button", {name: /^Select all \d/})).toBeHidden();
 }
 
-async function correctAll(page, column, value) {
+async function startCorrection(page, column, value) {
   await selectAll(page);
   await click(page.locator(".bulk"), "Correct");
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("Column").selectOption(column);
   await dialog.getByRole("textbox", {name: column}).fill(value);
-  await saveWithReason(page, "The club has moved");
 }
 
 /** Only two transactions of the next batch arrive before the wallet is used elsewhere. */
@@ -126,7 +125,8 @@ test("paste, undo, Correct, recompute and a change of type reach all rows", asyn
 
   await test.step("Correct sends only the values that change", async () => {
     const inLeeds = await readStored("M003");
-    await correctAll(office, "City", "Leeds");
+    await startCorrection(office, "City", "Leeds");
+    await saveWithReason(office, "The club has moved");
     await expectCount(node, "where.city=Leeds", ROWS);
     expect(await readStored("M003")).toEqual(inLeeds);
     expect(await readStored("M001")).toMatchObject({name: original.name, revision: 4});
@@ -162,8 +162,20 @@ test("bulk work explains its refusals, and waits for a full disk", async ({
   await office.goto(`${node.url}/#records/members`);
   const dialog = office.getByRole("dialog");
 
+  await test.step("cancelled work is no refusal", async () => {
+    const check = new Promise((resolve) => void office.route("**/v1/dry-run", resolve, {times: 1}));
+    await startCorrection(office, "City", "Oslo");
+    await dialog.getByLabel("Reason").fill("A mistake");
+    await dialog.getByRole("button", {name: /^Save/}).click();
+    const route = await check;
+    await click(dialog, "Cancel");
+    await expect(dialog).toBeHidden();
+    await route.continue();
+    await expect(dialog).toContainText("Done for 0 of 199 records. You have stopped the work");
+    await office.keyboard.press("Escape");
+  });
+
   await test.step("refused deletions leave the others done", async () => {
-    await selectAll(office);
     await click(office, "More actions");
     await click(office, "Delete");
     await dialog.getByLabel("Reason").fill("Dissolved");

@@ -303,6 +303,11 @@ void ImportColumns::check_matches() {
                 "No column matches {}. {} has these columns: \"{}\". Rename one, or choose one{}. "
                 "If another row names the columns, pass --header-row.",
                 field.path, row, fmt::join(header_, "\", \""), option);
+            const auto& described = fields_.description();
+            if (const auto update = described.find_action(described.collection(), "update");
+                !field.about.is_key && described.verb() == "create" && !update.empty())
+                question.remark.message +=
+                    " If the file only corrects records, use --action " + update + '.';
             columns = columns_of("");
         } else {
             continue;

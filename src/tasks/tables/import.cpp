@@ -215,8 +215,8 @@ void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
     for (auto* row : select_rows(&ImportRow::is_unsaved)) {
         if (row->restores_erased && !settings_.restores_erased)
             row->refuse({"restores_erased",
-                         "The row would bring back a value that was erased. Remove the row, or "
-                         "pass --restore-erased if the erasure was a mistake."});
+                         "The row would bring back a value that was erased or emptied. Remove the "
+                         "row, or pass --restore-erased if that was a mistake."});
         if (row->restores_erased || settings_.allows_revert || row->record.empty()) continue;
         try {
             refuse_reverting_row(runner, columns_.fields(), *row);

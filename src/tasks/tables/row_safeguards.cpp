@@ -73,6 +73,16 @@ void refuse_conflict(const Json& exported, const std::vector<ValueChange>& chang
                               {"record", row.record}})});
 }
 
+/// Without a revision, nothing tells an old cell from one that the user has changed back.
+void warn_of_earlier_values(const std::set<std::string>& members, ImportRow& row) {
+    for (const auto& member : members)
+        row.warnings.push_back({"earlier_value",
+                                fmt::format("{} of {} returns to an earlier value. If your file is "
+                                            "older than its correction, this undoes it.",
+                                            member, row.record),
+                                Json::object({{"member", member}, {"record", row.record}})});
+}
+
 /// A new row of an export has no history if it comes from another network, or has a new key.
 void refuse_deleted_record(RecordReader& reader, const std::string& key, ImportRow& row) {
     bool has_existed = false;
@@ -118,6 +128,7 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     // Until the exported revision is found, each change may replace that of a colleague.
     bool is_outdated = false;
     std::optional<Json> exported;
+    std::set<std::string> returning;  // members that get an earlier value again
     const auto key = row.record.substr(slash + 1);
     const auto compare = [&](const Json& version) {
         const Json* stored = version.find("value");
@@ -132,6 +143,9 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
             return;
         }
         if (is_exported && !exported) exported = record;
+        for (const auto& change : changes)
+            if (has_changed_values(record, {change}, std::equal_to<>{}))
+                returning.insert(change.member);
         // The user may have edited other cells of an exported row, so one old value is enough.
         const bool has_unedited_cell =
             is_exported && std::ranges::any_of(changes, [&](const ValueChange& change) {
@@ -156,6 +170,7 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
                            "node has started from a snapshot. Wait until it has validated the "
                            "history, or use another node with --node."};
     if (is_outdated && row.is_unsaved()) refuse_conflict(exported.value_or(Json{}), changes, row);
+    if (row.exported_revision.empty() && row.is_unsaved()) warn_of_earlier_values(returning, row);
 }
 
 void warn_of_similar_keys(const Node& node, const std::string& collection, const RowList& rows) {

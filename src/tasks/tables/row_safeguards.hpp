@@ -13,6 +13,7 @@ void note_versions(const client::ListedRecord& record,
                    const registers::CollectionDescription& description, ImportRow& row);
 
 /// Makes the row faulty if an earlier version of its record has all values that the row changes.
+/// If it has only some, the row gets a warning.
 /// A private value that cannot be read counts as equal.  A row of an export also becomes faulty if
 /// somebody has since changed the same member, or has deleted its record.
 void refuse_reverting_row(DryRunner& runner, const client::ArgumentFields& fields, ImportRow& row);

@@ -35,7 +35,7 @@ assert "at most 10000 characters" in propose("long", {"Tools": ["ID;Use", "A;b",
 
 node = create_office("Survey", *IVO.registration("clerk"), template="none").start("--alone", "--api-rate", 0)
 before = count_contracts()
-propose("crowded", make_wide_sheets(13, 1))
+assert "takes 14 of the 16 roles" in propose("crowded", make_wide_sheets(13, 1))
 assert "would have 17 roles; the limit is 16" in node.cli("contract", "register", FOLDER / "crowded.jot", code=1)
 
 printed = propose("survey", make_wide_sheets(12, 25), "--history", "--reasons", "--sign", "Checked")

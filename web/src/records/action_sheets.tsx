@@ -58,12 +58,14 @@ function Names({records}: {records: TitledRecord[]}): VNode | null {
 }
 
 function showRefusals({offer, records}: Props, refusals: Map<string, string>): void {
-  const refused = records.filter(({key}) => refusals.has(key));
+  const left = records.filter(({key}) => refusals.has(key));
+  const refused = left.filter(({key}) => refusals.get(key) !== t.batches.stopped);
   const partly = offer.verb === "delete" ? t.register.partlyDeleted : t.register.partlyDone;
   showDialog(
     <Sheet title={offer.label}>
-      <Note kind="warn" title={partly(records.length - refused.length, records.length)}>
-        {t.register.stillSelected}
+      <Note kind="warn" title={partly(records.length - left.length, records.length)}>
+        {left.length > refused.length && `${t.register.stopped} `}
+        {refused.length > 0 && t.register.stillSelected}
       </Note>
       <dl class="reasons" tabIndex={0}>
         {refused.slice(0, REFUSALS_MAX).map(({key, title}) => (

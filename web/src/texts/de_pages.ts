@@ -158,6 +158,9 @@ const texts: PageTexts = {
       restores_erased: () =>
         "Dieser private Wert wurde gelöscht oder geleert. Die Zeile kann ihn wiederherstellen.",
       reverts: () => "Das würde eine Korrektur rückgängig machen.",
+      earlier_value: ({label}) =>
+        `„${label}“ bekommt einen früheren Wert. Eine alte Datei macht so eine Korrektur rückgängig.`,
+      ends_sign_off: ({meaning}) => `Das entfernt die Abzeichnung „${meaning}“.`,
       may_revert: () =>
         "Das macht vielleicht eine Korrektur rückgängig. Der frühere Wert ist nicht vergleichbar.",
       lost_letter: ({label}) => `In „${label}“ fehlt vielleicht ein Buchstabe.`,

@@ -90,6 +90,7 @@ const texts: RegisterTexts = {
     sameValue: "Alle diese Einträge erhalten darin denselben Wert.",
     partlyDone: (done, all) => `Für ${done} von ${all} Einträgen erledigt.`,
     partlyDeleted: (done, all) => `${done} von ${all} Einträgen gelöscht.`,
+    stopped: "Sie haben die Arbeit angehalten, und der Rest bleibt ausgewählt.",
     stillSelected: "Diese wurden abgelehnt und bleiben ausgewählt:",
     unavailable: "Aktionen, die gerade nicht möglich sind",
     noneRefer: "Noch keine.",

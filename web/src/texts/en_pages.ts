@@ -136,6 +136,9 @@ const texts = {
       same_record: ({key, row}: Values) => `${key} is also in row ${row}.`,
       restores_erased: () => "This private value was erased or emptied. The row may bring it back.",
       reverts: () => "This would undo a correction.",
+      earlier_value: ({label}: Values) =>
+        `${label} returns to an earlier value. If your file is old, this undoes a correction.`,
+      ends_sign_off: ({meaning}: Values) => `This removes the sign-off “${meaning}”.`,
       may_revert: () => "This may undo a correction. The earlier value cannot be compared.",
       lost_letter: ({label}: Values) => `${label} may have lost a letter.`,
       garbled: ({label}: Values) => `${label} looks garbled by a wrong encoding.`,

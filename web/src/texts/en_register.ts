@@ -92,6 +92,7 @@ const texts = {
     partlyDone: (done: number, all: number): string => `Done for ${done} of ${all} records.`,
     partlyDeleted: (done: number, all: number): string =>
       `${done} of ${all} records ${done === 1 ? "was" : "were"} deleted.`,
+    stopped: "You have stopped the work, and the rest is still selected.",
     stillSelected: "These were refused, and are still selected:",
     unavailable: "Actions that are not possible now",
     noneRefer: "None yet.",

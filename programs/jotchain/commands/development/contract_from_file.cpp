@@ -13,6 +13,7 @@
 #include "design/names.hpp"
 #include "design/partition.hpp"
 #include "design/proposal.hpp"
+#include "ledger/limits.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
@@ -355,6 +356,12 @@ class ProposalCommand {
         for (const auto index : proposal_.order)
             if (proposal_.sheets[index].has_private_members())
                 roles.push_back("reads_" + proposal_.sheets[index].collection);
+        constexpr std::size_t kFounderRoles = 3;  // admin, miner and witness
+        if (roles.size() + kFounderRoles > ledger::kRolesMax)
+            print_error(fmt::format(
+                "warning: Writing and reading all tables takes {} of the {} roles of a wallet. "
+                "That is too many for one that is also admin, miner and witness.",
+                roles.size(), ledger::kRolesMax));
         print("Created " + path + ". An admin registers it, gives its roles and imports the rows:");
         print("  jotchain contract register " + path);
         print("  jotchain roles WALLET --give " + join(roles, ","));

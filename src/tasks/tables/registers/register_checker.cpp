@@ -75,13 +75,13 @@ void RegisterChecker::check(const RowList& rows, const RowList& next) {
         const auto end = std::find_if(first, unsaved.end(), [first](const auto* row) {
             return row->level != (*first)->level;
         });
-        try_rows({first, end});
+        try_rows({first, end}, records);
         first = end;
     }
 }
 
 /// A dry run sees only its own request, so each row follows the new records to which it refers.
-void RegisterChecker::try_rows(const RowList& rows) {
+void RegisterChecker::try_rows(const RowList& rows, const Records& records) {
     std::vector<Json::Array> groups;
     for (const auto* row : rows) {
         auto& group = groups.emplace_back();
@@ -94,9 +94,26 @@ void RegisterChecker::try_rows(const RowList& rows) {
     for (std::size_t i = 0; i < rows.size(); ++i) {
         rows[i]->gas = effects[i].gas;
         if (const auto& why = effects[i].refusal) refuse(*rows[i], *why);
-        for (const auto& change : effects[i].changes)
-            if (change.collection == columns_.fields().description().collection())
-                warn_of_computed_cells(*rows[i], change.after);
+        for (const auto& change : effects[i].changes) {
+            if (change.collection != columns_.fields().description().collection()) continue;
+            warn_of_computed_cells(*rows[i], change.after);
+            if (const auto found = records.find(change.key); found != records.end())
+                warn_of_lost_sign_offs(*rows[i], found->second.stored, change.after);
+        }
+    }
+}
+
+void RegisterChecker::warn_of_lost_sign_offs(ImportRow& row, const Json& before,
+                                             const Json& after) const {
+    const auto& entry = update_.description().collection_entry();
+    for (const Json& sign_off :
+         base::loose::items_or_none(base::loose::member_or_null(entry, "signs"))) {
+        const auto name = base::loose::text_or_empty(sign_off, "name");
+        if (before.find(name) == nullptr || after.find(name) != nullptr) continue;
+        const auto meaning = base::loose::text_or_empty(sign_off, "meaning");
+        row.warnings.push_back({"ends_sign_off",
+                                "The correction removes the sign-off \"" + meaning + "\".",
+                                Json::object({{"meaning", meaning}, {"record", row.record}})});
     }
 }
 

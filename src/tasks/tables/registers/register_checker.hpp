@@ -29,11 +29,13 @@ class RegisterChecker {
 
     [[nodiscard]] std::vector<std::string> list_keys(const RowList& rows) const;
     Records read_records(const std::vector<std::string>& keys);
-    void try_rows(const RowList& rows);
+    void try_rows(const RowList& rows, const Records& records);
+    void warn_of_lost_sign_offs(ImportRow& row, const base::Json& before,
+                                const base::Json& after) const;
     void check_new(ImportRow& row) const;
     void compare(ImportRow& row, const client::ListedRecord& record) const;
-    /// Finds the cell that the text is about.
     void warn_of_emptied_cells(ImportRow& row, const base::Json& current) const;
+    /// Finds the cell that the text is about.
     void refuse(ImportRow& row, const std::string& why) const;
 
     DryRunner& runner_;
