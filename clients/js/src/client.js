@@ -5,7 +5,6 @@ import {isObject} from "./encoding.js";
 import {SignedOutError, hasStatus, isAbsent} from "./errors.js";
 import {followTransaction} from "./follow.js";
 import {iterateRecords} from "./paging.js";
-import {prepareDryRun} from "./readers.js";
 import {Session} from "./session.js";
 import {TaskQueue} from "./time.js";
 import {Transport, apiPath} from "./transport.js";
@@ -260,8 +259,9 @@ export class Client {
   async dryRun(actions, {wallet, each, signal} = {}) {
     wallet ??= (await this.#requireSession().validLogin()).wallet;
     const copy = structuredClone([actions].flat());  // The check must see what is sent.
-    // A page that only reads need not load this module.
-    const {omitRepeatedValues} = await import("./repeated_values.js");
+    // A page that only reads need not load these modules.
+    const [{prepareDryRun}, {omitRepeatedValues}] =
+      await Promise.all([import("./readers.js"), import("./repeated_values.js")]);
     const needed = each ? copy : await omitRepeatedValues(this, wallet, copy);
     const body = {wallet, each, actions: await prepareDryRun(this, wallet, needed)};
     return this.request("/v1/dry-run", {body, signal});
