@@ -121,3 +121,33 @@ test("loading the same rows again keeps the range", () => {
   cursor.follow(makeLines(["A", "B"]), at(2, 4));
   assert.deepEqual(cursor.corner.value, at(1, 1));
 });
+
+for (const [change, keys, selected] of [
+  ["its last record leaves", "ABCEF", "BC"],
+  ["its first record leaves", "ACDEF", "CD"],
+  ["a record within it leaves", "ABDEF", "BD"],
+  ["a record appears above it", "XABCDEF", "BCD"],
+  ["its records change places", "ADBCEF", "DBC"],
+  ["a record appears within it", "ABXCDEF", "B"],
+  ["a record within it is replaced", "ABXDEF", "B"],
+]) {
+  test(`a range takes no other record when ${change}`, () => {
+    const cursor = makeCursor(at(1, 1));
+    cursor.follow(makeLines([..."ABCDEF"]), LAST);
+    cursor.selectUpTo(at(3, 1), LAST);
+    cursor.follow(makeLines([...keys]), LAST);
+    assert.equal(keys.slice(cursor.area.top, cursor.area.bottom + 1), selected);
+  });
+}
+
+test("a range with rows that are not loaded ends when the list changes its length", () => {
+  const cursor = makeCursor(at(0, 1));
+  const follow = (count) =>
+    cursor.follow(new Lines([{id: "", first: 0, count}], undefined, []), LAST);
+  follow(20);
+  cursor.selectUpTo(LAST, LAST);
+  follow(20);
+  assert.deepEqual(cursor.corner.value, LAST);
+  follow(19);
+  assert.equal(cursor.corner.value, undefined);
+});

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The active cell of the grid, and the range that is selected from it.
 import {batch, signal} from "@preact/signals";
-import {HEADER, type Lines} from "./lines";
+import {HEADER, type Lines, haveSameKeys} from "./lines";
 
 export type Position = {line: number; column: number};
 export type Area = {top: number; bottom: number; left: number; right: number};
@@ -47,12 +47,31 @@ export function findTarget(
   }
 }
 
+/**
+ * Returns the first and the last line that the records of a range have now.  It returns nothing if
+ * another record could be between them.
+ */
+function findRange({top, bottom}: Area, before: Lines, now: Lines): number[] | undefined {
+  const keys = before.listKeys(top, before.countRows(top, bottom));
+  const keysThere = now.listKeys(top, now.countRows(top, bottom));
+  const isLoaded = !keys.includes(undefined) && !keysThere.includes(undefined);
+  if (haveSameKeys(keys, keysThere) && (isLoaded || before.count === now.count))
+    return [top, bottom];
+  const found = isLoaded ? keys.flatMap((key) => now.findRecord(key!) ?? []) : [];
+  const [first, last] = [Math.min(...found), Math.max(...found)];
+  return found.length > 0 && now.countRows(first, last) === found.length
+    ? [first, last]
+    : undefined;
+}
+
 export class Cursor {
   readonly at = signal<Position>({line: 0, column: 0});
   /** The opposite corner of the range, if there is one. */
   readonly corner = signal<Position | undefined>(undefined);
   /** The cursor stays with this line when others come and go. */
   lineId?: string;
+  /** The lines to which the positions refer. */
+  #lines?: Lines;
 
   get area(): Area {
     const [at, corner = at] = [this.at.value, this.corner.value];
@@ -83,16 +102,30 @@ export class Cursor {
     return {
       column,
       columnCount: Math.max(0, right) + 1 - column,
-      rowCount: lines.countRowsAbove(bottom + 1) - lines.countRowsAbove(top),
+      rowCount: lines.countRows(top, bottom),
     };
   }
 
-  /** Finds the cursor's line again.  `last` is the last position that exists. */
+  /** Finds the cursor's line and its range again.  `last` is the last position that exists. */
   follow(lines: Lines, last: Position): void {
+    if (this.#lines && this.#lines !== lines) this.#followRange(this.#lines, lines);
+    this.#lines = lines;
     const at = this.at.peek();
     const line = lines.find(this.lineId ?? "") ?? at.line;
     const found = {line: clamp(line, HEADER, last.line), column: Math.min(at.column, last.column)};
     if (found.line !== at.line || found.column !== at.column) this.put(found, this.lineId);
     this.lineId &&= lines.at(found.line).id;
+  }
+
+  #followRange(before: Lines, now: Lines): void {
+    const [at, corner] = [this.at.peek(), this.corner.peek()];
+    if (!corner) return;
+    const ends = findRange(this.area, before, now);
+    if (!ends) return this.put(at, before.at(at.line).id);
+    const [line, cornerLine] = at.line <= corner.line ? ends : [ends[1], ends[0]];
+    batch(() => {
+      this.put({...at, line}, now.at(line).id);
+      this.corner.value = {...corner, line: cornerLine};
+    });
   }
 }

@@ -14,6 +14,10 @@ export type Line = {
 
 export const HEADER = -1;
 
+/** Whether two results of `listKeys` agree in all rows that both have loaded. */
+export const haveSameKeys = (a: (string | undefined)[], b: (string | undefined)[]): boolean =>
+  a.length === b.length && a.every((key, index) => key === undefined || (b[index] ?? key) === key);
+
 export class Lines {
   /** Without the header and the totals. */
   readonly count: number;
@@ -64,6 +68,26 @@ export class Lines {
       (sum, {first, count}) => sum + Math.max(0, Math.min(count, line - first)),
       0,
     );
+  }
+
+  /** Counts the rows of the list in these two lines and between them. */
+  countRows(top: number, bottom: number): number {
+    return this.countRowsAbove(bottom + 1) - this.countRowsAbove(top);
+  }
+
+  /** Returns the keys of up to `count` rows from this line on.  One that is not loaded has none. */
+  listKeys(top: number, count: number): (string | undefined)[] {
+    const keys: (string | undefined)[] = [];
+    for (const section of this.sections) {
+      const end = section.first + section.count;
+      for (let line = Math.max(top, section.first); line < end && keys.length < count; ++line)
+        keys.push(this.#lines.get(line)?.row?.key);
+    }
+    return keys;
+  }
+
+  findRecord(key: string): number | undefined {
+    return this.find(`record ${key}`);
   }
 
   /** Two chunks can have the same record for a moment, if the list changed between them. */

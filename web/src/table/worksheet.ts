@@ -6,9 +6,11 @@ import type {TitledRow} from "../records/columns";
 import type {Member} from "../registers/members";
 import {unlessOffline, waitUntil} from "../state/changes";
 import {walletId} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_grid";
 import {Cursor, type Position} from "./cursor";
 import {type Edits, editsOf} from "./edits";
-import {type Line, Lines} from "./lines";
+import {type Line, Lines, haveSameKeys} from "./lines";
 import {Rows} from "./rows";
 import type {GridRange, ShownList} from "./shown_list";
 import {listTotalKinds} from "./totals";
@@ -68,10 +70,11 @@ export class Worksheet {
 
   get range(): GridRange {
     const {top} = this.cursor.area;
+    const seen = this.lines.value;
     return {
       list: this.list,
-      ...this.cursor.measure(this.lines.value),
-      readRows: (count) => this.#readRows(top, count),
+      ...this.cursor.measure(seen),
+      readRows: (count) => this.#readRows(seen, top, count),
     };
   }
 
@@ -102,10 +105,14 @@ export class Worksheet {
     this.ticked.value = ticked;
   }
 
-  async #readRows(top: number, count: number): Promise<TitledRow[]> {
-    const {id} = this.lines.value.at(top);
+  /** The list can change while earlier work is saved.  `seen` is what the user has acted on. */
+  async #readRows(seen: Lines, top: number, count: number): Promise<TitledRow[]> {
+    const keys = seen.listKeys(top, count);
     await this.settle();
-    return this.rows.read(this.lines.value.find(id) ?? top, count);
+    const rows = await this.rows.read(this.lines.value.find(seen.at(top).id) ?? top, keys.length);
+    const found = rows.map(({key}) => key);
+    if (!haveSameKeys(keys, found)) throw new Error(t.grid.rowsMoved);
+    return rows;
   }
 }
 

@@ -32,6 +32,8 @@ const texts: GridTexts = {
 
     selectedCells: (rows, columns) =>
       `${rows} × ${columns} Zellen sind markiert. Strg+D kopiert die oberste Zeile nach unten.`,
+    rowsMoved:
+      "Die Zeilen der Tabelle haben sich inzwischen geändert. Markieren Sie die Zellen erneut.",
     clear: "Zellen leeren",
     fillDown: "Nach unten ausfüllen",
     selectMatches: "Alle Treffer auswählen",

@@ -35,6 +35,7 @@ const texts = {
 
     selectedCells: (rows: number, columns: number): string =>
       `${rows} × ${columns} cells are selected. Ctrl+D copies the top row down.`,
+    rowsMoved: "The rows of the table have changed meanwhile. Select the cells again.",
     clear: "Empty the cells",
     fillDown: "Fill down",
     selectMatches: "Select all that match",
