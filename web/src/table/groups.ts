@@ -9,6 +9,7 @@ import {t} from "../texts";
 import "../texts/en_grid";
 import {writeToday} from "../texts/format";
 import {compareTexts} from "../texts/unicode";
+import {findMidnights, findOffsetOn, regroupLocally} from "./periods";
 import type {ShownList} from "./shown_list";
 
 type Period = "month" | "year";
@@ -41,13 +42,13 @@ export const listGroupings = (members: Member[]): Grouping[] =>
       {member, name: member.name, label: member.label},
     ]);
 
-/** A month of a time is that in the reader's zone. */
 const findOffset = (): number => -new Date().getTimezoneOffset() || 0;
 
 export const readTotals = (
   {collection, options, totals}: ShownList,
   group?: string,
   signal?: AbortSignal,
+  offset = findOffset(),
 ): Promise<Totals> =>
   client.totals(collection, {
     ...options,
@@ -56,7 +57,7 @@ export const readTotals = (
     signal,
     private: mayRead(collection),
     today: options.view && writeToday(),
-    utc_offset: findOffset(),
+    utc_offset: offset,
   });
 
 function labelGroup({member, period}: Grouping, value: unknown, titles: Titles): string {
@@ -70,18 +71,18 @@ function labelGroup({member, period}: Grouping, value: unknown, titles: Titles):
 }
 
 /** Returns the last day or second before a month or a year, and the first one after it. */
-function findBounds({member, period}: Grouping, value: string): object {
+function findBounds({member}: Grouping, value: string): object {
   const isTime = member.schema.format === "instant";
-  const begin = new Date(period === "month" ? `${value}-01` : `${value}-01-01`);
-  const end = new Date(begin);
-  end.setUTCMonth(end.getUTCMonth() + (period === "month" ? 1 : 12));
+  const [begin, end] = findMidnights(value).map(
+    (day) => day.getTime() - (isTime ? findOffsetOn(day) * 60_000 : 0),
+  );
   function write(time: number): string | undefined {
-    const text = new Date(time - (isTime ? findOffset() * 60_000 : 0)).toJSON();
+    const text = new Date(time).toJSON();
     if (!/^(?!0000)\d{4}-/.test(text)) return undefined; // No value lies beyond such a bound.
     return isTime ? `${text.slice(0, 19)}Z` : text.slice(0, 10);
   }
   // The user's filter can have `ge` and `le`.
-  const bounds = {gt: write(begin.getTime() - 1000), lt: write(end.getTime())};
+  const bounds = {gt: write(begin - 1000), lt: write(end)};
   return Object.fromEntries(Object.entries(bounds).filter(([, bound]) => bound));
 }
 
@@ -106,7 +107,18 @@ export async function readGroups(
   signal?: AbortSignal,
 ): Promise<Omit<Totals, "groups"> & {groups: Group[]}> {
   const by = listGroupings(list.members).find(({name}) => name === list.group)!;
-  const {groups = [], ...totals} = await readTotals(list, list.group, signal);
+  const {groups: counted = [], ...totals} = await readTotals(list, list.group, signal);
+  const readAll = async (offset: number): Promise<GroupTotals[]> =>
+    (await readTotals(list, list.group, signal, offset)).groups ?? [];
+  async function readOne(value: string): Promise<GroupTotals> {
+    const options = {...list.options, where: whereOfGroup(list, by, value)};
+    const {count, members} = await readTotals({...list, options}, undefined, signal);
+    return {value, count, members};
+  }
+  const groups =
+    by.period && by.member.schema.format === "instant"
+      ? await regroupLocally(counted, findOffset(), {readAll, readOne})
+      : counted;
   const titles = await readTitles(
     [by.member],
     groups.map(({value}) => ({[by.member.name]: value})),
