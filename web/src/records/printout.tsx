@@ -26,6 +26,8 @@ type Props<V> = {
   /** Together, they have all rows. */
   groups?: PrintedGroup<V>[];
   totals?: Children[];
+  /** The browser has opened its dialog already. */
+  isPrinting?: boolean;
 };
 
 const Line = <V,>(props: {columns: Column<V>[]; cells: Children[]; class?: string}): VNode => (
@@ -39,7 +41,7 @@ const Line = <V,>(props: {columns: Column<V>[]; cells: Children[]; class?: strin
 );
 
 /** Opens the browser's dialog when it appears.  No screen shows it. */
-export function Printout<V>({rows, columns, caption, groups, totals}: Props<V>): VNode {
+export function Printout<V>({rows, columns, caption, groups, totals, isPrinting}: Props<V>): VNode {
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const {dataset} = element.current!;
@@ -47,7 +49,7 @@ export function Printout<V>({rows, columns, caption, groups, totals}: Props<V>):
     const width = element.current!.querySelector("table")!.offsetWidth;
     dataset.layout =
       width <= PORTRAIT_PIXELS ? "portrait" : width <= LANDSCAPE_PIXELS ? "landscape" : "blocks";
-    print();
+    if (!isPrinting) print();
   }, [rows]);
   const showRows = (some: Row<V>[]): VNode[] =>
     some.map((row) => <Line columns={columns} cells={columns.map(({cell}) => cell(row))} />);

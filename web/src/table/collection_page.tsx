@@ -37,6 +37,7 @@ import {BulkBar} from "./bulk_bar";
 import {Grid} from "./grid";
 import {listGroupings, readTotals} from "./groups";
 import {readView, useView} from "./list_address";
+import {usePrintMenu} from "./list_output";
 import {PasteStatus} from "./paste";
 import {SaveViewSheet} from "./save_view";
 import {type ShownList, printout} from "./shown_list";
@@ -271,6 +272,7 @@ export function CollectionPage(given: Props): VNode {
     error: {value: error},
   } = sheet.rows;
   useLayoutEffect(() => (printout.value = undefined), [loaded?.list, loaded?.height]);
+  usePrintMenu(sheet, totals.isLoading ? undefined : totals.data?.members);
   const {text, isForOwners} = describeCollection(collection);
   const saveView = (): void =>
     showDialog(<SaveViewSheet {...{list, chosen, own}} onSaved={() => setView(id, undefined)} />);

@@ -2,6 +2,7 @@
 // The buttons that work on all matches of a list.  Print and export have what the screen shows.
 import type {MemberTotals, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
+import {useLayoutEffect} from "preact/hooks";
 import {findUpdate} from "../forms/revisions";
 import {DeletedSheet} from "../records/deleted";
 import {nameGenerated} from "../records/actions";
@@ -19,9 +20,10 @@ import {Button} from "../ui/basics";
 import {showDialog} from "../widgets/sheet";
 import {listFileMembers} from "./folder_plan";
 import {FolderSheet, useFolderDrop} from "./folder_sheet";
-import {readGroups, readTotals} from "./groups";
+import {type Group, readGroups, readTotals} from "./groups";
 import {type ShownList, printout} from "./shown_list";
 import {Total} from "./totals";
+import type {Worksheet} from "./worksheet";
 
 /** The keys of ticked rows must fit into the address of a request for totals. */
 const TICKED_WITH_TOTALS_MAX = 200;
@@ -66,29 +68,31 @@ const showTotals = (
       ),
   );
 
+const showGroup = (list: ShownList, group: Group, rows: Row<unknown>[]): PrintedGroup<unknown> => ({
+  rows,
+  totals: showTotals(list, group.members),
+  label: (
+    <>
+      <bdi>{showDirections(group.label)}</bdi> · {t.register.records(group.count)}
+    </>
+  ),
+});
+
 /** The node says which rows a group has, so paper and screen agree. */
 async function groupRows(list: ShownList, rows: Row<unknown>[]): Promise<PrintedGroup<unknown>[]> {
   const printed: PrintedGroup<unknown>[] = [];
-  for (const {label, where, members} of (await readGroups(list)).groups) {
+  for (const group of (await readGroups(list)).groups) {
     const keys = new Set(
       // oxlint-disable-next-line no-await-in-loop -- a browser has only six connections to a node
       await client.keys(list.collection, {
         ...list.options,
-        where,
+        where: group.where,
         private: mayRead(list.collection),
         today: list.options.view && writeToday(),
       }),
     );
     const own = rows.filter(({key}) => keys.has(key));
-    printed.push({
-      rows: own,
-      totals: showTotals(list, members),
-      label: (
-        <>
-          <bdi>{showDirections(label)}</bdi> · {t.register.records(own.length)}
-        </>
-      ),
-    });
+    printed.push(showGroup(list, group, own));
   }
   return printed;
 }
@@ -119,6 +123,38 @@ async function printList(whole: ShownList): Promise<void> {
       totals={totals && showTotals(list, totals.members)}
     />
   );
+}
+
+function showLoadedRows(sheet: Worksheet, totals?: Record<string, MemberTotals>): VNode {
+  const {total, groups} = sheet.rows.loaded.value!;
+  const lines = sheet.lines.value;
+  const parts = lines.sections.map(({first, count}) =>
+    Array.from({length: count}, (_, index) => lines.at(first + index).row ?? []).flat(),
+  );
+  const rows = parts.flat();
+  return (
+    <Printout
+      isPrinting
+      rows={rows}
+      columns={sheet.list.columns}
+      groups={groups?.map((group, index) => showGroup(sheet.list, group, parts[index]))}
+      caption={rows.length < total ? t.register.onlyOnePage : undefined}
+      totals={totals && showTotals(sheet.list, totals)}
+    />
+  );
+}
+
+/** The browser's own menu waits for no request, so it prints the rows that are loaded. */
+export function usePrintMenu(sheet: Worksheet, totals?: Record<string, MemberTotals>): void {
+  useLayoutEffect(() => {
+    function prepare(): void {
+      if (printout.value || !sheet.rows.loaded.value) return;
+      printout.value = showLoadedRows(sheet, totals);
+      addEventListener("afterprint", () => (printout.value = undefined), {once: true});
+    }
+    addEventListener("beforeprint", prepare);
+    return () => removeEventListener("beforeprint", prepare);
+  }, [sheet, totals]);
 }
 
 export function ListOutput({list}: {list: ShownList}): VNode {
