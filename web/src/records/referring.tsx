@@ -3,6 +3,7 @@
 import type {Collection, RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import {openCall} from "../forms/call";
+import {makeCellDraft} from "../forms/cells";
 import {type Member, listMembers, withInnerReferences} from "../registers/members";
 import {listCollections} from "../state/collections";
 import {describeAction} from "../state/descriptions";
@@ -35,6 +36,8 @@ function fillIn(members: Member[], [name, ...rest]: string[], id: string): objec
 function AddButton({members, member, id}: ListProps): VNode | null {
   const create = listAdding(member.scope.name).find((one) => describeAction(one.name)?.verb);
   if (!create || !mayCall(create.name)) return null;
+  // The new record would not be in this list if only an action can set the reference.
+  if (!makeCellDraft(create, member.path[0])) return null;
   const record = fillIn(members, member.path, id);
   return (
     <Button icon="plus" onClick={() => openCall(create.name, {record})}>
