@@ -102,7 +102,7 @@ def check_removal() -> None:
     assert "photo" not in record and record["scans"] == before["scans"][1:]
     page.click("Erase private values")
     page.click("Erase")
-    page.see("Report deleted", ".facts")
+    page.see("Report erased", ".facts")
     page.see_no("page.pdf", ".facts")
 
 

@@ -187,8 +187,8 @@ def check_data_of_one_person():
     page.click("Erase grade: Torts LAW/17")
     page.check_accessibility("erase")
     page.click("Erase the data")
-    page.see("Name deleted Department Law Deleted, but in the history until")
-    page.see("Name and grades deleted")
+    page.see("Name erased Department Law Deleted, but in the history until")
+    page.see("Name and grades erased")
     page.check_accessibility("erased")
     assert [key for key, one in node.records("grades").items() if not one["grade"]] == ["17/17"]
     assert stored("certificates", certificate)["state"] == "withdrawn"

@@ -320,7 +320,7 @@ def check_erasure() -> None:
     page.go("#records/instruments/A2")
     page.click("Erase private values")
     confirm("Erase")
-    page.see("Customer deleted", ".facts")
+    page.see("Customer erased", ".facts")
 
 
 def check_changed_register() -> None:

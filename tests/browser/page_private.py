@@ -51,10 +51,10 @@ correction = student(1, "Ada Lovelace").replace("register_", "update_")
 node.cli("submit", "--final", f'[{correction},{{"action":"erase_student","student":"S002"}}]')
 tab.see("Ada Lovelace", ".history ins")
 tab.see("deleted", ".history del .sealed")
-wait_for_names("Ada Lovelace", "(deleted)", IMAGE)
+wait_for_names("Ada Lovelace", "(erased)", IMAGE)
 
 tab.sign_out()
-wait_for_names("(hidden)", "(deleted)", "(hidden)")
+wait_for_names("(hidden)", "(erased)", "(hidden)")
 tab.visit("#records/students/S001")
 assert "Ada " not in tab.run("document.body.textContent")
 

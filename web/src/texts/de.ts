@@ -160,6 +160,7 @@ const texts: Texts = {
   private: {
     hidden: "verborgen",
     deleted: "gelöscht",
+    erased: "gelöscht",
     notDelivered: (by) => `von ${by} noch nicht geliefert`,
     hiddenTitle: (collection) => `${collection}: Private Werte sind für Sie verborgen.`,
     askAdmin: (admins) => `Um sie zu lesen, fragen Sie einen Admin: ${admins}.`,

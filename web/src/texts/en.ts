@@ -119,6 +119,7 @@ const texts = {
   private: {
     hidden: "hidden",
     deleted: "deleted",
+    erased: "erased",
     notDelivered: (by: string) => `not delivered by ${by} yet`,
     hiddenTitle: (collection: string) => `${collection}: private values are hidden from you.`,
     askAdmin: (admins: string) => `To read them, ask an admin: ${admins}.`,

@@ -49,7 +49,7 @@ export function Value({value, isPrivate}: {value: unknown; isPrivate?: boolean})
     return <bdi title={member?.id}>{showDirections(member?.name ?? String(value))}</bdi>;
   }
   const isList = Array.isArray(value);
-  if (isList && isPrivate && !value.length) return <span class="sealed">{t.private.deleted}</span>;
+  if (isList && isPrivate && !value.length) return <span class="sealed">{t.private.erased}</span>;
   return <>{Object.entries(value).map(([name, part], index) =>
     <>{index > 0 && ", "}{!isList && `${labelOf(name)}: `}<Value value={part}/></>)}</>;
 }
