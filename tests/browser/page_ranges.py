@@ -20,7 +20,8 @@ subprocess.run([WEB / "node_modules/.bin/esbuild", "--bundle", "--platform=node"
                 "--log-level=warning"], cwd=WEB, check=True, text=True, input="""
 import * as ranges from "./src/table/range_text";
 import {NameIndex} from "./src/table/file_matches";
-const all = {...ranges, find: (texts, name) => new NameIndex(texts, (text) => [text]).find(name)};
+const readRange = (...flavours) => ranges.readRange(...flavours).map((row) => row.map(({text}) => text));
+const all = {...ranges, readRange, find: (texts, name) => new NameIndex(texts, (text) => [text]).find(name)};
 const [name, calls] = JSON.parse(require("fs").readFileSync(0, "utf8"));
 console.log(JSON.stringify(calls.map((values) => all[name](...values))));""")
 

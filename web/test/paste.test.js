@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
+import {writeNumbers} from "../src/table/pasted_numbers";
 import {fillSelection, matchRow} from "../src/table/pasted_rows";
 import {findDecimalMark, readRange, writeHtmlRange, writeRange} from "../src/table/range_text";
 
@@ -15,14 +16,16 @@ const spell = ({name}, record) => String(record?.[name] ?? "");
 
 /** Pastes one row into the first column of the record `below`. */
 function paste(text, below, key = ["id"]) {
-  const cells = readRange(text)[0].map((cell, column) => [MEMBERS[column], cell]);
+  const cells = readRange(text)[0].map((cell, column) => [MEMBERS[column], cell.text]);
   const known = new Map([ANA, BO].map((row) => [row.key, row]));
   const row = matchRow(cells, below, {key, members: MEMBERS, known, spell});
   return {...row, texts: Object.fromEntries(row.texts)};
 }
 
 const fill = (text, rowCount, columnCount) =>
-  fillSelection(readRange(text), {rowCount, columnCount}).map((row) => row.join(""));
+  fillSelection(readRange(text), {rowCount, columnCount}).map((row) =>
+    row.map((cell) => cell.text).join(""),
+  );
 
 test("one cell fills the selection", () => {
   assert.deepEqual(fill("a", 2, 3), ["aaa", "aaa"]);
@@ -79,4 +82,54 @@ test("only a range that the grid has copied names its decimal mark", () => {
   const cell = {kind: "number", text: "1,500", value: "1.500"};
   assert.equal(findDecimalMark(writeHtmlRange([[cell]], "comma")), "comma");
   assert.equal(findDecimalMark("<table><tr><td>1,500</td></tr></table>"), undefined);
+});
+
+const writeTable = (...rows) => `<table>${rows.map((row) => `<tr>${row}</tr>`).join("")}</table>`;
+const MONEY = {type: "string", format: "decimal:2"};
+const pasteColumn = (plain, html, schema = MONEY, mark = ".") =>
+  writeNumbers(readRange(plain, html), [{schema}], mark).flat();
+
+test("the HTML says whether a quote mark belongs to the text", () => {
+  const plain = '"spare oar\r\nfender 8"\r\nrope\r\n';
+  const three = writeTable(
+    "<td>&quot;spare\n  oar</td>",
+    "<td>fender 8&#34;</td>",
+    "<td>rope</td>",
+  );
+  assert.deepEqual(pasteColumn(plain, three), ['"spare oar', 'fender 8"', "rope"]);
+  const two = writeTable("<td>spare oar<br>fender 8</td>", "<td>rope</td>");
+  assert.deepEqual(pasteColumn(plain, two), ["spare oar\nfender 8", "rope"]);
+});
+
+for (const [shown, attribute, pasted, schema, mark] of [
+  ["8", 'sdval="7.65"', "7.65"],
+  ["8", 'sdval="7,65"', "7,65", MONEY, ","],
+  ["7.7", 'x:num="7.6500000000000004"', "7.65"],
+  ["8", 'data-sheets-value="{&quot;1&quot;:3,&quot;3&quot;:7.65}"', "7.65"],
+  ["($1,200)", 'sdval="-1200.4"', "-1200.40"],
+  ["71.43", 'sdval="71.4285714285714"', "71.43"],
+  ["1", 'sdval="1.234"', "1.2340"],
+  ["8", 'sdval="7.65"', "7.65", {type: "integer"}],
+  ["007", 'sdval="7"', "007", {type: "string"}],
+  ["25.01.2028", 'sdval="46777"', "25.01.2028"],
+  ["12%", 'sdval="0.12"', "12%"],
+  ["8", 'sdval="1e999"', "8"],
+]) {
+  test(`${shown} with ${attribute} is pasted as ${pasted}`, () => {
+    const html = writeTable(`<td ${attribute}><b>${shown}</b></td>`);
+    assert.deepEqual(pasteColumn(shown, html, schema, mark), [pasted]);
+  });
+}
+
+test("merged cells move no value, and a table of another shape gives none", () => {
+  const html = writeTable('<td rowspan=2 colspan="2">a</td><td>b</td>', '<td sdval="7.6">8</td>');
+  assert.equal(readRange("a\t\tb\n\t\t8", html)[1][2].value, 7.6);
+  assert.deepEqual(pasteColumn("8", writeTable('<td sdval="7.6">8</td>', "<td>8</td>")), ["8"]);
+  assert.deepEqual(pasteColumn("8", writeTable("<td colspan=99999999999>&#99999999;")), ["8"]);
+});
+
+test("a column of numbers drops one currency, but not two", () => {
+  assert.deepEqual(pasteColumn("£18.40\n-£7.00\n3 £\n4"), ["18.40", "-7.00", "3", "4"]);
+  for (const plain of ["£1\n€2", "US$1\nA$2", "1€50", "50¢", "£5k"])
+    assert.deepEqual(pasteColumn(plain), plain.split("\n"));
 });

@@ -2,9 +2,13 @@
 // Takes the events of the clipboard while the grid has the focus and no open field.
 import type {RefObject} from "preact";
 import {useLayoutEffect} from "preact/hooks";
+import {t} from "../texts";
+import {findSign} from "../texts/locale_spelling";
 import {copyRange} from "./copy";
 import type {Editing} from "./editing";
 import {pasteRange} from "./paste";
+import {writeNumbers} from "./pasted_numbers";
+import {readRange} from "./range_text";
 
 export function useClipboard(editing: Editing, scroller: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
@@ -22,7 +26,11 @@ export function useClipboard(editing: Editing, scroller: RefObject<HTMLElement |
         !/[\t\n]/.test(text) &&
         !member?.schema.enum &&
         member?.schema.type !== "boolean";
-      if (isEntry) return void editing.open({text});
+      if (isEntry) {
+        const cells = readRange(text, event.clipboardData!.getData("text/html"));
+        const [[entry]] = writeNumbers(cells, [member], findSign(t.locale, "decimal"));
+        return void editing.open({text: entry});
+      }
       editing.leave();
       if (event.type === "copy") copyRange(sheet.range, event);
       else pasteRange(sheet.range, event.clipboardData!);

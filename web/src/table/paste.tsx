@@ -21,11 +21,13 @@ import {isInTerminal, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_pages";
 import "../texts/en_transfer";
+import {findSign} from "../texts/locale_spelling";
 import {Progress} from "../ui/progress";
 import {openDialog, showDialog} from "../widgets/sheet";
 import {checkSize} from "./copy";
 import {PastePlan} from "./paste_plan";
 import {PastePreview} from "./paste_preview";
+import {writeNumbers} from "./pasted_numbers";
 import {type Records, fillSelection} from "./pasted_rows";
 import {findDecimalMark, readRange} from "./range_text";
 import type {GridRange} from "./shown_list";
@@ -180,13 +182,18 @@ export function pasteRange(range: GridRange, data: DataTransfer): void {
     checkSize(0, plain.length);
     const pasted = readRange(plain, html);
     checkSize(Math.max(pasted.length, pasted.length === 1 ? range.rowCount : 0));
-    const cells = fillSelection(pasted, range);
+    const filled = fillSelection(pasted, range);
     checkSize(
-      cells.length,
-      cells.flat().reduce((sum, cell) => sum + cell.length, 0),
+      filled.length,
+      filled.flat().reduce((sum, {text}) => sum + text.length, 0),
     );
+    // A range that the grid has copied shows its exact numbers.
+    const ownMark = findDecimalMark(html);
+    const columns = ownMark ? [] : range.list.columns.slice(range.column);
+    const members = columns.map(({member}) => member);
+    const cells = writeNumbers(filled, members, findSign(t.locale, "decimal"));
     const keys = (await range.readRows(cells.length)).map(({key}) => key);
-    await pastes.run(() => paste(range, cells, keys, findDecimalMark(html)));
+    await pastes.run(() => paste(range, cells, keys, ownMark));
   }
   if (!plain) return;
   ++openPastes.value;

@@ -15,7 +15,7 @@ import {fold, formatList} from "../texts/format";
 import {escapeFormulas, quoteCell} from "../ui/download";
 import {copyCell} from "./copy";
 import {type Cell, type PasteTarget, type PastedRow, type Records, matchRow} from "./pasted_rows";
-import type {GridRange} from "./shown_list";
+import {type GridRange, type ShownList, findFilterValue} from "./shown_list";
 
 /** The header is row 1 of the file. */
 const FIRST_ROW = 2;
@@ -66,12 +66,10 @@ export class PastePlan {
       this.#notes.add(t.clipboard.otherKeys(this.#label(key)));
 
     const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
+    const isSettable = ({name}: Member): boolean => paths.has(pathOf(name)) && !replaced.has(name);
     this.#computed = [...computed.keys()].filter((name) => this.#isPasted(name));
     const fixed = members.filter(
-      ({name}) =>
-        this.#isPasted(name) &&
-        !computed.has(name) &&
-        (!paths.has(pathOf(name)) || replaced.has(name)),
+      (member) => this.#isPasted(member.name) && !computed.has(member.name) && !isSettable(member),
     );
     const isEmpty = this.isEmpty;
     for (const {texts} of this.#lines) for (const {name} of fixed) texts.delete(name);
@@ -79,6 +77,7 @@ export class PastePlan {
     if (fixed.length > 0)
       this.#notes.add(t.clipboard.readOnly(this.#label(fixed.map(({name}) => name))));
 
+    for (const member of list.members.filter(isSettable)) this.#addFilterValue(list, member);
     const mayAdd = this.#lines.some(({texts, record}) => texts.size > 0 && !record);
     this.called = (mayAdd ? (create ?? update) : (update ?? create))!;
     // The preview gets a cell for each value that a new row lacks.
@@ -154,6 +153,19 @@ export class PastePlan {
       ({column = 0}) =>
         !this.fields[column - 1] || this.#isPasted(this.fields[column - 1].steps[1]),
     );
+  }
+
+  #addFilterValue(list: ShownList, member: Member): void {
+    const {name} = member;
+    const value = findFilterValue(list, member);
+    if (value === undefined) return;
+    const text = escapeFormulas(copyCell(member, {[name]: value}).text);
+    const isKey = describeCollection(list.collection).key.includes(name);
+    for (const {record, texts, ownKey} of this.#lines) {
+      // A key that comes only from filters would make a new row replace a record.
+      if (record || texts.size === 0 || (isKey && ownKey === undefined)) continue;
+      if (!texts.get(name)) texts.set(name, text);
+    }
   }
 
   #isPasted(name: string): boolean {

@@ -25,7 +25,7 @@ export type PasteTarget = {
 };
 
 /** Repeats the cells if they fit into the selection several times, as a single one does. */
-export function fillSelection(cells: string[][], {rowCount, columnCount}: GridRange): string[][] {
+export function fillSelection<C>(cells: C[][], {rowCount, columnCount}: GridRange): C[][] {
   const repeat = <T>(items: T[], size: number): T[] =>
     size > 0 && size % items.length === 0
       ? Array.from({length: size}, (_, index) => items[index % items.length])

@@ -3,13 +3,14 @@
 //
 // Spreadsheet programs do not write CSV there.  Excel puts quotes only around a cell with a tab or
 // a line break, so other quotes belong to the text.  LibreOffice writes no quotes at all, and
-// turns the line breaks of a range into spaces.  Only its HTML still has them.
+// turns the line breaks of a range into spaces.  Only its HTML still has them.  So the texts come
+// from the plain form, and the HTML adds what that form leaves open.
 import {escapeFormulas} from "../ui/download";
+import {type SheetCell, readHtmlTable} from "./html_table";
 
 /** `text` is for people.  A number or a date also has its `value` in the spelling of programs. */
 export type CopiedCell = {text: string; kind: "text" | "number" | "date"; value?: string};
 
-const ENTITIES = new Map(Object.entries({amp: "&", lt: "<", gt: ">", quot: '"', nbsp: "\u00a0"}));
 const DAY_ZERO_MS = Date.UTC(1899, 11, 30),
   DAY_MS = 86_400_000;
 
@@ -24,13 +25,18 @@ function findQuotedEnd(text: string, start: number): number | undefined {
   return end >= 0 && needsQuotes && "\t\n".includes(text.charAt(end + 1)) ? end + 1 : undefined;
 }
 
-function splitQuoted(text: string): string[][] {
+const countLeadingQuotes = (text = ""): number => text.trimStart().search(/[^"]|$/);
+
+function splitQuoted(text: string, table: SheetCell[][]): string[][] {
   const rows: string[][] = [[]];
   const separator = /[\t\n]|$/g;
   for (let start = 0; start <= text.length;) {
-    const quotedEnd = findQuotedEnd(text, start);
     separator.lastIndex = start;
-    const end = quotedEnd ?? separator.exec(text)!.index;
+    const plainEnd = separator.exec(text)!.index;
+    const shown = table[rows.length - 1]?.[rows.at(-1)!.length]?.text;
+    const isLiteral = countLeadingQuotes(text.slice(start, plainEnd)) === countLeadingQuotes(shown);
+    const quotedEnd = isLiteral ? undefined : findQuotedEnd(text, start);
+    const end = quotedEnd ?? plainEnd;
     rows
       .at(-1)!
       .push(
@@ -42,32 +48,32 @@ function splitQuoted(text: string): string[][] {
   return rows;
 }
 
-/** The HTML is only searched.  It never becomes a part of a document. */
-function splitUnquoted(text: string, html: string): string[][] {
-  const cells = html.split(/<td\b/).slice(1);
+function splitUnquoted(text: string, table: SheetCell[][]): string[][] {
+  const cells = table.flat().map((cell) => cell.text);
   if (cells.length === 1) return [[text]];
   const withBreaks = new Map(
-    cells
-      .filter((cell) => cell.includes("<br>"))
-      .map((cell) => {
-        const lines = `<${cell.split("</td>")[0]}`
-          .replaceAll("<br>", "\n")
-          .replace(/<[^<>]*>/g, "")
-          .replace(/&(\w+);/g, (all, name: string) => ENTITIES.get(name) ?? all);
-        return [lines.replaceAll("\n", " "), lines];
-      }),
+    cells.filter((cell) => cell.includes("\n")).map((cell) => [cell.replaceAll("\n", " "), cell]),
   );
   return text
     .split("\n")
     .map((line) => line.split("\t").map((cell) => withBreaks.get(cell) ?? cell));
 }
 
+const removeSpaces = (text: string): string => text.replace(/\s/g, "");
+
 /** Returns at least one cell.  The rows can have different lengths. */
-export function readRange(plain: string, html = ""): string[][] {
-  const text = plain.replace(/\r\n?/g, "\n").replace(/\n$/, "");
-  return /name="generator" content="LibreOffice/.test(html) && html.includes("<td")
-    ? splitUnquoted(text, html)
-    : splitQuoted(text);
+export function readRange(plain: string, html = ""): SheetCell[][] {
+  const whole = plain.replace(/\r\n?/g, "\n").replace(/\n$/, "");
+  const table = readHtmlTable(html, whole.length + 1);
+  const isUnquoted = /name="generator" content="LibreOffice/.test(html) && table.length > 0;
+  const rows = (isUnquoted ? splitUnquoted : splitQuoted)(whole, table);
+  return rows.map((row, line) => {
+    const isAligned = table.length === rows.length && table[line].length === row.length;
+    return row.map((text, column) => {
+      const cell = isAligned && table[line][column];
+      return cell && removeSpaces(cell.text) === removeSpaces(text) ? {...cell, text} : {text};
+    });
+  });
 }
 
 /** Plain text cannot mark a cell as text, so a formula gets the apostrophe of a CSV export. */

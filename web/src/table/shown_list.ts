@@ -28,6 +28,13 @@ export type ShownList = {
   extend: (rows: Row<unknown>[], signal: AbortSignal) => Promise<TitledRow[]>;
 };
 
+/** A new row begins with the value that a filter asks for, so that the list will have it. */
+export function findFilterValue({filters}: ShownList, {name, isList}: Member): unknown {
+  const {oneOf, refers} = filters.find(({member}) => member === name) ?? {};
+  if (isList) return undefined;
+  return oneOf?.length === 1 ? oneOf[0] : refers;
+}
+
 /** The selected cells. */
 export type GridRange = {
   list: ShownList;
