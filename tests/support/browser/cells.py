@@ -78,10 +78,10 @@ class GridPage(Explorer):
         self.wait_until(f"the cell {column!r} of {row!r}", approach)
 
     def enter(self, text: str) -> None:
-        """Replaces the value of the active cell, and leaves its field open.  A reference takes its first match."""
+        """Replaces the value of the active cell, and leaves its field open.  A reference waits for its matches."""
         self.type(text)
         if self.run("document.activeElement.role === 'combobox'"):
-            self.wait("the matches", "!!document.querySelector('.editor .hint').textContent || "
+            self.wait("the matches", "!!document.querySelector('.editor .hint')?.textContent || "
                                      "document.activeElement.ariaExpanded === 'true'")
 
     def edit(self, row: str, cells: dict[str, str]) -> None:
@@ -93,7 +93,7 @@ class GridPage(Explorer):
                 if self.position()[1] < wanted:
                     self.press("Tab")
             self.enter(text)
-        if self.run("document.activeElement.ariaExpanded === 'true'"):
+        if self.each(".editor:has(.hint) [aria-activedescendant]"):
             self.press("Enter")
         self.press("Enter")
 

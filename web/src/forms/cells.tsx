@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// One member of a record, as a cell of a table edits it.  It is the field that a form has.
+// One member of a record, as a cell of a table edits it.
 import type {LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
 import {propertiesOf, propertyOf} from "../registers/properties";
 import {scopeOf} from "../registers/scope";
 import {describeCollection} from "../state/descriptions";
 import type {Control} from "../ui/field";
+import {ChoicePicker} from "./choice_picker";
 import {Draft} from "./draft";
-import {Input} from "./fields";
+import {Input, describeChoice} from "./fields";
 import {withoutRevision} from "./revisions";
 
 /** `called` is a generated `create` or `update`.  Returns nothing if it cannot set the member. */
@@ -42,5 +43,9 @@ export function CellInput({draft, control}: {draft: Draft; control?: Partial<Con
     "aria-invalid": !!draft.error.value,
     ...control,
   };
-  return <Input draft={draft} control={attributes} />;
+  const options =
+    draft.choices?.map((one) => ({key: JSON.stringify(one), title: describeChoice(draft, one)})) ??
+    draft.type.listOptions?.(draft.text.value);
+  if (options) return <ChoicePicker draft={draft} options={options} control={attributes} />;
+  return <Input draft={draft} control={attributes} isInCell />;
 }

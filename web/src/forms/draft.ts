@@ -245,7 +245,10 @@ export class Draft {
   /** Returns a sentence or "", without looking at members and items. */
   findFault() {
     if (this.#isEmpty) return this.mayBeEmpty ? "" : t.forms.missing(this.label);
-    if (this.kind === "choice" || this.kind === "object" || this.attachment) return "";
+    if (this.kind === "object" || this.attachment) return "";
+    if (this.choices)
+      return [...this.choices, this.initial].some((one) => JSON.stringify(one) === this.text.value)
+        ? "" : t.register.chooseFromList(this.label);
     const {value, label, limits} = this;
     if (this.kind === "array") return findLengthFault(this.schema, value, label, limits);
     const fault = this.type.findFault(value, label, limits);

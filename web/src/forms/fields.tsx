@@ -41,13 +41,15 @@ function hintOf(draft: Draft) {
     .filter(Boolean).map((text) => asSentence(String(text))).join(" ");
 }
 
-function describeChoice({scope, path}: Draft, choice: unknown) {
+export function describeChoice({scope, path}: Draft, choice: unknown) {
   if (typeof choice === "boolean") return choice ? t.common.yes : t.common.no;
   return choice && typeof choice === "string" ? labelChoice(scope, path, choice)
     : JSON.stringify(choice);
 }
 
-export function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {control: Control}) {
+type InputProps = Omit<PartProps, "label"> & {control: Control; isInCell?: boolean};
+
+export function Input({draft, control, isFixed, isInCell}: InputProps) {
   const {schema, choices, collection} = draft;
   const value = draft.text.value;
   function onChange(text: string) {
@@ -63,11 +65,12 @@ export function Input({draft, control, isFixed}: Omit<PartProps, "label"> & {con
   </select>;
   const target = targetOf(schema);
   if (target)
-    return <RecordPicker {...{control, value, onChange, isFixed}} collection={target} isCertain/>;
+    return <RecordPicker {...{control, value, onChange, isFixed, isInCell}} collection={target}
+      isCertain/>;
   if (isFixed) return <input {...shared} value={value} readOnly/>;
   if (draft.isText && isWallet(schema)) return <WalletPicker {...{control, value, onChange}}/>;
   if (draft.isText && collection)
-    return <RecordPicker {...{control, value, onChange, collection}}/>;
+    return <RecordPicker {...{control, value, onChange, collection, isInCell}}/>;
   return <draft.type.Input control={shared} label={draft.label} {...{value, onChange}}/>;
 }
 

@@ -14,9 +14,10 @@ import "../texts/en_forms";
 import {labelOf} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import type {Control} from "../ui/field";
+import {isComposing} from "../ui/keyboard";
+import {type Option, findTypedOption} from "./options";
 
 type PickerProps = {control: Control; value: string; onChange: (value: string) => void};
-type Option = {key: string; title: string};
 /** `exact` is the record whose key is the text.  It is null if there is none. */
 type Suggestions = {exact?: Option | null; rows: Option[]};
 
@@ -42,16 +43,19 @@ type RecordPickerProps = PickerProps & {
   collection: string; isFixed?: boolean;
   /** The member is a `ref`.  Its field shows the title of the record, except during a search. */
   isCertain?: boolean;
+  /** A cell is saved without a further look, so its first suggestion is not chosen by default. */
+  isInCell?: boolean;
 };
 
 export function RecordPicker(props: RecordPickerProps) {
-  const {control, value, onChange, collection, isFixed, isCertain = false} = props;
+  const {control, value, onChange, collection, isFixed, isInCell, isCertain = false} = props;
   const {data, isLoading} = useSuggestions(collection, value, isCertain);
   const [isOpen, setOpen] = useState(false);
-  const [position, setPosition] = useState(0);
+  const [position, setPosition] = useState<number>();
   const [chosen, setChosen] = useState<Option>();
-  const rows = isOpen ? data?.rows ?? [] : [];
-  const active = Math.min(position, rows.length - 1);
+  const rows = isOpen && !(isInCell && isLoading) ? data?.rows ?? [] : [];
+  const proposed = isInCell ? findTypedOption(rows, value) : rows[0];
+  const active = Math.min(position ?? rows.findIndex((row) => row === proposed), rows.length - 1);
   const listId = `${control.id}-list`;
   const known = [data?.exact, chosen].find((one) => one?.key === value);
   const showsTitle = isCertain && !!known && !isOpen;
@@ -59,15 +63,18 @@ export function RecordPicker(props: RecordPickerProps) {
     onChange(text);
     setChosen(option);
     setOpen(!option);
-    setPosition(0);
+    setPosition(undefined);
   }
   function onKeyDown(event: KeyboardEvent) {
+    if (isComposing(event)) return;
+    // Without a chosen suggestion, the grid saves the text as a key.  A scanner does not wait.
+    if (isInCell && event.key === "Enter" && active < 0) return setOpen(false);
     // Enter must neither send a half-typed name nor choose from the previous search.
     if (event.key === "Enter" && isOpen && isLoading) return event.preventDefault();
     if (event.key === "ArrowDown" && !value) setOpen(true);
     if (!rows.length) return;
     if (event.key === "ArrowDown") setPosition((active + 1) % rows.length);
-    else if (event.key === "ArrowUp") setPosition((active || rows.length) - 1);
+    else if (event.key === "ArrowUp") setPosition((active > 0 ? active : rows.length) - 1);
     else if (event.key === "Enter") change(rows[active].key, rows[active]);
     else if (event.key === "Escape") setOpen(false);
     else return;
@@ -77,10 +84,11 @@ export function RecordPicker(props: RecordPickerProps) {
   return <div class="picker">
     <input {...control} type="text" role="combobox" value={showsTitle ? known.title : value}
       autocomplete="off" readOnly={isFixed} onClick={() => value || setOpen(true)}
-      spellcheck={false} aria-autocomplete="list" aria-expanded={active >= 0} aria-controls={listId}
+      spellcheck={false} aria-autocomplete="list" aria-expanded={rows.length > 0}
+      aria-controls={listId}
       aria-activedescendant={active >= 0 ? `${listId}-${active}` : undefined} onKeyDown={onKeyDown}
       onInput={(event) => change(event.currentTarget.value)} onBlur={() => setOpen(false)}/>
-    <ul id={listId} role="listbox" aria-label={labelOf(collection)} hidden={active < 0}
+    <ul id={listId} role="listbox" aria-label={labelOf(collection)} hidden={!rows.length}
       onMouseDown={(event) => event.preventDefault()}>
       {rows.map((row, index) => <li id={`${listId}-${index}`} role="option"
         aria-selected={index === active} onClick={() => change(row.key, row)}>

@@ -6,6 +6,7 @@ import {useQuery} from "../state/query";
 import {navigate} from "../state/router";
 import {t} from "../texts";
 import {Button, Empty, Icon} from "../ui/basics";
+import {isComposing, readShortcut} from "../ui/keyboard";
 import {Loaded} from "../widgets/loaded";
 import {Dialog, closeDialog, openDialog, showDialog} from "../widgets/sheet";
 import {NotSearched} from "../widgets/values";
@@ -53,7 +54,7 @@ function SearchDialog() {
   });
   function handleKey(event: KeyboardEvent) {
     const step = {ArrowDown: 1, ArrowUp: -1, Enter: 0}[event.key];
-    if (step === undefined || event.isComposing) return;
+    if (step === undefined || isComposing(event)) return;
     event.preventDefault();
     const count = results.length || 1;
     setState({q, index: (index + step + count) % count, isEntered: event.key === "Enter"});
@@ -91,7 +92,7 @@ export const SearchButton = ({label}: {label: string}) =>
 
 addEventListener("keydown", (event) => {
   const isTyping = document.activeElement?.matches("input:not([type=checkbox]), textarea, select");
-  const isShortcut = event.ctrlKey || event.metaKey ? event.key === "k"
+  const isShortcut = event.ctrlKey || event.metaKey ? readShortcut(event) === "k"
     : event.key === "/" && !isTyping && slashOpensSearch();
   if (!isShortcut || openDialog.value) return;
   event.preventDefault();

@@ -12,6 +12,7 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
 import {Button, Empty, Note} from "../ui/basics";
+import {readShortcut} from "../ui/keyboard";
 import {type Column, Pager, SearchField, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {Sheet, openDialog, showDialog} from "../widgets/sheet";
@@ -48,7 +49,8 @@ export function PrintButton(
   const [start, text] = useTask(t.common.print, run);
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
-      if (event.key !== "p" || !(event.ctrlKey || event.metaKey) || openDialog.value) return;
+      const isCommand = (event.ctrlKey || event.metaKey) && !event.shiftKey;
+      if (!isCommand || readShortcut(event) !== "p" || openDialog.value) return;
       event.preventDefault();
       void start();
     }

@@ -12,6 +12,7 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {Note} from "../ui/basics";
+import {isComposing} from "../ui/keyboard";
 import {Sheet, showDialog} from "../widgets/sheet";
 
 export type Question = {title: string; functions: LedgerFunction[]; warnings: string[]};
@@ -37,7 +38,7 @@ function ConfirmSheet({title, functions, warnings, reason, onAnswer}: SheetProps
     return true;
   }
   function submitAtEnter(event: KeyboardEvent): void {
-    if (event.key !== "Enter" || event.shiftKey || event.isComposing) return;
+    if (event.key !== "Enter" || event.shiftKey || isComposing(event)) return;
     event.preventDefault();
     (event.currentTarget as Element).closest("form")!.requestSubmit();
   }

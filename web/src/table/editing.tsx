@@ -17,6 +17,7 @@ import {type Position, TICKS} from "./cursor";
 import {type EditedCell, RowEdit} from "./edits";
 import {explainColumn, explainValue} from "./read_only";
 import {continueInForm, saveRow, validateRow} from "./save_row";
+import {findFilterValue} from "./shown_list";
 import type {Worksheet} from "./worksheet";
 
 /** `text` and `fault` are what the cell had when its field opened. */
@@ -80,7 +81,8 @@ export class Editing {
     this.editor.value = {
       edit,
       cell,
-      isSelected,
+      isSelected:
+        isSelected || (!!cell.draft.choices && text === undefined && !cell.draft.error.value),
       text: cell.draft.text.value,
       fault: cell.draft.error.value,
     };
@@ -171,19 +173,15 @@ export class Editing {
     );
   }
 
-  /** A new row begins with the values that the filters ask for, so that the list will have it. */
   #startRow(id = this.sheet.line.id): RowEdit {
     const {
       collection,
-      list: {members, filters},
+      list,
       line: {row},
     } = this.sheet;
     if (row) return new RowEdit(id, findUpdate(collection)!, row);
     const edit = new RowEdit(id, findCreate(collection)!);
-    for (const {name, isList} of members) {
-      const {oneOf, refers} = filters.find(({member}) => member === name) ?? {};
-      edit.touch(name, isList ? undefined : oneOf?.length === 1 ? oneOf[0] : refers);
-    }
+    for (const member of list.members) edit.touch(member.name, findFilterValue(list, member));
     return edit;
   }
 

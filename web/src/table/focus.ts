@@ -4,6 +4,7 @@ import type {RefObject} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {openDialog} from "../widgets/sheet";
 import type {Editing} from "./editing";
+import {focusIdleField} from "./input_method";
 import {CONTROLS} from "./keys";
 import {findPosition} from "./mouse";
 
@@ -31,10 +32,13 @@ export function useFocus(editing: Editing, scroller: RefObject<HTMLElement | nul
       (cell?.querySelector<HTMLElement>(".editor :is(input, select, textarea)") ?? cell)?.focus({
         preventScroll: true,
       });
+    if (sheet.place.hasFocus) focusIdleField();
   });
   return {
     onFocusIn(event: FocusEvent): void {
       sheet.place.hasFocus = true;
+      // The Tab key passes the cell on its way out of the grid.
+      setTimeout(focusIdleField);
       // A screen reader can focus any cell.
       if ((event.target as HTMLElement).matches("[data-column][tabindex='-1']"))
         editing.moveTo(findPosition(event)!);

@@ -6,11 +6,13 @@ import {useQuery} from "../state/query";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
+import {readShortcut} from "../ui/keyboard";
 import type {Sorting} from "../ui/table";
 import {useClipboard} from "./clipboard";
 import {Editing} from "./editing";
 import {skipControls, useFocus} from "./focus";
 import {renderBody} from "./grid_body";
+import {isInIdleField} from "./input_method";
 import {handleKey} from "./keys";
 import {HEADER} from "./lines";
 import {makeMouseHandlers} from "./mouse";
@@ -104,12 +106,20 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
   function onKeyDown(event: KeyboardEvent): void {
     if (handleKey(editing, event, viewport.count)) {
       event.preventDefault();
-      if (event.key !== "a") queueMicrotask(show);
+      if (readShortcut(event) !== "a") queueMicrotask(show);
     } else if (event.key === "Tab") {
       // The focus leaves.  Cells that have just loaded must neither catch it nor take it back.
       skipControls(event.currentTarget as HTMLElement);
+      if (isInIdleField(event))
+        (event.target as Element).closest<HTMLElement>("[data-column]")!.focus();
       sheet.place.hasFocus = false;
     }
+  }
+  /** An idle picker must not get the arrow keys. */
+  function onKeyDownCapture(event: KeyboardEvent): void {
+    if (!isInIdleField(event)) return;
+    onKeyDown(event);
+    if (event.defaultPrevented) event.stopPropagation();
   }
   const describe = (number: number): LineProps => ({
     editing,
@@ -132,6 +142,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
           aria-multiselectable="true"
           aria-rowcount={sheet.last.line + 2}
           onKeyDown={onKeyDown}
+          onKeyDownCapture={onKeyDownCapture}
           {...focusHandlers}
           {...makeMouseHandlers(editing)}
         >

@@ -5,8 +5,10 @@ import {stepsOf} from "../records/steps";
 import {linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
+import {isComposing, readShortcut} from "../ui/keyboard";
 import {type Position, TICKS, clampPosition, findTarget} from "./cursor";
 import type {Editing} from "./editing";
+import {isInIdleField} from "./input_method";
 import {clearRange, fillDown, readRange} from "./ranges";
 import {explainColumn} from "./read_only";
 import {setWidth} from "./widths";
@@ -23,7 +25,9 @@ export const hasCommandKey = ({ctrlKey, metaKey, altKey}: KeyboardEvent): boolea
   (ctrlKey || metaKey) && !altKey;
 
 const listControls = (cell: Element): HTMLElement[] =>
-  [...cell.querySelectorAll<HTMLElement>(CONTROLS)].filter((one) => !one.closest("[popover]"));
+  [...cell.querySelectorAll<HTMLElement>(CONTROLS)].filter(
+    (one) => !one.closest("[popover], .editor"),
+  );
 
 function move(editing: Editing, position: Position): void {
   editing.moveTo(clampPosition(position, editing.sheet.last));
@@ -158,7 +162,7 @@ function handleCommand(editing: Editing, key: string): boolean {
 
 function handleCellKey(editing: Editing, event: KeyboardEvent, cell: Element): boolean {
   const {sheet} = editing;
-  if (hasCommandKey(event)) return handleCommand(editing, event.key.toLowerCase());
+  if (hasCommandKey(event)) return handleCommand(editing, readShortcut(event));
   switch (event.key) {
     case "Tab":
       return handleTab(editing, event.shiftKey ? -1 : 1);
@@ -204,14 +208,15 @@ export function handleKey(editing: Editing, event: KeyboardEvent, page: number):
   if (
     !cell ||
     event.defaultPrevented ||
-    event.isComposing ||
+    (target !== cell && isComposing(event)) ||
     target.closest("[popover]") ||
     cell.querySelector(":popover-open")
   )
     return false;
   if (editing.editor.value) return handleEditorKey(editing, event);
-  if (target !== cell && ["Enter", " "].includes(event.key)) return false;
-  if (target !== cell && handleControlKey(event, cell)) return true;
+  const isOnControl = target !== cell && !isInIdleField(event);
+  if (isOnControl && ["Enter", " "].includes(event.key)) return false;
+  if (isOnControl && handleControlKey(event, cell)) return true;
   const {cursor, last, lines} = editing.sheet;
   const growth = event.shiftKey && cell.matches("thead th") && GROWTH_PIXELS.get(event.key);
   if (growth) {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The line of a record, or of a new one, with the user's entries in its cells.
 import type {ComponentChildren as Children, VNode} from "preact";
-import {useLayoutEffect, useRef} from "preact/hooks";
-import {CellInput, isSimple} from "../forms/cells";
+import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
+import {CellInput, isSimple, makeCellDraft} from "../forms/cells";
 import type {Draft} from "../forms/draft";
+import {findCreate, findUpdate} from "../forms/revisions";
 import type {TableColumn, TitledRow} from "../records/columns";
 import {MemberValue} from "../records/member_value";
 import type {Member} from "../registers/members";
@@ -14,6 +15,7 @@ import "../texts/en_grid";
 import {Icon} from "../ui/basics";
 import {TICKS} from "./cursor";
 import type {Editing} from "./editing";
+import {usesInputMethod} from "./input_method";
 import type {Line} from "./lines";
 import {explainValue} from "./read_only";
 import {limitWidth} from "./widths";
@@ -83,16 +85,35 @@ function Entry({member, draft}: {member: Member; draft: Draft}): VNode {
   );
 }
 
-function Editor({draft, isSelected}: {draft: Draft; isSelected: boolean}): VNode {
+function makeIdleDraft({sheet: {collection, line}}: Editing, {name}: Member): Draft {
+  const draft = makeCellDraft((line.row ? findUpdate : findCreate)(collection)!, name)!;
+  draft.text.value = "";
+  return draft;
+}
+
+type EditorProps = {editing: Editing; member: Member; draft?: Draft};
+
+/** Without a draft, the field is idle.  Its first input opens it, and it stays the same element. */
+function Editor({editing, member, draft}: EditorProps): VNode {
   const element = useRef<HTMLDivElement>(null);
+  const shown = useMemo(() => draft ?? makeIdleDraft(editing, member), [draft, member.name]);
+  const fieldKey = useRef("");
+  if (!draft) fieldKey.current = shown.id;
   useLayoutEffect(() => {
+    if (!draft) return;
+    const {isSelected} = editing.editor.value!;
     const field = element.current!.querySelector<HTMLInputElement>("input, select, textarea")!;
+    if (field === document.activeElement && !isSelected) return;
     field.focus({preventScroll: true});
     field.setSelectionRange?.(isSelected ? 0 : field.value.length, field.value.length);
   }, [draft]);
+  function openAtInput(): void {
+    if (!draft && !editing.open({text: shown.text.value})) shown.text.value = "";
+  }
+  const control = {"aria-describedby": `${FAULT_ID} ${HINT_ID}`, tabIndex: draft ? undefined : -1};
   return (
-    <div class="editor" ref={element}>
-      <CellInput draft={draft} control={{"aria-describedby": `${FAULT_ID} ${HINT_ID}`}} />
+    <div class={draft ? "editor" : "editor idle"} ref={element} onInput={openAtInput}>
+      <CellInput key={fieldKey.current} draft={shown} control={control} />
     </div>
   );
 }
@@ -135,7 +156,9 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
       ) : (
         row && renderValue(column, index, row)
       )}
-      {isEdited && <Editor draft={entry.draft} isSelected={editing.editor.value!.isSelected} />}
+      {(isEdited || (isActive && isOpen && usesInputMethod.value)) && (
+        <Editor editing={editing} member={member!} draft={isEdited ? entry.draft : undefined} />
+      )}
       {message && (
         <p id={FAULT_ID} class={fault ? "bubble bad" : "bubble"} role="alert">
           {message}

@@ -20,10 +20,12 @@ import {t} from "../texts";
 import "../texts/en_grid";
 import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
+import {readShortcut} from "../ui/keyboard";
 import {Menu} from "../ui/menu";
 import {openDialog} from "../widgets/sheet";
 import {isOffered} from "./bulk_bar";
 import {listGroupings} from "./groups";
+import {isInIdleField} from "./input_method";
 import {hasCommandKey} from "./keys";
 import {ListOutput} from "./list_output";
 import {openCreation} from "./save_row";
@@ -134,12 +136,13 @@ export function UndoButtons({sheet}: {sheet: Worksheet}): VNode {
     reverse(sheet, direction).catch(reportFailure(t.grid[direction]));
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
-      const key = event.key?.toLowerCase();
+      const key = readShortcut(event);
       if (
         !hasCommandKey(event) ||
         (key !== "z" && key !== "y") ||
         openDialog.value ||
-        (event.target as Element).matches("input:not([type=checkbox]), textarea, select")
+        ((event.target as Element).matches("input:not([type=checkbox]), textarea, select") &&
+          !isInIdleField(event))
       )
         return;
       event.preventDefault();

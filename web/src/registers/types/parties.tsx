@@ -34,9 +34,14 @@ function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
     const {name = id, text = id, detail} = parties.value.get(id) ?? {};
     return text === id && name !== id ? `${name} (${detail})` : name;
   }
+  function listOptions(text: string): {key: string; title: string}[] {
+    const chosen = read(text);
+    return [...parties.value.values()]
+      .filter(({id, isActive}) => isActive || id === chosen)
+      .map((one) => ({key: one.text, title: show(one.id)}));
+  }
   function Input({control, value, onChange}: InputProps): VNode {
     const chosen = parties.value.get(read(value));
-    const offered = [...parties.value.values()].filter((one) => one.isActive || one === chosen);
     return (
       <select
         {...control}
@@ -44,9 +49,9 @@ function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
         onChange={(event) => onChange(event.currentTarget.value)}
       >
         <option value="">{t.forms.choose}</option>
-        {offered.map(({id, text}) => (
-          <option key={id} value={text}>
-            {show(id)}
+        {listOptions(value).map(({key, title}) => (
+          <option key={key} value={key}>
+            {title}
           </option>
         ))}
       </select>
@@ -56,6 +61,7 @@ function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
     read,
     show,
     Input,
+    listOptions,
     condition: "oneOf",
     describeLimits: () => "",
     edit: (id) => parties.value.get(id)?.text ?? id,

@@ -29,6 +29,8 @@ export type ValueType = {
   /** Returns a sentence or "".  `limits` is the result of `describeLimits`. */
   findFault: (value: unknown, label: string, limits: string) => string;
   Input: ComponentType<InputProps>;
+  /** All that a field with this text offers.  A `key` is a text that `read` accepts. */
+  listOptions?: (text: string) => {key: string; title: string}[];
   /** What a filter can ask, apart from whether there is a value. */
   condition?: "range" | "oneOf";
   /** The class of its cells in a table. */

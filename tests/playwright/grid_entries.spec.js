@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+// The grid saves what was typed, picked or pasted, and saves it in the selected records.
+import {writeFile} from "node:fs/promises";
+import {expect} from "@playwright/test";
+import {test} from "./fixtures.js";
+import {findCell} from "./grid.js";
+
+const SOURCE = `contract harbour version 1;
+
+collection boats title "{name}" {
+    key id: string(1..9);
+    name: string(1..40);
+    parent?: ref boats initial none;
+    create by clerk;
+}
+
+collection outings {
+    key no: number;
+    remark?: text;
+    boat?: ref boats;
+    kind?: string("race", "training");
+    start?: time;
+    km?: int;
+    fuel?: decimal(2);
+    create, update, delete by clerk;
+}
+`;
+const BOATS = Object.entries({3: "Heron", 4: "Otter", 34: "Pike", K70: "青葉丸"});
+// In New York, these times are in the last hour of February and in the first one of April.
+const OUTINGS = [
+  {kind: "training", km: 10, start: "2026-03-01T04:20:00Z"},
+  {kind: "training", km: 15, start: "2026-04-01T04:20:00Z"},
+  {kind: "training", km: 20, start: "2026-03-15T12:00:00Z"},
+  {kind: "training", km: 25},
+];
+
+async function addOutings(node) {
+  await writeFile(`${node.folder}/harbour.jot`, SOURCE);
+  await node.cli("contract", "register", "harbour.jot");
+  const actions = [
+    ...BOATS.map(([id, name]) => ({action: "create_boat", record: {id, name}})),
+    ...OUTINGS.map((record) => ({action: "create_outing", record})),
+  ];
+  await node.cli("submit", "--final", JSON.stringify(actions));
+}
+
+const paste = (page, plain, html = "") =>
+  page.evaluate(
+    (flavours) => {
+      const clipboardData = new DataTransfer();
+      for (const [type, text] of Object.entries(flavours))
+        clipboardData.setData(`text/${type}`, text);
+      document.activeElement.dispatchEvent(
+        new ClipboardEvent("paste", {clipboardData, bubbles: true}),
+      );
+    },
+    {plain, html},
+  );
+
+test.use({timezoneId: "America/New_York"});
+
+test("the grid saves what was entered", async ({office, usualRegister: node}) => {
+  const {keyboard} = office;
+  const devtools = await office.context().newCDPSession(office);
+  const field = office.locator(".editor :is(input, textarea)");
+  const cell = (no, heading) => findCell(office, new RegExp(`^${no} `), heading);
+  const select = async (no, heading) => (await cell(no, heading)).click();
+  async function expectSaved(member, values) {
+    const read = async ([no]) => [no, (await node.get(`/v1/state/outings/${no}`))[member]];
+    const wanted = Object.entries(values);
+    await expect.poll(() => Promise.all(wanted.map(read))).toEqual(wanted);
+    await expect(office.locator("[data-entry], .pasting[aria-busy=true]")).toHaveCount(0);
+  }
+  const sendKey = (key) => devtools.send("Input.dispatchKeyEvent", {type: "rawKeyDown", ...key});
+  async function compose(text) {
+    await sendKey({key: "Process", windowsVirtualKeyCode: 229});
+    await devtools.send("Input.imeSetComposition", {text, selectionStart: 1, selectionEnd: 1});
+  }
+  await addOutings(node);
+
+  await test.step("a month follows the offset of its own days", async () => {
+    await office.goto(`${node.url}/#records/outings?sort=key&group=month:start`);
+    await expect(office.locator("tr.group th, tr.record th a")).toHaveText([
+      "February 2026 1",
+      "1",
+      "March 2026 1",
+      "3",
+      "April 2026 1",
+      "2",
+      "Without Start 1",
+      "4",
+    ]);
+  });
+
+  await test.step("a record offers to add only what can refer to it", async () => {
+    await office.goto(`${node.url}/#records/boats/3`);
+    await expect(office.getByRole("button", {name: /^Add /})).toHaveText(["Add outing"]);
+  });
+
+  await test.step("a selection keeps its records", async () => {
+    await office.goto(`${node.url}/#records/outings?sort=key&in.kind=["training"]`);
+    await select(1, "Km");
+    await (await cell(3, "Km")).click({modifiers: ["Shift"]});
+    await node.cli("submit", "--final", "update_outing", "no=3", "kind=race");
+    await expect(office.locator("[aria-selected=true]")).toHaveText(["10", "15"]);
+    await keyboard.press("Control+d");
+    await expectSaved("km", {2: 10, 3: 20, 4: 25});
+  });
+
+  await test.step("a Greek keyboard can undo", async () => {
+    await sendKey({key: "ζ", code: "KeyZ", modifiers: 2});
+    await expectSaved("km", {2: 15});
+  });
+
+  await test.step("a text that is no choice is refused", async () => {
+    await select(1, "Kind");
+    await keyboard.type("repair\n");
+    await expect(office.locator(".bubble")).toHaveText("Kind: choose one from the list.");
+    await expect(field).toHaveValue("repair");
+    await keyboard.press("ArrowDown");
+    await expect(field).toHaveValue("race");
+    await office.getByRole("option", {name: "training"}).click();
+    await keyboard.press("Enter");
+    await expectSaved("revision", {1: 1});
+  });
+
+  await test.step("a scanner fills one row with each code", async () => {
+    await select(1, "Boat");
+    await keyboard.type("3\n4\n");
+    await expectSaved("boat", {1: "3", 2: "4"});
+  });
+
+  await test.step("a part of a key does not pick a record", async () => {
+    await keyboard.type("K7");
+    await expect(office.getByRole("option")).toHaveCount(1);
+    await keyboard.press("Enter");
+    await expect(office.locator(".pages")).toContainText("choose a record from the list");
+    await select(4, "Boat");
+    await keyboard.press("Escape");
+  });
+
+  await test.step("pasted numbers lose their currency and their rounding", async () => {
+    await select(1, "Fuel");
+    await paste(office, "£18.40\n£7.00\n");
+    await expectSaved("fuel", {1: "18.40", 2: "7.00"});
+    await paste(office, "8\n", '<table><tr><td sdval="7.65">8</td></tr></table>');
+    await expectSaved("fuel", {1: "7.65"});
+  });
+
+  await test.step("pasted new rows get the value of the filter", async () => {
+    await office.locator("tr.new [data-column='1']").click();
+    await paste(office, "dawn\ndusk\n");
+    await expectSaved("kind", {5: "training", 6: "training"});
+    await expect(await cell(6, "Remark")).toHaveText("dusk");
+  });
+
+  await test.step("the Enter that ends a composition picks nothing", async () => {
+    await select(4, "Boat");
+    await compose("青");
+    await expect(office.getByRole("option")).toHaveCount(1);
+    await sendKey({key: "Enter", windowsVirtualKeyCode: 229});
+    await keyboard.insertText("青");
+    await expect(field).toHaveValue("青");
+    await keyboard.press("Escape");
+    await keyboard.press("Escape");
+    await expect(field).toHaveValue("");
+  });
+
+  await test.step("an input method has a field before its first key", async () => {
+    await select(1, "Remark");
+    await expect(field).toBeFocused();
+    await compose("ㅂ");
+    await compose("바");
+    await keyboard.insertText("박");
+    await compose("ㅈ");
+    await keyboard.insertText("지원");
+    await keyboard.type("\nwindy\n");
+    await expectSaved("remark", {1: "박지원", 2: "windy"});
+  });
+
+  await test.step("that field leaves the other keys to the grid", async () => {
+    await keyboard.press("Control+z");
+    await expectSaved("remark", {2: undefined});
+    await select(1, "Kind");
+    await expect(field).toBeFocused();
+    await keyboard.press("ArrowDown");
+    await expect((await cell(2, "Kind")).getByRole("combobox")).toBeFocused();
+    await keyboard.type("ra\n");
+    await expectSaved("kind", {1: "training", 2: "race"});
+    await select(1, "Fuel");
+    await expect(field).toBeFocused();
+    await keyboard.press("Control+c");
+    await expect.poll(() => office.evaluate(() => navigator.clipboard.readText())).toBe("7.65\n");
+    await keyboard.press("Tab");
+    await expect(office.locator("[role=grid] :focus")).toHaveCount(0);
+  });
+
+  await test.step("the browser's menu prints whole words", async () => {
+    await office.goto(`${node.url}/#records/members`);
+    await expect(await findCell(office, "M001", "Street")).toHaveText("1 Harbour Road");
+    await office.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await office.emulateMedia({media: "print"});
+    await expect(office.getByRole("grid")).toBeHidden();
+    const printout = office.locator(".printout[data-layout]");
+    await expect(printout).toContainText(/only a part of the table.*1 Harbour Road/);
+    await office.evaluate(() => dispatchEvent(new Event("afterprint")));
+    await expect(printout).toHaveCount(0);
+  });
+});
