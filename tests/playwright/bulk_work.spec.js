@@ -163,14 +163,18 @@ test("bulk work explains its refusals, and waits for a full disk", async ({
   const dialog = office.getByRole("dialog");
 
   await test.step("cancelled work is no refusal", async () => {
-    const check = new Promise((resolve) => void office.route("**/v1/dry-run", resolve, {times: 1}));
     await startCorrection(office, "City", "Oslo");
     await dialog.getByLabel("Reason").fill("A mistake");
+    // The grid makes dry runs too, so all of them wait.
+    const held = [];
+    let isHolding = true;
+    await office.route("**/v1/dry-run", (one) => (isHolding ? held.push(one) : one.continue()));
     await dialog.getByRole("button", {name: /^Save/}).click();
-    const route = await check;
+    await expect.poll(() => held.length).toBeGreaterThan(0);
     await click(dialog, "Cancel");
-    await expect(dialog).toBeHidden();
-    await route.continue();
+    await expect(dialog.getByLabel("Reason")).toBeHidden();
+    isHolding = false;
+    await Promise.all(held.map((one) => one.continue()));
     await expect(dialog).toContainText("Done for 0 of 199 records. You have stopped the work");
     await office.keyboard.press("Escape");
   });
