@@ -154,6 +154,8 @@ TEST_F(UsualTable, says_once_what_it_waits_for_if_the_disk_fills_after_the_last_
     const auto freed = node.clock().steady_now() + std::chrono::seconds{5};
     WatchedTransport transport{clerk, [&](const std::string& target, http::HttpReply& reply) {
                                    if (node.clock().steady_now() > freed) return;
+                                   if (target.starts_with("/v1/applied"))
+                                       reply.body = R"({"transactions":[]})";
                                    if (target == "/v1/status")
                                        reply.body = R"({"cannot_save":{"cause":"disk"}})";
                                    if (target.starts_with("/v1/transactions/"))
