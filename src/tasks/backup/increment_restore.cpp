@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/increment_restore.hpp"
-#include "store/data_format.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -302,7 +302,9 @@ std::string write_entries(std::span<const std::pair<base::Hash, std::string>> en
         if (is_value(entry)) {
             auto decoder = open_entry(entry);
             decoder.take_view();
-            digests[{entry.data(), decoder.rest.data()}].push_back(decoder.rest);
+            const auto before =
+                std::string_view{entry}.substr(0, entry.size() - decoder.rest.size());
+            digests[before].push_back(decoder.rest);
         } else {
             encoder.put_text(entry);
             encoder.put_hash(key);
