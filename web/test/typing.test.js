@@ -16,6 +16,12 @@ test("a text means the option with that title, or the only one that begins so", 
   ]);
 });
 
+test("a name finds the record whose title begins with its key", () => {
+  const record = {key: "P15", title: "P15 Tom Lind"};
+  assert.equal(findTypedOption([record], "Tom Lind"), record);
+  assert.equal(findTypedOption([record], "P1"), undefined);
+});
+
 test("any other text means no option", () => {
   for (const text of ["repair", "ra", "day", "A1", "1", "B-", ""])
     assert.equal(find(text), undefined, text);
