@@ -87,6 +87,8 @@ jot_compile_for_tests(random_lives)
 target_link_libraries(random_lives PRIVATE lives jot_allocator fmt::fmt)
 math(EXPR seeds "60 * ${JOT_SEED_FACTOR}")
 jot_check(random_lives random_lives 1 ${seeds})
+math(EXPR seeds "3 * ${JOT_SEED_FACTOR}")
+jot_check(two_worlds random_lives 1 ${seeds} --two-worlds --whole)
 
 # Strangers attack members.  Seeds take the 13 attacks in turn.
 math(EXPR seeds "13 * ${JOT_SEED_FACTOR}")
@@ -94,7 +96,8 @@ jot_check(sim_attacks jotchain-sim --attack all --seeds ${seeds})
 jot_check(sim_attacks_version_1 jotchain-sim --attack all --seeds 13 --protocol-version 1)
 math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
 set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
-    sim_scenarios_version_1 sim_short sim_attacks random_lives PROPERTIES LABELS simulation TIMEOUT ${seconds})
+    sim_scenarios_version_1 sim_short sim_attacks random_lives two_worlds
+    PROPERTIES LABELS simulation TIMEOUT ${seconds})
 set_tests_properties(sim_attacks_version_1 PROPERTIES LABELS long)
 
 # Programs that the scripts below start.

@@ -1,6 +1,6 @@
 jot_module(templates PURE USES base)
 jot_module(lang PURE USES base oisc contract)
-jot_module(registers PURE USES base contract ledger lang)
+jot_module(registers PURE USES base contract ledger lang text)
 jot_module(statements PURE HOT USES base archive sheets contract ledger lang registers)
 jot_module(workbench PURE USES base contract registers lang)
 

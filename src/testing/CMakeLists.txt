@@ -7,6 +7,8 @@ endif()
 jot_module(test_node TESTING
     USES base testnet tables statement_files read_model private_data os node log lang jose http engine disk design csv
         client chain archive api
+    TESTS_USE contract
     LINKS source_tree GTest::gtest)
 jot_module(lives TESTING
-    USES base client design os registers sheets sim statement_files statements tables test_node testnet)
+    USES base client design os registers sheets sim statement_files statements tables test_node testnet contract
+        archive api read_model)

@@ -54,7 +54,7 @@ spreadsheet.write_text(read_block("csv"))
 node = Setup("workshop", "--no-open", *setup[1:])
 page = Page(Browser("--hide-scrollbars"), node, node.address)
 page.fill(named("Name of the network"), "Berg Workshop")
-page.click(named("Nothing yet"))
+page.click(named("Your own spreadsheet"))
 for label, text in ("Your name", "Ada Berg"), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
     page.fill(label, text)
 wallet = page.download(named("Make it and save the file"))

@@ -292,7 +292,7 @@ def work_without_names():
     assert ["C001", "S001", "", ""] in read_csv(page.download("Export"))
     page.go("#students")
     page.fill("Search", "jensen")
-    page.see("Nothing found Names and other private values that are hidden from you were not searched.")
+    page.see("Nothing found The values that are hidden from you were not searched.")
     page.click("Clear the search")
     press("/")
     page.fill("Search everything", "certificate")

@@ -168,12 +168,11 @@ def check_values_without_a_copy():
     ivo.go("#courses/C1/grades")
     ivo.fill("Grade of", "B")
     ivo.click("Save")
-    ivo.see("Saved, no second copy yet", "tbody")
-    ivo.click("Close", within="disk fails")
-    ivo.see_no("disk fails")
-    ivo.go("#home")
-    ivo.see("Recent activity")
-    assert "disk fails" not in ivo.text()
+    wait_for("the value without a copy", lambda: ivo.node.status()["private"]["only_here"])
+    ivo.wait("the page to have no unsaved grade", "!document.querySelector('.bulk')")
+    ivo.go("#changes")
+    ivo.wait("the end of the change", "document.querySelector('.feed .state')?.dataset.state === 'final'")
+    assert "second copy" not in ivo.text(), "a clerk can do nothing about it"
 
 
 ivo.sign_in(IVO)

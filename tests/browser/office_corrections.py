@@ -27,15 +27,14 @@ def enter_grade(address, grade):
     page.see("Saved, no second copy yet", "tbody")
 
 
-# Each user who signs in sees that values have no copy, even without a role and without a change of their own.
-page.see("Recent activity")
+# An admin sees that values have no copy, even without a change of their own.
+page.see("Recent changes")
 assert RISK not in page.text()
-page.sign_in(WEN)
+page.sign_in(ANNA)
 page.see("2 private values have " + RISK, "main > [role=status]")
 page.check_accessibility("no_copy")
 
 # The old contract.
-page.sign_in(ANNA)
 page.go("#home")
 page.click("Look", "needs an upgrade")
 page.see("An admin corrects this with `jotchain contract upgrade`.")

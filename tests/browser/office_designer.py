@@ -1,5 +1,6 @@
 """An admin makes a register of a workbook, and a clerk of another organisation corrects it, without a source or a
 shell.  Then the register changes, and a second one waits for another admin."""
+from browser.designer import choose_in_heading
 from browser.devtools import Browser
 from browser.office import ANNA, INES, IVO, OFFICES, Page
 from harness import FOLDER, Node, wait_for, wait_for_peers
@@ -74,6 +75,9 @@ def correct(collection: str, key: str, label: str, text: str) -> None:
 def filter_and_correct() -> None:
     clerk.click("Calibrations")
     clerk.see("1–6 of 6", "main")
+    clerk.click("Options: Deviation")
+    clerk.wait_until("the menu of a clerk", lambda: clerk.text(":popover-open") == "Hide the column")
+    assert not clerk.run("!!document.querySelector('.new-column')")
     clerk.click("Filter")
     clerk.fill("Column", "Valid until")
     clerk.fill("To", "2027-12-31")
@@ -102,28 +106,32 @@ def approve(*texts: str) -> None:
     second_admin.see("The admins have approved this.")
 
 
-def change_register() -> None:
-    admin.go("#records/instruments")
-    admin.click("Change the register")
-    admin.fill("Name: Maker", "Customer")
-    admin.see("Another column is called Customer.")
-    admin.fill("Name: Maker", "Manufacturer")
-    admin.click("Add a column: Instruments")
-    admin.fill("Name of the column", "Location")
-    admin.click("Public", "New column")
-    admin.fill("Value in old records", "Unknown room")
-    admin.see("Unknown room", ".sentences")
-    admin.see("manufacturer", ".sentences")
-    admin.see("Programs that change with it", "summary")
-    admin.see_no("The program of", "ul.sentences[aria-live]")
+def propose(sentence: str) -> None:
+    admin.see(sentence, ".sentences")
+    assert "program" not in admin.text("ul.sentences[aria-live]")
     admin.check_accessibility("designer_change")
     admin.click("Propose the change")
     admin.see("Show the proposal")
-    approve("manufacturer", "location")
-    admin.see("The register is changed.")
-    admin.wait("the new form", "!document.querySelector('.group')")
+    approve("Change the register Calibration", sentence)
+    admin.wait("the end of the dialog", "!document.querySelector('dialog')")
+
+
+def change_register() -> None:
+    admin.go("#records/instruments")
+    choose_in_heading(admin, "Maker", "Rename")
+    admin.fill("Name of the column", "Customer")
+    admin.see("Another column is called Customer.")
+    admin.fill("Name of the column", "Manufacturer")
+    propose("Maker in Instruments is renamed to Manufacturer.")
+    admin.click("Add a column")
+    admin.fill("Name of the column", "Location")
+    admin.click("Public")
+    admin.fill("Value in old records", "Unknown room")
+    propose("Location in Instruments has the default Unknown room")
+    admin.see("Manufacturer Customer Notes Location", "thead")
+    admin.click("Change the register")
     source = admin.download("Download the source").read_text()
-    assert "manufacturer: string(1..100) was maker;" in source and "version 2;" in source, source
+    assert "manufacturer: string(1..100) was maker;" in source and "version 3;" in source, source
     clerk.go("#records/instruments/A2")
     clerk.see("Manufacturer Sauter", ".facts")
     clerk.see("Location Unknown room", ".facts")
@@ -159,7 +167,7 @@ def continue_after_reload() -> None:
     admin.sign_in(ANNA)
     admin.go("#design")
     admin.see("The import begins afterwards.")
-    approve("rooms")
+    approve("New register Rooms")
     admin.see("Choose the file again")
     for other in swapped, narrow:
         admin.choose_file(other)

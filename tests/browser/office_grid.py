@@ -197,7 +197,7 @@ def test_refused_cell_keeps_its_text() -> None:
 
 def test_cells_say_why_they_are_read_only() -> None:
     open_list()
-    for row, column, reason in [("2", "No", "running number"), ("2", "Valid until", "computed as day + 365 days"),
+    for row, column, reason in [("2", "No", "running number"), ("2", "Valid until", "computed as Day + 365 days"),
                                 ("9", "Fee", "An archived proof stays as it is.")]:
         page.go_to(row, column)
         page.see(reason, ".pages")
@@ -312,6 +312,8 @@ def test_range_is_filled_and_emptied_in_one_step() -> None:
 def test_required_reason_is_asked_for() -> None:
     open_list("#records/people")
     page.edit("P0", {"Name": "Amara Berg"})
+    page.see("1 row is not saved.", ".held-rows")
+    page.press("Ctrl+Enter")
     page.see("Reason for the change", "dialog")
     page.press(*"Married", "Enter")
     expect_stored("P0", "people", name="Amara Berg")
@@ -348,12 +350,12 @@ def test_private_value_keeps_its_readers_and_stays_out_of_addresses() -> None:
     assert page.run("location.hash") == "#records/instruments?sort=key&in.maker=%5B%22Acme%22%5D"
     page.click("Save as view")
     page.fill("Name", "Mine")
-    page.see("leaves out the search, and the filters of private columns", "dialog")
+    page.see("leaves out the search", "dialog")
     close_dialog("Save")
     page.see("Mine", "h1")
-    page.expect("tbody th a", ["I1", "I2"])
+    page.expect("tbody th a", ["I1"])
     kept = page.run("[location.hash, ...Object.values(localStorage)].join()")
-    assert "Acme" in kept and not any(text in kept for text in ("customer", "Zo%", "Zoë", "zoe")), kept
+    assert not any(text in kept for text in ("customer", "Zo%", "Zoë", "zoe")), kept
 
 
 def test_groups_and_totals_are_in_the_address() -> None:

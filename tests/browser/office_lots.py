@@ -102,13 +102,13 @@ def check_paper(name: str, layout: str, rows: int) -> None:
 
 def print_lists() -> None:
     page.go("#records/lots")
-    page.fill("Search", "flour")
-    page.see("of 236", ".pages")
+    page.fill("Search", "shelves")
+    page.see("of 235", ".pages")
     page.expect("p.printed", ["This is only a part of the table. Its button “Print” prints all records."])
     page.check_accessibility("lots_table")
     page.run("window.printed = 0; print = () => ++printed; 0")  # No test can close the browser's dialog.
     page.click("Print")
-    check_paper("lots", "portrait", 236)
+    check_paper("lots", "portrait", 235)
     values = {f"measurement_{number}": "within limits" for number in range(20)}
     ANNA.submit(node, *[{"action": "create_sample", "record": {"id": key, "lot": "L001", **values}} for key in "AB"])
     page.go("#records/samples")
@@ -128,6 +128,8 @@ def export_csv() -> None:
     def read_contact(file: pathlib.Path) -> str:
         return next(csv.DictReader(file.read_text("utf-8-sig").splitlines()))["notes"]
     page.go("#records/lots")
+    page.fill("Search", "flour")
+    page.see("of 241", ".pages")  # The bread shows the name of its parent.
     assert read_contact(page.download("Export")) == "desk 12,' +1 555 0100"
     page.see("The file has apostrophes before =, +, - or @ in texts of notes.", "dialog")
     page.check_accessibility("lots_apostrophes")
@@ -141,8 +143,8 @@ def export_references() -> None:
     assert node.cli("export", "mixtures", "--labels").splitlines() == [
         'ID,"Parts (ID, Name)",Parts,revision', 'M1,"L001 Flour; X0 Bread","[""L001"",""X0""]",1']
     assert node.cli("export", "lots", "--language", "de", "--where", "id=X0").splitlines() == [
-        'ID,Name,"Stammlos (ID, Name)",Stammlos,Best before,State,revision',
-        "X0,Bread,L001 Flour,L001,2027-05-06,offen,1"]
+        'ID,Name,"Stammlos (ID, Name)",Stammlos,Best before,Notes,State,revision',
+        "X0,Bread,L001 Flour,L001,2027-05-06,,offen,1"]
     for collection, count in ("lots", 241), ("mixtures", 1):
         node.cli("export", collection, "--language", "de", "-o", FOLDER / "labelled.xlsx")
         report = node.cli("import", FOLDER / "labelled.xlsx", "--action", collection, "--dry-run")

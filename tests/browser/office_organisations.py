@@ -231,6 +231,7 @@ register_contract(beta_node, CONTRACT.replace("version 1", "version 2").replace(
 admin.go(f"#approvals/{find_change()}")
 admin.see("Register the contract lab, version 2", "h1")
 admin.see("The source code matches.")
+admin.click("Details for developers")
 admin.see(anna.request("/v1/attention")["changes"][0]["contracts"][0]["sentences"][-1], ".sentences")
 admin.see(f"{ANNA.name} Beta Metrology", "aside")
 admin.check_accessibility("approve_contract")

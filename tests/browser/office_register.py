@@ -90,7 +90,7 @@ def start_register() -> None:
 
 def check_menu_and_guide() -> None:
     page.see("Records Calibrations Due <b>soon</b> Courses Instruments Work", ".side")
-    page.see("Calibrations 3 Due <b>soon</b> 1", "aside")
+    page.see("Calibrations 3 Due <b>soon</b> 1", ".tables")
     page.see("Anna Lindqvist Alpha Labs added to", ".feed")
     page.check_accessibility("register_home")
     page.visit("#guide")
@@ -177,15 +177,11 @@ def check_filters() -> None:
 def check_search_in_titles() -> None:
     page.go("#records/calibrations")
     page.fill("Search", "bore")
-    page.see("Show the records whose Instrument is Borealis 8", ".referred")
-    assert "Nothing found" not in page.text("main")
-    page.check_accessibility("register_search")
-    page.click("Borealis 8")
-    page.see("Instrument is Borealis 8", ".chips")
     expect_rows("C2")
+    page.check_accessibility("register_search")
     page.fill("Search", "nowhere")
     page.see("Nothing found")
-    page.click("Clear the search and the filters")
+    page.click("Clear the search")
     expect_rows("C1", "C2", "C3")
     page.go("#records/instruments")
 

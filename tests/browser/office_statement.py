@@ -72,7 +72,8 @@ shown = page.verify(statement, network)
 
 
 def test_rows_and_totals_are_those_of_the_model() -> None:
-    assert shown.startswith(f"Verified This statement shows all rows of weights at {YEAR}-03-31 23:59:59 UTC"), shown
+    assert shown.startswith(f"Verified as of {YEAR}-03-31 23:59:59 UTC"), shown
+    assert f"This statement shows all rows of weights at {YEAR}-03-31 23:59:59 UTC" in shown, shown
     head, *lines, totals = page.read_table("weights")
     members = {"ID": "id", "Location": "location", "Mass in g": "mass", "Price": "price", "Customer": "customer",
                "Owner": "owner"}

@@ -18,7 +18,7 @@ def save_revision(revision: int) -> None:
 def add_in_form() -> None:
     page.go("#functions/create_delivery")
     page.see("gets its running number when you save.")
-    page.see("It is calculated when you save: day + 30 days")
+    page.see("It is calculated when you save: Day + 30 days")
     for label, text in [("Day", "1.3.2027"), ("Arrived", "28.3.2027 2:30"), ("Buyer", "Sawmill"),
                         ("Driver", WEN.name), ("Price", "12.5")]:
         page.fill(label, text)

@@ -3,11 +3,12 @@ ordinary work in German: corrections, a deletion, a newer workbook, an export, a
 import datetime
 
 import openpyxl
+from browser.designer import choose_in_heading
 from browser.devtools import Browser
 from browser.explorer import Explorer
 from browser.office import ANNA, create_office
 from harness import FOLDER
-from workbook_files import write_xlsx
+from workbook_files import Formula, write_xlsx
 
 STAFF = ["Personal-Nr.;Name;Abteilung;Revision", "1059;Jörg Weiß;Lager;a", "1060;Eva Lind;Lager;b",
          "1061;Tom Berg;Versand;c"]
@@ -46,7 +47,9 @@ def check_file(label: str, count: int, file: object) -> None:
 
 def make_register() -> None:
     page.click("Neues Register")
-    page.choose_file(write_xlsx(FOLDER / "Schulungen.xlsx", {"Personal": STAFF, "Nachweise": LICENCES}))
+    page.choose_file(write_xlsx(FOLDER / "Schulungen.xlsx", {
+        "Personal": STAFF, "Nachweise": [*LICENCES[:4], ["1061", "STAP", "02.02.2028", Formula("D2", 45.5)]]}))
+    page.see("nicht mehr berechnet: Gebühr (Nachweise): =D2 wird zu Werten")
     page.click("Jedem Eintrag eine laufende Nummer geben", within="Nachweise")
     page.see("Nachweise: Personal-Nr., Kurs")
     page.click("Diese Spalten dürfen dauerhaft öffentlich sein")
@@ -88,7 +91,7 @@ def import_newer_workbook() -> None:
     newer = [LICENCES[0], "1059;STAP;25.01.2029;45,50", *LICENCES[2:4], "1060;KRAN;01.03.2029;130,00"]
     check_file("Nachweise", 3, write_xlsx(FOLDER / "Schulungen.xlsx", {"Personal": STAFF, "Nachweise": newer}))
     page.click("1 zu überschreiben")
-    page.see("Gültig bis: 2027-01-25 2029-01-25", ".result")
+    page.see("Gültig bis: 25.01.2027 25.01.2029", ".result")
     page.click("2 Zeilen speichern")
     page.see("2 Zeilen sind gespeichert.")
     open_list("Nachweise", 4)
@@ -122,9 +125,8 @@ def export_and_import() -> None:
 
 def change_register() -> None:
     open_list("Nachweise", 4)
-    page.click("Register ändern")
-    page.click("Entfernen: Gebühr")
-    page.see("Die Spalte gebuhr von nachweise entfällt. Ihre privaten Werte bleiben im Verlauf", ".sentences")
+    choose_in_heading(page, "Gebühr", "Spalte entfernen")
+    page.see("Gebühr in Nachweise entfällt. Ihre privaten Werte bleiben im Verlauf", ".sentences")
     assert not page.each(".sentences [lang=en]")
     page.check_accessibility("week_change")
 

@@ -51,7 +51,7 @@ def approve_once() -> None:
     page.go("#approvals")
     page.wait("one proposal", "document.querySelectorAll('.votes .meter').length === 1")
     page.go(f"#approvals/{list_proposals()[0]}")
-    page.see("survey_part_6", "main")
+    page.see("Survey part 6", "main")
     page.click("Approve")
     page.see("The admins have approved this.")
     assert not list_proposals()
@@ -68,10 +68,11 @@ def import_and_change() -> None:
     page.click("Change the register")
     page.click("Site 1", "Change other tables of this register")
     page.see("Site 2", "h2")
-    page.click("Add a column: Site 1")
     assert page.text("h1") == "Change the register: Survey"
+    page.click("Open the table: Site 1")
+    page.click("Add a column")
     page.fill("Name of the column", "Location")
-    page.see("location", ".sentences")
+    page.see("Location in Site 1 is new", ".sentences")
 
 
 page.sign_in(ANNA)

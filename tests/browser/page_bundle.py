@@ -19,9 +19,9 @@ subprocess.run([npm.TREE / "node_modules/.bin/tsc", "--project", WEB], check=Tru
 notices = (TESTS.parent / "packaging/copyright").read_text()
 for path, package in json.loads((WEB / "package-lock.json").read_text())["packages"].items():
     if path:
-        assert package["license"] == "MIT" and package["integrity"] and "resolved" not in package, path
+        assert "MIT" in package["license"].split(" OR ") and package["integrity"] and "resolved" not in package, path
     if path and not package.get("dev"):  # no code of a build tool is in the program
-        holder = re.search(r"Copyright \(c\) (.*)", (WEB / path / "LICENSE").read_text())[1]
+        holder = re.search(r"Copyright \(c\) (.*)", min((WEB / path).glob("LICENSE*")).read_text())[1]
         assert holder in notices and path.removeprefix("node_modules/") in notices, f"packaging/copyright lacks {path}"
 
 browser, node = Browser(), create_network()[0].start("--alone", "--api-rate", 0)

@@ -108,6 +108,8 @@ for name in "home", "approvals", "changes", "settings", "functions", "functions/
     visit(f"#{name}")
 visit("#notarise", "This page does not exist")  # page_verify.py has names that look like HTML
 visit("#sign-on", "This page does not exist")  # office_sign_on.py has names that look like HTML
+visit("#rights")
+visit("#reads")
 visit("#design")  # office_designer.py has cells that look like HTML
 visit("#import/register_student")
 sheet = FOLDER / f"{IMAGE}.csv"

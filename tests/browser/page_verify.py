@@ -48,7 +48,8 @@ def verdict(token, known):
     tab.run("updates++, document.querySelector('#result').replaceChildren()")  # drops a verdict that is under way
     tab.call("DOM.setFileInputFiles", files=[str(file)], nodeId=chooser)
     return wait_for("the verdict", lambda: next(
-        (text for text in [tab.run("document.querySelector('#result').innerText")]
+        (re.sub(r"Checked on [-\d: ]{19} UTC", "Checked on TIME", text)
+         for text in [tab.run("document.querySelector('#result').innerText")]
          if re.match("Verified|Not verified", text)), None))
 
 
@@ -59,6 +60,7 @@ assert tab.run(r"escapeKey('S001\u200b')") == r"S001\u{200b}", "an invisible cha
 
 shown = verdict(valid["token"], valid["network"])
 assert shown.startswith("Verified") and "This rests on the id of the network" in shown, shown
+assert re.match(r"Verified as of \d{4}-\d\d-\d\d .* UTC\nChecked on TIME", shown), shown
 assert "notes/k" in shown and "There is no such record." in shown, shown
 assert verdict(valid["token"], "0" * 64).startswith("Not verified\n"), "another network"
 assert "HEIGHT.ID" in verdict(valid["token"], "x")
@@ -79,7 +81,7 @@ assert "the published id of block" in verdict(pinned["token"], pin)
 assert "Type the id of the network instead" in verdict(valid["token"], pin)
 assert verdict(valid["token"], f"0.{valid['network']}").startswith("Verified")
 
-assert tab.run("getComputedStyle(document.querySelector('.verdict')).fontWeight") == "700", "the style sheet applies"
+assert tab.run("getComputedStyle(document.querySelector('.verdict')).fontWeight") == "600", "the style sheet applies"
 
 IMAGE = "<img src=x onerror=window.hacked=1>"
 letter, plan, other = files = [FOLDER / name for name in (f"{IMAGE}.txt", "plan.txt", "other.txt")]
@@ -188,7 +190,7 @@ policy.write_text(Witness("other.example").policy(log_key))
 drop(tab, "#policy", policy)
 assert verdict(vouched, node.network).startswith("Verified")
 tab.run("document.querySelector('#require-policy').click()")
-assert re.match("Not verified\\s+The outside witnesses", verdict(vouched, node.network))
+assert re.match("Not verified\\s+Checked on TIME.*\\s+The outside witnesses", verdict(vouched, node.network))
 policy.write_text(witness.policy(log_key))
 drop(tab, "#policy", policy)
 shown = verdict(vouched, node.network)

@@ -6,7 +6,8 @@ from browser.terminal import Setup
 node = Setup("office", "--no-open")
 page = Page(Browser(), node, node.address)
 page.fill("Name of the network", "Laboratories")
-page.see("Nothing yet")
+assert page.run("((first) => first.checked && first.labels[0].innerText)(document.querySelector('[name=template]'))"
+                ).startswith("Your own spreadsheet")
 page.click("Calibration laboratories")
 page.fill("Name of the organisation", "Alpha Labs")
 assert page.run("document.forms[0].short_id.value") == "alpha_labs"

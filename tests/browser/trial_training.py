@@ -105,11 +105,10 @@ def attach_papers() -> None:
     folder.mkdir()
     for name in *(f"Zeugnis Z-{700 + index}" for index in range(PAPERS)), "Einladung":
         (folder / f"{name}.pdf").write_text(f"%PDF-1.4\n% {name}\n")
-    page.click("Register ändern")
-    page.click("Spalte hinzufügen", "Nachweise")
+    designer.choose_in_heading(page, "Ort", "Spalte hinzufügen")
     page.fill("Name der Spalte", "PDF")
     page.fill("Typ", "Datei")
-    designer.apply_changes(page)
+    designer.apply_in_dialog(page)
     open_proofs()
     transfer.choose_folder(page, folder, "Ordner anhängen")
     page.see(f"{PAPERS} anzuhängen 1 ausgelassen", "dialog")
@@ -122,7 +121,6 @@ def attach_papers() -> None:
 
 def turn_text_into_choice() -> None:
     places = ["Werkstatt" if one["ort"] == "Schreinerei" else one["ort"] for one in read_proofs().values()]
-    page.click("Register ändern")
     designer.choose_type(page, "Ort", "Auswahl", PLACES)
     designer.correct_values(page, {"Schreinerei": "Werkstatt"})
     designer.confirm_type(page)

@@ -19,9 +19,10 @@
 
 namespace {
 
-constexpr const char* kUsage = R"(Usage: random_lives FIRST_SEED COUNT [--whole]
+constexpr const char* kUsage = R"(Usage: random_lives FIRST_SEED COUNT [--whole] [--two-worlds]
 Prints a short story for the first failure of each kind, and counts the failures and the steps.
 With --whole, it does not shrink the stories.
+With --two-worlds, it checks that hidden values change no answer.
 )";
 
 std::optional<std::uint64_t> parse_number(std::string_view text) {
@@ -30,12 +31,13 @@ std::optional<std::uint64_t> parse_number(std::string_view text) {
     return error == std::errc{} && end == text.end() ? std::optional{number} : std::nullopt;
 }
 
-bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks) {
+bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks, bool compares) {
+    const auto run = compares ? lives::run_two_worlds : lives::run_life;
     std::map<std::string, std::vector<std::uint64_t>> failures;  // seeds by kind
     std::map<std::string, std::int64_t> applied;
     std::uint64_t passed = 0;
     for (auto seed = first; seed - first < count; ++seed) {
-        const auto outcome = lives::run_life({seed});
+        const auto outcome = run({seed});
         for (const auto& [kind, steps] : outcome.applied) applied[kind] += steps;
         if (!outcome.failure) {
             ++passed;
@@ -44,7 +46,7 @@ bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks) {
         auto& seeds = failures[outcome.failure->kind];
         if (seeds.empty())
             fmt::print(stderr, "Seed {}:\n{}\n", seed,
-                       (shrinks ? lives::shrink({seed}) : outcome).tell());
+                       (shrinks ? lives::shrink({seed}, run) : outcome).tell());
         seeds.push_back(seed);
     }
     fmt::print("Steps that took effect:\n");
@@ -61,10 +63,11 @@ bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks) {
 int main(int argc, char** argv) {
     std::vector<std::string_view> arguments(argv + 1, argv + argc);
     const bool shrinks = std::erase(arguments, std::string_view{"--whole"}) == 0;
+    const bool compares = std::erase(arguments, std::string_view{"--two-worlds"}) > 0;
     if (arguments.size() == 2) {
         const auto first = parse_number(arguments[0]);
         const auto count = parse_number(arguments[1]);
-        if (first && count) return run_lives(*first, *count, shrinks) ? 0 : 1;
+        if (first && count) return run_lives(*first, *count, shrinks, compares) ? 0 : 1;
     }
     fmt::print(stderr, "{}", kUsage);
     return 2;

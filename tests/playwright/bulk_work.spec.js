@@ -2,8 +2,9 @@
 // Bulk work on the usual register.  JOT_BULK_ROWS gives it more than 200 rows.
 import {readFile, writeFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
+import {chooseInHeading} from "./columns.js";
 import {test} from "./fixtures.js";
-import {findCell, saveWithReason} from "./grid.js";
+import {findCell, saveWithReason, takePicture} from "./grid.js";
 
 const ROWS = Number(process.env.JOT_BULK_ROWS ?? 200);
 const RECORDED_ROWS = 199;
@@ -13,11 +14,6 @@ const ROWS_PER_IMPORT = 2000;
 const writeLines = (count, write) =>
   Array.from({length: count}, (_, n) => `${write(n)}\n`).join("");
 const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
-
-async function takePicture(page, name) {
-  const folder = process.env.PAGE_SCREENSHOTS;
-  if (folder) await page.screenshot({path: `${folder}/${name}.png`});
-}
 
 async function addRows(node, first, count) {
   const header =
@@ -142,7 +138,8 @@ test("paste, undo, Correct, recompute and a change of type reach all rows", asyn
   });
 
   await test.step("change a type", async () => {
-    await office.goto(`${node.url}/#design/club/members/children`);
+    await office.keyboard.press("Escape");
+    await chooseInHeading(office, "Children", "Change the type");
     await office.getByLabel("New type").selectOption("Decimal number");
     await expect(office.locator(".sentences", {hasText: "children_2"})).toBeVisible();
     await expect(office.getByText(/values fit/)).toBeVisible();

@@ -6,12 +6,22 @@ import {createInterface} from "node:readline";
 import {fileURLToPath} from "node:url";
 import {test as base, expect} from "@playwright/test";
 
-const SCRIPT = fileURLToPath(new URL("../support/usual_register.py", import.meta.url));
+export async function signIn(page, usualRegister) {
+  await page.goto(`${usualRegister.url}/#sign-in`);
+  await page.locator("input[name=file]").setInputFiles(usualRegister.walletFile);
+  await page.locator("input[name=passphrase]").fill(usualRegister.passphrase);
+  await page.keyboard.press("Enter");
+  await expect(page.locator(".me .face")).toBeVisible();
+}
 
 export const test = base.extend({
+  /** With `test.use`, a file can take its node from another script of tests/support. */
+  nodeScript: ["usual_register.py", {option: true}],
+
   /** The node of tests/support/usual_register.py.  The browser gets its clock. */
-  async usualRegister({context}, use, testInfo) {
-    const script = spawn("/usr/bin/python3", [SCRIPT, process.env.JOT_PROGRAM], {
+  async usualRegister({context, nodeScript}, use, testInfo) {
+    const path = fileURLToPath(new URL(`../support/${nodeScript}`, import.meta.url));
+    const script = spawn("/usr/bin/python3", [path, process.env.JOT_PROGRAM], {
       stdio: ["pipe", "pipe", "inherit"],
     });
     const lines = [];
@@ -48,11 +58,7 @@ export const test = base.extend({
   async office({page, usualRegister}, use) {
     const errors = [];
     page.on("pageerror", (error) => errors.push(error));
-    await page.goto(`${usualRegister.url}/#sign-in`);
-    await page.locator("input[name=file]").setInputFiles(usualRegister.walletFile);
-    await page.locator("input[name=passphrase]").fill(usualRegister.passphrase);
-    await page.keyboard.press("Enter");
-    await expect(page.locator(".me .face")).toBeVisible();
+    await signIn(page, usualRegister);
     await use(page);
     expect(errors).toEqual([]);
   },

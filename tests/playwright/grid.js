@@ -13,3 +13,37 @@ export async function saveWithReason(page, reason) {
   await dialog.getByRole("button", {name: /^Save/}).click();
   await expect(dialog).toBeHidden();
 }
+
+export async function takePicture(page, name) {
+  const folder = process.env.PAGE_SCREENSHOTS;
+  if (folder) await page.screenshot({path: `${folder}/${name}.png`});
+}
+
+export const paste = (page, plain, html = "") =>
+  page.evaluate(
+    (flavours) => {
+      const clipboardData = new DataTransfer();
+      for (const [type, text] of Object.entries(flavours))
+        clipboardData.setData(`text/${type}`, text);
+      document.activeElement.dispatchEvent(
+        new ClipboardEvent("paste", {clipboardData, bubbles: true}),
+      );
+    },
+    {plain, html},
+  );
+
+export async function openTable(page, name) {
+  await page.locator("nav.side").getByRole("link", {name, exact: true}).click();
+  await expect(page.getByRole("grid", {name})).toBeVisible();
+}
+
+export async function typeInto(page, key, heading, text) {
+  await (await findCell(page, key, heading)).click();
+  await page.keyboard.type(text);
+  await page.keyboard.press("Control+Enter");
+}
+
+export async function expectCell(page, key, heading, text) {
+  await expect(page.locator("[data-entry]")).toHaveCount(0);
+  await expect(await findCell(page, key, heading)).toHaveText(text);
+}

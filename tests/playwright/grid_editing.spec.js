@@ -22,7 +22,7 @@ test("a clerk edits a private cell, pastes over it, and undoes both", async ({
   await test.step("edit", async () => {
     await first.dblclick();
     await first.getByRole("textbox").fill("5 Mill Lane");
-    await office.keyboard.press("Enter");
+    await office.keyboard.press("Control+Enter");
     await saveWithReason(office, "Has moved");
     await expectSaved(["5 Mill Lane", "2 Harbour Road"], [2, 1]);
   });

@@ -3,7 +3,7 @@
 import {writeFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
 import {test} from "./fixtures.js";
-import {findCell} from "./grid.js";
+import {findCell, paste, takePicture} from "./grid.js";
 
 const SOURCE = `contract harbour version 1;
 
@@ -14,10 +14,17 @@ collection boats title "{name}" {
     create by clerk;
 }
 
+collection led_by title "{no} {name}" {
+    key no: number;
+    name: private string(1..60);
+    create by clerk;
+}
+
 collection outings {
     key no: number;
     remark?: text;
     boat?: ref boats;
+    guide?: ref led_by label "Led by";
     kind?: string("race", "training");
     start?: time;
     km?: int;
@@ -26,6 +33,7 @@ collection outings {
 }
 `;
 const BOATS = Object.entries({3: "Heron", 4: "Otter", 34: "Pike", K70: "青葉丸"});
+const GUIDES = ["Clara Wieck", "Maria Theresia von Paradis", "Tom Lind", "Tom Lind", "Clara"];
 // In New York, these times are in the last hour of February and in the first one of April.
 const OUTINGS = [
   {kind: "training", km: 10, start: "2026-03-01T04:20:00Z"},
@@ -37,25 +45,29 @@ const OUTINGS = [
 async function addOutings(node) {
   await writeFile(`${node.folder}/harbour.jot`, SOURCE);
   await node.cli("contract", "register", "harbour.jot");
+  const {wallet} = await node.get("/v1/status");
+  const roles = {give: ["reads_led_by"], take: []};
+  const grants = [
+    {action: "organisation.grant", organisation: "club", ...roles},
+    {action: "staff.set_roles", wallet, ...roles},
+  ];
+  await node.cli("submit", "--final", JSON.stringify(grants));
   const actions = [
     ...BOATS.map(([id, name]) => ({action: "create_boat", record: {id, name}})),
+    ...GUIDES.map((name) => ({action: "create_led_by", record: {name}})),
     ...OUTINGS.map((record) => ({action: "create_outing", record})),
   ];
   await node.cli("submit", "--final", JSON.stringify(actions));
 }
 
-const paste = (page, plain, html = "") =>
-  page.evaluate(
-    (flavours) => {
-      const clipboardData = new DataTransfer();
-      for (const [type, text] of Object.entries(flavours))
-        clipboardData.setData(`text/${type}`, text);
-      document.activeElement.dispatchEvent(
-        new ClipboardEvent("paste", {clipboardData, bubbles: true}),
-      );
-    },
-    {plain, html},
+async function changeRemark(node, version, fields) {
+  const source = SOURCE.replace("version 1", `version ${version}`).replace(
+    "remark?: text;",
+    fields,
   );
+  await writeFile(`${node.folder}/harbour.jot`, source);
+  await node.cli("contract", "register", "harbour.jot");
+}
 
 test.use({timezoneId: "America/New_York"});
 
@@ -193,6 +205,50 @@ test("the grid saves what was entered", async ({office, usualRegister: node}) =>
     await expect.poll(() => office.evaluate(() => navigator.clipboard.readText())).toBe("7.65\n");
     await keyboard.press("Tab");
     await expect(office.locator("[role=grid] :focus")).toHaveCount(0);
+  });
+
+  await test.step("an old filter and an old block follow a column that became a choice", async () => {
+    const {height} = await node.get("/v1/collections");
+    const choice = 'remark_2?: string("박지원", "dawn", "dusk") label "Remark";';
+    await changeRemark(node, 2, `${choice} remark?: text replaced by remark_2 label "Old";`);
+    await writeFile(
+      `${node.folder}/remarks.csv`,
+      "no,remark_2,remark\n1,박지원,\n5,dawn,\n6,dusk,\n",
+    );
+    await node.cli("import", "remarks.csv", "--action", "update_outing", "--yes");
+    await changeRemark(node, 3, `${choice} removed remark;`);
+    expect(await node.cli("export", "outings", "--at", height)).toMatch(/^5,.*dawn/m);
+    await office.goto(`${node.url}/#records/outings?empty.remark=true`);
+    await expect(office.locator("tr.record th a")).toHaveText(["2", "3", "4"]);
+  });
+
+  await test.step("a whole name needs no pause, unless two records have it", async () => {
+    await office.goto(`${node.url}/#records/led_by`);
+    await expect(office.getByRole("button", {name: "Add entry in “Led by”"})).toBeVisible();
+    await expect(await cell(1, "Name")).toHaveText("Clara Wieck");
+    await office.goto(`${node.url}/#records/outings?sort=key`);
+    await select(1, "Led by");
+    await keyboard.type(`Clara Wieck\n${GUIDES[1]}\nClara\n`);
+    await expectSaved("guide", {1: "1", 2: "2", 3: "5"});
+    await expect(await cell(1, "Led by")).toHaveText("Clara Wieck");
+    const {revision} = await node.get("/v1/state/outings/3");
+    await select(3, "Led by");
+    await keyboard.type("Clara\nTom Lind\n");
+    await expect(office.locator(".pages")).toContainText("choose a record from the list");
+    await takePicture(office, "typed_names");
+    await select(4, "Led by");
+    await keyboard.press("Escape");
+    await expectSaved("revision", {3: revision});
+    await select(6, "Boat");
+    await keyboard.type("Pike\nOtter");
+    await keyboard.press("Tab");
+    await keyboard.type("Clara Wieck\n");
+    await expectSaved("boat", {6: "34", 7: "4"});
+    await expectSaved("guide", {4: undefined, 7: "1"});
+    await office.getByRole("button", {name: "Add outing", exact: true}).click();
+    await office.getByRole("dialog").getByRole("combobox", {name: "Boat"}).fill("青葉丸");
+    await office.getByRole("dialog").locator("button.main").click();
+    await expectSaved("boat", {8: "K70"});
   });
 
   await test.step("the browser's menu prints whole words", async () => {

@@ -29,22 +29,28 @@ def start_usual_register() -> Node:
     return wait_until_readable(node.start("--alone"))
 
 
-def restart(node: Node, *options: str) -> str:
+def restart(node: Node, collection: str, *options: str) -> str:
     """Returns the new API key.  The API keeps its port, so that an open page finds the node again."""
     port = int(node.api.rpartition(":")[2])
     node.kill(signal.SIGTERM)
     with socket.socket() as reservation:
         reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         reservation.bind(("127.0.0.1", port))
-        wait_until_readable(node.start("--alone", "--api-port", port, *options))
+        wait_until_readable(node.start("--alone", "--api-port", port, *options), collection)
     return node.api_key()
 
 
-if __name__ == "__main__":
-    node = start_usual_register()
-    print(json.dumps({"url": node.api, "apiKey": node.api_key(), "walletFile": str(node.home / "wallet.jwe"),
+def serve_browser(node: Node, wallet_file: pathlib.Path, collection: str) -> None:
+    """A restart waits until the private values of `collection` can be read."""
+    print(json.dumps({"url": node.api, "apiKey": node.api_key(), "walletFile": str(wallet_file),
                       "folder": str(pathlib.Path.cwd()),
                       "passphrase": ENV["JOTCHAIN_PASSPHRASE"], "timeMs": int(time.time() * 1000)}), flush=True)
     for verb, *arguments in map(json.loads, sys.stdin):
-        print(json.dumps(restart(node, *arguments) if verb == "restart" else node.cli(*arguments)), flush=True)
+        answer = restart(node, collection, *arguments) if verb == "restart" else node.cli(*arguments)
+        print(json.dumps(answer), flush=True)
     print_last_lines()
+
+
+if __name__ == "__main__":
+    started = start_usual_register()
+    serve_browser(started, started.home / "wallet.jwe", "members")

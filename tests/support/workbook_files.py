@@ -28,8 +28,10 @@ def write_relations(targets: Sequence[tuple[str, str]]) -> str:
     return f'<Relationships xmlns="{PACKAGE}/relationships">{items}</Relationships>'
 
 
-def write_xlsx(path: pathlib.Path, sheets: Mapping[str, Sequence[str | Sequence[Cell]]]) -> pathlib.Path:
-    """A row is a text with semicolons between its cells, or a list of cells."""
+def write_xlsx(path: pathlib.Path, sheets: Mapping[str, Sequence[str | Sequence[Cell]]],
+               drop_downs: Mapping[str, str] | None = None) -> pathlib.Path:
+    """A row is a text with semicolons between its cells, or a list of cells.  A drop-down is like
+    `{"Tools!B2:B99": "good,worn"}`."""
     strings: dict[str, int] = {}
 
     def write_cell(address: str, cell: Cell) -> str:
@@ -54,9 +56,13 @@ def write_xlsx(path: pathlib.Path, sheets: Mapping[str, Sequence[str | Sequence[
         file.writestr("xl/_rels/workbook.xml.rels", write_relations([*parts, ("sharedStrings", "strings.xml"),
                                                                      ("styles", "styles.xml")]))
         file.writestr("xl/styles.xml", STYLES)
-        for i, rows in enumerate(sheets.values()):
+        for i, (name, rows) in enumerate(sheets.items()):
+            lists = "".join(f'<dataValidation type="list" sqref="{place.split("!")[1]}"><formula1>"{escape(values)}"'
+                            "</formula1></dataValidation>"
+                            for place, values in (drop_downs or {}).items() if place.startswith(name + "!"))
+            lists = lists and f"<dataValidations>{lists}</dataValidations>"
             data = "".join(write_row(number, row) for number, row in enumerate(rows, 1))
-            file.writestr(f"xl/sheet{i}.xml", f"<worksheet {MAIN}><sheetData>{data}</sheetData></worksheet>")
+            file.writestr(f"xl/sheet{i}.xml", f"<worksheet {MAIN}><sheetData>{data}</sheetData>{lists}</worksheet>")
         texts = "".join(f"<si><t>{escape(text)}</t></si>" for text in strings)
         file.writestr("xl/strings.xml", f"<sst {MAIN}>{texts}</sst>")
     return path

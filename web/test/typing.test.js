@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import {test} from "node:test";
 import {findTypedOption} from "../src/forms/options";
+import {isWebAddress} from "../src/records/web_address";
 import {isComposing, readShortcut} from "../src/ui/keyboard";
 
 const OPTIONS = ["race", "race day", "Tränke", "A10", "-1", "B"].map((title) => ({title}));
@@ -25,6 +26,21 @@ test("a name finds the record whose title begins with its key", () => {
 test("any other text means no option", () => {
   for (const text of ["repair", "ra", "day", "A1", "1", "B-", ""])
     assert.equal(find(text), undefined, text);
+});
+
+test("only a plain http or https address is a link", () => {
+  for (const text of ["https://example.org/@a?b#c", "HTTP://example.org"])
+    assert.ok(isWebAddress(text), text);
+  for (const text of [
+    "javascript:f()//https://example.org",
+    "data:,a",
+    "//example.org",
+    "https://",
+    "https://a@example.org",
+    "https://example.org/ b",
+    "https://example.org/\u202Eb",
+  ])
+    assert.ok(!isWebAddress(text), text);
 });
 
 test("a shortcut follows a Latin letter, and otherwise the place of the key", () => {

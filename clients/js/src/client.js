@@ -20,10 +20,12 @@ function writeFilters(where) {
  * Returns the parameters that select records.
  * @param {T.ListOptions} options @returns {Record<string, unknown>}
  */
-function writeConditions({where = {}, q, key, view, today, outdated, utc_offset, stale}) {
+function writeConditions(
+  {where = {}, q, titles, linked, key, view, today, outdated, utc_offset, stale},
+) {
   // Without `key`, the node would take all records.
   return {q, key: key?.length === 0 ? [""] : key, view, today, outdated, utc_offset, stale,
-    ...writeFilters(where)};
+    titles, linked, ...writeFilters(where)};
 }
 
 /** The API of one node.  In an open network, anyone can read public values without signing in. */
@@ -177,7 +179,19 @@ export class Client {
   async list(collection, {private: isPrivate, signal, where, ...rest} = {}) {
     const query = {...rest, ...writeConditions({...rest, where})};
     const path = apiPath(isPrivate ? "private" : "records", collection);
-    return revealAnswer(await this.request(path, {query, signal}));
+    return revealAnswer(await this.#requestMatches(path, query, signal));
+  }
+
+  /**
+   * For a caller who has signed in, a search, a filter or a cursor can have a private value.
+   * @param {string} path @param {Record<string, unknown>} query @param {AbortSignal} [signal]
+   */
+  #requestMatches(path, query, signal) {
+    const hidesQuery = !!this.#session &&
+      Object.keys(query).some((name) => query[name] && /^(q|after)$|\./.test(name));
+    // Nodes up to 0.4.0 take only GET.
+    return this.request(path, {query, signal, hidesQuery}).catch((error) =>
+      hasStatus(error, 405) ? this.request(path, {query, signal}) : Promise.reject(error));
   }
 
   /**
@@ -201,7 +215,7 @@ export class Client {
     const readPage = async (/** @type {T.ListOptions} */ {after}) => {
       const query = {...writeConditions(options), at: options.at, after};
       /** @type {T.Page & {keys: string[]}} */
-      const {keys, ...page} = await this.request(path, {query, signal: options.signal});
+      const {keys, ...page} = await this.#requestMatches(path, query, options.signal);
       return {...page, records: keys.map((key) => ({key, value: null, height: page.height}))};
     };
     const keys = [];
@@ -215,10 +229,10 @@ export class Client {
    * @param {string} collection @param {T.TotalsOptions} options @returns {Promise<T.Totals>}
    */
   totals(collection, options = {}) {
-    const {at, group, of, signal} = options;
+    const {at, group, of, time_zone, signal} = options;
     const path = apiPath("totals", collection) + (options.private ? "/private" : "");
-    const query = {...writeConditions(options), at, group, of: of?.join(",")};
-    return this.request(path, {query, signal});
+    const query = {...writeConditions(options), at, group, time_zone, of: of?.join(",")};
+    return this.#requestMatches(path, query, signal);
   }
 
   /**

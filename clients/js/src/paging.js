@@ -39,6 +39,7 @@ async function* readPages(readPage, options, keys) {
     );
     cursors.add(page.next);
     options = {...options, offset: undefined, after: page.next};
+    if (page.today) options.today = page.today;
     // Today's last block can change between two pages.  A view needs the day.
     if (page.as_of && !options.view) options.at = page.height;
   }

@@ -158,8 +158,10 @@ export class Transport {
     // Otherwise the path could continue the name of the host.
     if (!path.startsWith("/")) throw new InputError(`The path ${path} must begin with a slash.`);
     const send = this.#options.fetch ?? options.fetch ?? fetch;
-    const response = await send(this.origin + this.#prefix + path + formatQuery(options.query ?? {}),
-      {...describeRequest(options), signal, cache: "no-store", redirect: "error"});
+    const query = formatQuery(options.query ?? {});
+    const body = options.hidesQuery ? {query: query.slice(1)} : options.body;
+    const response = await send(this.origin + this.#prefix + path + (options.hidesQuery ? "" : query),
+      {...describeRequest({...options, body}), signal, cache: "no-store", redirect: "error"});
     if (!response.ok) throw await readProblem(response);
     return response;
   }

@@ -26,6 +26,8 @@ export interface Abortable { signal?: AbortSignal }
 export interface RequestOptions extends Abortable {
   /** A list repeats its parameter.  Undefined values are left out. */
   query?: Record<string, unknown>;
+  /** Sends the query in the body of a POST, because proxies log URLs. */
+  hidesQuery?: boolean;
   /** Makes the request a POST.  A string is a token, bytes are a file, and an object is JSON. */
   body?: string | object;
   headers?: Record<string, string>;
@@ -212,8 +214,12 @@ export interface ListOptions extends ReadOptions, PageOptions {
   where?: Record<string, Filter>;
   /** The name of a view of the contract. */
   view?: string;
-  /** The reader's day for the view, as YYYY-MM-DD.  Without it, the view uses the day in UTC. */
+  /** The reader's day for views and derived columns, as YYYY-MM-DD.  The default is that in UTC. */
   today?: string;
+  /** Lets `q` also search the titles of the records that a record refers to. */
+  titles?: boolean;
+  /** Lets titles and derived columns use private values of other collections, as `private` does. */
+  linked?: boolean;
   /** Selects the records whose last write is older than a formula of their collection. */
   outdated?: boolean;
   /** Says for each record which of its sign-offs hold. */
@@ -224,6 +230,8 @@ export interface ListOptions extends ReadOptions, PageOptions {
 export interface TotalsOptions extends ListOptions {
   /** MEMBER, or `month:MEMBER` or `year:MEMBER` for a date, or for a time in `utc_offset`. */
   group?: string;
+  /** A zone such as Europe/Berlin, with its summer time.  It replaces `utc_offset`. */
+  time_zone?: string;
   /** Members that are numbers, dates or times. */
   of?: string[];
 }
@@ -247,6 +255,8 @@ export interface GroupTotals {
 export interface Totals {
   height: number; final: number; count: number; members: Record<string, MemberTotals>;
   groups?: GroupTotals[]; utc_offset?: number;
+  /** How many records a filter has left out, because their derived column has no result. */
+  undecided?: number;
 }
 export interface PrivateItem {
   disclosure?: string; missing?: "not_delivered" | "deleted" | "not_for_you"; by?: string;
@@ -259,6 +269,10 @@ export interface Page {
   as_of?: {time: number; utc_offset: number};
   /** If the collection has formulas: how many of all its records are outdated. */
   outdated?: number;
+  /** How many records a filter has left out, because their derived column has no result. */
+  undecided?: number;
+  /** The day for which the derived columns are computed, if there are any. */
+  today?: string;
   /** By digest, the organisations that a private value is for. */
   readers?: Record<string, string[]>;
   /** Says for the digest of each value that is still sealed why it is missing. */
@@ -270,8 +284,15 @@ export interface Signature extends Author { height: number; iat: number; uncover
 export interface Fate {
   digest: string; member?: string; fate: "kept" | "erased" | "expired"; cleared?: true;
 }
+/** Why a derived column has no result. */
+export interface DerivedMark {
+  missing: "withheld" | "erased" | "not_delivered" | "outdated" | "invalid" | "division_by_zero" |
+    "not_converted" | "too_large" | "too_many";
+}
 export interface Row<T> {
   key: string; value: T; height: number; sign_offs?: Record<string, Signature>; emptied?: string[];
+  /** The node computes these for each reader, and no proof covers them.  An empty one is null. */
+  derived?: Record<string, FilterValue | null | DerivedMark>;
 }
 export interface Version<T> {
   height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
@@ -302,6 +323,7 @@ export interface ChangeLogPage extends Page {
 }
 export interface Collection {
   name: string; count: number; protocol: boolean; members: {name: string; private: boolean}[];
+  derived?: {name: string; private: boolean}[];
 }
 export interface Schema {
   type?: "array" | "boolean" | "integer" | "object" | "string";
@@ -382,13 +404,15 @@ export interface ContractChange {
   source_key?: string; verified?: boolean; coded_sentences?: CodedText[];
 }
 /** A sentence of the node.  `text` is English; `code` and `values` are for a translation. */
-export interface CodedText {code: string; text: string; values: (string | CodedText)[]}
+export interface CodedText {
+  code: string; text: string; values: (string | CodedText)[]; wording?: string;
+}
 export interface ChangeWarning {
   code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number;
   wallets?: string[]; coded_message?: CodedText;
 }
 /** A view that calls for attention, and the number of its records. */
-export interface WaitingView {collection: string; name: string; count: number}
+export interface WaitingView {collection: string; name: string; count: number; partial?: true}
 export interface Attention {
   height: number; truncated?: boolean; changes: OpenChange[];
   waiting: (OpenTransaction & {expires: number})[];

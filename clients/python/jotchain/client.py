@@ -264,6 +264,8 @@ def _iterate(member, read_page, query):
                "The node repeats its pages, so the list would never end. Try again, or use another node.")
         cursors.add(str(page["next"]))
         query = query | {"after": page["next"], "offset": None}
+        if "today" in page:
+            query["today"] = page["today"]
         # Today's last block can change between two pages.  A view needs the day.
         if "as_of" in page and not query.get("view"):
             query["at"] = page["height"]

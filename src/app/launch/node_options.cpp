@@ -267,6 +267,11 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
                     "time after which an upload that no block names is deleted")
         .too_low("A record that is submitted late lacks its file.")
         .too_high("Unused uploads take up the quota for longer.");
+    command
+        .add_number("--read-log-days DAYS", node.read_log_days, {1, 36'500},
+                    "time for which the node remembers who was given private values")
+        .too_low("Nobody can tell a person who has read their record some time ago.")
+        .too_high("The log takes more space, and shows the work of the staff for longer.");
 
     add_outsider_settings(command, options.outsiders);
     add_mail_settings(command, options.mail);

@@ -31,6 +31,8 @@ struct Settings;
 
 namespace node {
 
+inline constexpr std::int64_t kReadLogDays = 365;
+
 /// Gets each view of the engine, on the loop thread.  It must not block.  An exception ends the
 /// node.  Returns what the status shows about it.
 using ViewObserver = std::function<api::ReplicationInfo(std::shared_ptr<const engine::View>)>;
@@ -80,8 +82,9 @@ struct Options {
     /// With more MiB of blocks that are not final, the node takes no transactions while finality is
     /// late.
     std::int64_t unfinal_limit = 512;
-    std::int64_t deposit_limit = 64;    // MiB for each other member
-    bool keeps_all_files = true;        // false: only the attached files of its organisation
+    std::int64_t deposit_limit = 64;  // MiB for each other member
+    bool keeps_all_files = true;      // false: only the attached files of its organisation
+    std::int64_t read_log_days = kReadLogDays;
     std::int64_t file_quota = 51'200;   // MiB
     std::int64_t file_expiry = 86'400;  // seconds until an upload that no block names is deleted
     /// May be null.  Called whenever the node has opened its files.  The node destroys the observer

@@ -10,6 +10,7 @@
 
 #include "api/access/backup_access.hpp"
 #include "api/access/organisations.hpp"
+#include "api/access/read_log_access.hpp"
 #include "api/batch_limits.hpp"
 #include "api/contracts/contracts.hpp"
 #include "api/error_pages.hpp"
@@ -30,6 +31,8 @@
 #include "api/records/totals.hpp"
 #include "api/records/trails.hpp"
 #include "api/respond.hpp"
+#include "api/rights/acceptance.hpp"
+#include "api/rights/wallet_rights.hpp"
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/sign_on_status.hpp"
@@ -163,6 +166,23 @@ Outcome ask_sign_on(const NodeRequest&) {
 template <WorkerRequest request>
 Outcome ask_worker(const NodeRequest&) {
     return request;
+}
+
+template <OwnViewRequest request>
+Outcome ask_own_views(const NodeRequest&) {
+    return request;
+}
+
+/// Proxies log URLs, so a query with a private value belongs in the body.
+template <NodeHandler handler>
+Outcome take_query_from_body(const NodeRequest& request) {
+    const auto body = base::parse_json(request.http.body).value_or(Json{});
+    const auto* query = base::has_members(body, {"query"}) ? body.find("query")->string() : nullptr;
+    if (query == nullptr || query->size() > kHttpHeaderBytesMax)
+        return bad_request(R"(The body must be {"query":"NAME=VALUE&…"}, with at most 16 KiB.)");
+    auto http = request.http;
+    http.query += '&' + *query;
+    return handler({request.path, http, request.view, request.info});
 }
 
 Outcome check_import(const NodeRequest& request) {
@@ -361,6 +381,8 @@ constexpr Policy kLogsIn{.logging = Logging::login};
 /// The thief of a token could prevent its revocation by using up the budget of the wallet.
 constexpr Policy kLogsOut{.logging = Logging::logout, .is_paid_by_address = true};
 constexpr Policy kReadsPrivateValues{.logging = Logging::private_read};
+constexpr Policy kPostsQuery{.cost = Cost::read};
+constexpr Policy kPostsPrivateQuery{.cost = Cost::read, .logging = Logging::private_read};
 constexpr Policy kNamesTransaction{.subject = Subject::transaction_id};
 constexpr Policy kSubmitsTransaction{.subject = Subject::transaction};
 constexpr Policy kSubmitsBatch{
@@ -372,6 +394,11 @@ constexpr Policy kTakesTable{
     .body = {kTableBodyBytesMax, "The file is larger than 32 MiB. Split it."}};
 /// The module `attachments` limits a file, because it knows the caller's quota and the free space.
 constexpr Policy kTakesFile{.body = {std::numeric_limits<std::uint64_t>::max()}};
+
+constexpr Policy with_way(std::string_view read_way, Policy policy = kReadsPrivateValues) {
+    policy.read_way = read_way;
+    return policy;
+}
 
 constexpr std::array kEndpoints{
     Endpoint{"GET", "/", get_page, outsiders, "Returns the web page.", kNoBody, kStartPage},
@@ -475,19 +502,21 @@ constexpr std::array kEndpoints{
              "Says what stands against a change of the protocol version.", "application/json"},
     Endpoint{"POST", "/v1/import/{action}", check_import, signed_in,
              "Reads a spreadsheet, and says what its rows would change.",
-             "application/octet-stream", kTakesTable},
+             "application/octet-stream", with_way("check", kTakesTable)},
     Endpoint{"POST", "/v1/workbook", ask_table_jobs<TableRequest::Kind::workbook>, signed_in,
              "Returns rows as an .xlsx file.", "application/json", kTakesTable},
     Endpoint{"POST", "/v1/spreadsheets", ask_table_jobs<TableRequest::Kind::spreadsheet>, anyone,
-             "Exports a list or the change log as CSV or .xlsx.", "application/json", kTakesTable},
+             "Exports a list or the change log as CSV or .xlsx.", "application/json",
+             with_way("export", kTakesTable)},
     Endpoint{"POST", "/v1/statements", ask_table_jobs<TableRequest::Kind::statement>, signed_in,
-             "Makes a file that proves whole collections and their changes.", "application/json"},
+             "Makes a file that proves whole collections and their changes.", "application/json",
+             with_way("statement", {})},
     Endpoint{"POST", "/v1/design/proposal", ask_table_jobs<TableRequest::Kind::proposal>, signed_in,
              "Reads a spreadsheet, and proposes the source of a register for it.",
              "application/octet-stream", kTakesTable},
     Endpoint{"POST", "/v1/design/compile", ask_table_jobs<TableRequest::Kind::compile>, signed_in,
              "Edits and compiles a source, and says what registering it would change.",
-             "application/json"},
+             "application/json", with_way("check", {})},
     Endpoint{"POST", "/v1/design/cells", ask_table_jobs<TableRequest::Kind::cells>, signed_in,
              "Says which texts an import could not convert to a type.", "application/json",
              kTakesTable},
@@ -538,29 +567,61 @@ constexpr std::array kEndpoints{
              kReadsPrivateValues},
     Endpoint{"GET", "/v1/private/{collection}/{key}/history", list_private_versions, reader,
              "Lists the versions of a record with their private values.", kNoBody,
-             kReadsPrivateValues},
+             with_way("history")},
     Endpoint{"GET", "/v1/private/{collection}/{key}", get_private_record, reader,
-             "Returns a record with its private values.", kNoBody, kReadsPrivateValues},
+             "Returns a record with its private values.", kNoBody, with_way("record")},
     Endpoint{"POST", "/v1/disclosures", find_disclosures, reader,
              "Returns private values that records had at given heights.", "application/json",
-             kReadsPrivateValues},
+             with_way("statement")},
     Endpoint{"GET", "/v1/disclosures/{transaction}", get_disclosures, reader,
              "Returns the private values of a lost transaction to its sender.", kNoBody,
-             kReadsPrivateValues},
+             with_way("resubmission")},
     Endpoint{"GET", "/v1/collections", list_collections, anyone,
              "Lists the collections, and counts their records."},
     Endpoint{"GET", "/v1/records/{collection}", list_records, anyone,
              "Lists, sorts and searches the records of a collection."},
     Endpoint{"GET", "/v1/totals/{collection}", get_totals, anyone,
-             "Counts and adds up the records that a list would have, also in groups."},
+             "Counts and adds up the records that a list would have, also in groups.", kNoBody,
+             with_way("totals", {})},
     Endpoint{"GET", "/v1/totals/{collection}/private", get_private_totals, reader,
              "Counts, adds up and groups records with their private values.", kNoBody,
-             kReadsPrivateValues},
+             with_way("totals")},
     Endpoint{"GET", "/v1/keys/{collection}", list_keys, anyone,
              "Lists the keys of all records that a list would have."},
     Endpoint{"GET", "/v1/keys/{collection}/private", list_private_keys, reader,
              "Lists the keys of the records that meet conditions on private values.", kNoBody,
              kReadsPrivateValues},
+    Endpoint{"POST", "/v1/private/{collection}", take_query_from_body<list_private_records>, reader,
+             "Answers as GET does, but takes the query in the body.", "application/json",
+             kPostsPrivateQuery},
+    Endpoint{"POST", "/v1/totals/{collection}/private", take_query_from_body<get_private_totals>,
+             reader, "Answers as GET does, but takes the query in the body.", "application/json",
+             with_way("totals", kPostsPrivateQuery)},
+    Endpoint{"POST", "/v1/keys/{collection}/private", take_query_from_body<list_private_keys>,
+             reader, "Answers as GET does, but takes the query in the body.", "application/json",
+             kPostsPrivateQuery},
+    Endpoint{"POST", "/v1/records/{collection}", take_query_from_body<list_records>, anyone,
+             "Answers as GET does, but takes the query in the body.", "application/json",
+             kPostsQuery},
+    Endpoint{"POST", "/v1/totals/{collection}", take_query_from_body<get_totals>, anyone,
+             "Answers as GET does, but takes the query in the body.", "application/json",
+             with_way("totals", kPostsQuery)},
+    Endpoint{"POST", "/v1/keys/{collection}", take_query_from_body<list_keys>, anyone,
+             "Answers as GET does, but takes the query in the body.", "application/json",
+             kPostsQuery},
+    Endpoint{"GET", "/v1/rights", get_rights, signed_in,
+             "Says what a wallet may read on this node, and what it may write."},
+    Endpoint{"POST", "/v1/rights/acceptances", save_acceptance, reader,
+             "Lets a manager accept the reading rights of a contract on this node.",
+             "application/json", kReadsPrivateValues},
+    Endpoint{"GET", "/v1/own-views", ask_own_views<OwnViewRequest::list>, reader,
+             "Lists the views with private filters that the caller has saved on this node.",
+             kNoBody, with_way("saved_view")},
+    Endpoint{"POST", "/v1/own-views", ask_own_views<OwnViewRequest::save>, reader,
+             "Saves a view for the caller, or replaces the one with its id.", "application/json",
+             with_way("saved_view")},
+    Endpoint{"POST", "/v1/own-views/remove", ask_own_views<OwnViewRequest::remove>, reader,
+             "Deletes a view of the caller.", "application/json", with_way("saved_view")},
     Endpoint{"POST", "/v1/keys", find_keys, anyone,
              "Finds the keys of records that are the given texts, or look like them.",
              "application/json"},
@@ -574,6 +635,9 @@ constexpr std::array kEndpoints{
              "Lists the changes of a period with their authors and reasons, newest first."},
     Endpoint{"GET", "/v1/change-log/private", list_private_change_log, reader,
              "Lists the changes of a period with their private values and reasons.", kNoBody,
+             with_way("change_log")},
+    Endpoint{"GET", "/v1/reads", list_reads, reader,
+             "Lists who was given private values by this node, newest first.", kNoBody,
              kReadsPrivateValues},
     Endpoint{"GET", "/v1/trails/{collection}", get_trail, anyone,
              "Returns the final entries of a trail, as lines of a label and a body."},
@@ -596,7 +660,8 @@ constexpr std::array kEndpoints{
              "Stores a file, and returns the value with which a record names it.",
              "application/octet-stream", kTakesFile},
     Endpoint{"GET", "/v1/files/{file}", get_seeded_file, outsiders,
-             "Returns an attached file, or a file of blocks or a range of its bytes."},
+             "Returns an attached file, or a file of blocks or a range of its bytes.", kNoBody,
+             with_way("file", {})},
     Endpoint{"GET", "/v1/files/{file}/status", get_file_status, anyone,
              "Says whether this node and others keep an attached file."},
     Endpoint{"GET", "/v1/files/{file}/torrent", get_file_torrent, anyone,
@@ -611,8 +676,8 @@ constexpr std::array kEndpoints{
              "Submits transactions in their order, until one is refused.", "application/json",
              kSubmitsBatch},
     Endpoint{"POST", "/v1/backup", download_backup, reader,
-             "Returns a backup that only the recovery sheet of the node opens.",
-             "application/json"},
+             "Returns a backup that only the recovery sheet of the node opens.", "application/json",
+             with_way("backup", {})},
     Endpoint{"POST", "/v1/backup/receipt", confirm_backup, reader,
              "Confirms that a backup has arrived completely, so that it counts.",
              "application/json"},

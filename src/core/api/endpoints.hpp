@@ -63,10 +63,10 @@ struct TrackerRequest {};
 struct MetricsRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome =
-    std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
-                 WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
-                 AttachmentRequest, SubmitBatch, SignOnRequest, BackupRequest>;
+using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
+                             FunctionRequest, WorkerRequest, LoginRequest, EventRequest,
+                             MetricsRequest, TableRequest, AttachmentRequest, SubmitBatch,
+                             SignOnRequest, BackupRequest, OwnViewRequest, ReadLogRequest>;
 
 /// A request for blocks or records.  The response to it depends on nothing else, so clients that
 /// send the same request can share one response until the tip changes.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -13,6 +14,8 @@
 
 namespace api {
 
+class ReadNotes;
+
 /// What a client has proved.  Its address proves nothing, because behind a reverse proxy all
 /// clients come from the loopback address.
 struct Caller {
@@ -20,6 +23,8 @@ struct Caller {
     std::optional<base::WalletId> wallet;  // of a valid access token
     std::vector<std::string> scopes;       // of this token
     std::string token_id;                  // its `jti`
+    /// Gets what the answer shows of private values.  It is null for the work of the node itself.
+    std::shared_ptr<ReadNotes> reads = {};
 };
 
 /// An HTTP request, independent of the server that received it.  A header that the client did not
@@ -45,6 +50,8 @@ struct Request {
     std::string file_key = {};       // header File-Key
     /// A request is matched once, when it is made.  Use `set_target` to change its method or path.
     Route route = find_route(method, path);
+    /// If a task inside the node has made the request: the `read_way` of the task's endpoint.
+    std::string_view task_way = {};
 
     /// Sets the method, the path, the query and the route.  `target` is PATH or PATH?QUERY.
     void set_target(std::string_view new_method, std::string_view target);

@@ -10,6 +10,7 @@
 #include "api/functions/functions.hpp"
 #include "api/problems.hpp"
 #include "api/records/documents.hpp"
+#include "api/rights/read_rights.hpp"
 #include "base/assert.hpp"
 #include "base/overloaded.hpp"
 #include "base/percent.hpp"
@@ -105,7 +106,12 @@ Outcome respond(const Request& request, const engine::View& view, const NodeInfo
             return std::move(*refusal);
     if (const auto* handler = std::get_if<ChainHandler>(&endpoint->handler))
         return (*handler)({path, request.query, *view.tip, view.blocks});
-    return std::get<NodeHandler>(endpoint->handler)({path, request, view, info});
+    auto outcome = std::get<NodeHandler>(endpoint->handler)({path, request, view, info});
+    // The present record decides about a `read` right, and not that of a lagging read model.
+    if (auto* query = std::get_if<Query>(&outcome); query != nullptr && query->may_be_stale)
+        query->may_be_stale =
+            list_partly_readable(view.tip->state, find_caller_wallet(view, request.caller)).empty();
+    return outcome;
 }
 
 bool depends_only_on_state(const Request& request) {

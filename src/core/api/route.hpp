@@ -49,6 +49,8 @@ struct Policy {
     bool is_link_target = false;      // a link on another site may open it
     bool works_during_rebuild = false;
     bool works_without_tls = false;  // for other machines too
+    /// How the log of reads names the private values that the request or its task gets.
+    std::string_view read_way = "list";
 };
 
 struct Endpoint;

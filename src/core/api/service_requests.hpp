@@ -45,6 +45,12 @@ struct TableRequest {
     std::optional<std::string> action = {};  // of an import
 };
 
+/// A request about the views that the node keeps for the caller (module `own_views`).
+enum class OwnViewRequest : std::uint8_t { list, save, remove };
+
+/// A request for a page of the log of reads (module `read_log`), by someone who may see it.
+struct ReadLogRequest {};
+
 /// A request for an encrypted backup, or the client's word that it has all of it.
 enum class BackupRequest : std::uint8_t { download, receipt };
 

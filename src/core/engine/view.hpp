@@ -15,8 +15,9 @@
 #include "wire/messages.hpp"
 
 namespace private_data {
+class Acceptances;
 struct Snapshot;
-}
+}  // namespace private_data
 
 namespace engine {
 
@@ -122,6 +123,8 @@ struct View {
     std::vector<wire::FileOffer> files;  // that this node seeds
     std::optional<LastRefusal> last_refusal;
     std::shared_ptr<const private_data::Snapshot> private_values;  // null if the node keeps none
+    /// The node adds this before its API gets the view.  It is shared, and has its own lock.
+    std::shared_ptr<private_data::Acceptances> acceptances;
 };
 
 }  // namespace engine

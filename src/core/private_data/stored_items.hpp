@@ -36,6 +36,8 @@ class StoredItems {
     [[nodiscard]] std::optional<std::string> read_disclosure(const base::ValueId& id) const;
     /// Returns the content of the line if it is that of the item.
     [[nodiscard]] std::optional<Content> decrypt(const Item& item, std::string_view line) const;
+    /// Returns the key that encrypts private values on the disk of this node.
+    [[nodiscard]] const jose::Secret& disk_key() const { return keys_->store; }
 
   private:
     hash_index::Version index_;

@@ -71,6 +71,21 @@ std::optional<Decimal> Decimal::parse(std::string_view text) {
     return number;
 }
 
+std::optional<Decimal> Decimal::remove_binary_error() const {
+    constexpr int kExactDecimals = 9;
+    constexpr int kInexactDigitsMin = 12;
+    if (std::ssize(digits_) < kInexactDigitsMin || std::ssize(digits_) - point_ <= kExactDecimals)
+        return std::nullopt;
+    const auto [whole, fraction] = round(0, kExactDecimals);
+    if (!fraction.ends_with("0000")) return std::nullopt;
+    auto exact = parse((value_ < 0 ? "-0" : "0") + whole + '.' + fraction);
+    if (!exact || exact->value_ != 0) return exact;
+    // What remains of a difference that should be 0 has only a few bits, unlike a tiny quantity.
+    int power = 0;
+    const double bits = std::frexp(value_, &power) * 4096;
+    return std::abs(bits - std::round(bits)) < 1e-9 ? std::optional{Decimal{}} : std::nullopt;
+}
+
 Decimal::Digits Decimal::round(int shift, int decimals) const {
     // With zeros before the digits, there is always one that a carry can increase.
     const int zeros = std::max(1, 1 - point_ - shift);

@@ -14,8 +14,9 @@ struct OwnedCell {
     std::string shown;
     std::string value{};
     CellType type = CellType::text;
+    CellOrigin origin = CellOrigin::entered;
 
-    [[nodiscard]] Cell view() const { return {shown, value, type}; }
+    [[nodiscard]] Cell view() const { return {shown, value, type, origin}; }
 };
 
 /// A number with the 15 digits that spreadsheet programs keep, so 0.1 + 0.2 is 0.3.
@@ -29,6 +30,10 @@ class Decimal {
     [[nodiscard]] int exponent() const { return digits_.empty() ? 0 : point_ - 1; }
     /// Returns true if a spreadsheet program may have dropped digits before the point.
     [[nodiscard]] bool is_too_long() const { return point_ > 15; }
+
+    /// Returns 0.1 for 0.0999999999999943, which is 100.1 - 100 in binary arithmetic.  Returns
+    /// nothing for a number without such an error.
+    [[nodiscard]] std::optional<Decimal> remove_binary_error() const;
 
     struct Digits {
         std::string whole;  // empty for zero

@@ -2,6 +2,7 @@
 #include "sheets/ods_reader.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -23,7 +24,7 @@ class OdsCellReader {
         const bool is_number = type_ == "float" || type_ == "percentage" || type_ == "currency";
         if (is_number) type_ = "float";
         value_ = tag.get(is_number ? "value" : type_ + "-value");
-        has_formula_ = type_.empty() && !tag.get("formula").empty();
+        formula_ = tag.get("formula");
         text_.clear();
         paragraphs_ = 0;
     }
@@ -66,15 +67,27 @@ class OdsCellReader {
         if (name == "p" || name == "h") is_in_paragraph_ = is_indented_ = false;
     }
 
-    [[nodiscard]] OwnedCell make_cell() const {
+    [[nodiscard]] OwnedCell make_cell(std::uint64_t row, std::uint64_t column) const {
+        auto cell = make_value();
+        if (!formula_.empty()) cell.origin = classify_formula(formula_, cell.type, row, column);
+        return cell;
+    }
+
+  private:
+    [[nodiscard]] OwnedCell make_number() const {
+        const auto number = Decimal::parse(value_);
+        if (!number) return {"#NUM!", {}, CellType::error};
+        const auto exact = formula_.empty() ? std::nullopt : number->remove_binary_error();
+        const bool shows_error =
+            exact && (text_.contains("00000") || text_.contains("99999") || text_.contains("E-"));
+        return make_number_cell(exact.value_or(*number), shows_error ? "" : text_);
+    }
+    [[nodiscard]] OwnedCell make_value() const {
         if (type_ == "error") return {text_.empty() ? "#VALUE!" : text_, {}, CellType::error};
-        if (has_formula_ && paragraphs_ == 0) return {"=", {}, CellType::formula};
+        if (type_.empty() && !formula_.empty() && paragraphs_ == 0)
+            return {"=", {}, CellType::formula};
         if (value_.empty()) return {text_};
-        if (type_ == "float") {
-            const auto number = Decimal::parse(value_);
-            return number ? make_number_cell(*number, text_)
-                          : OwnedCell{"#NUM!", {}, CellType::error};
-        }
+        if (type_ == "float") return make_number();
         OwnedCell cell{value_};
         if (type_ == "boolean")
             cell = value_ == "true" || value_ == "1"
@@ -85,11 +98,10 @@ class OdsCellReader {
         return cell;
     }
 
-  private:
     std::string type_;
     std::string value_;
     std::string text_;
-    bool has_formula_ = false;
+    std::string formula_;
     int paragraphs_ = 0;
     bool is_in_paragraph_ = false;
     bool drops_space_ = false;
@@ -103,6 +115,7 @@ class OdsReader : public XmlHandler {
 
     bool open(const XmlTag& tag) override {
         const auto name = tag.name;
+        note_extra(tag);
         if (is_in_cell_) count_cell();
         if (is_in_cell_) return builder_.needs_rows() && cell_.open(tag);
         if (name == "table-cell" || name == "covered-table-cell") return open_cell(tag);
@@ -117,7 +130,9 @@ class OdsReader : public XmlHandler {
             refuse_format("a document or a presentation, not a workbook");
         return name == "document-content" || name == "automatic-styles" || name == "style" ||
                name == "body" || name == "spreadsheet" || name.ends_with("-group") ||
-               name.ends_with("-rows") || name.ends_with("-columns");
+               name.ends_with("-rows") || name.ends_with("-columns") ||
+               name == "content-validations" || name == "named-expressions" ||
+               name == "conditional-formats";
     }
     void add_text(std::string_view piece) override {
         if (is_in_cell_ && builder_.needs_rows()) cell_.add_text(piece);
@@ -137,6 +152,30 @@ class OdsReader : public XmlHandler {
     static bool is_hidden(const XmlTag& tag) {
         const auto visibility = tag.get("visibility");
         return visibility == "collapse" || visibility == "filter";
+    }
+    void note_extra(const XmlTag& tag) {
+        const auto name = tag.name;
+        const CellRange here{row_, row_, column_, column_};
+        if (name == "annotation") builder_.add_extra(Extra::comment, here);
+        if (name == "a")
+            builder_.add_link({row_, row_ + row_count_ - 1, column_, column_}, tag.get("href"));
+        if (name == "frame" || name == "shapes") builder_.add_extra(Extra::drawing);
+        if (name == "conditional-format") builder_.add_extra(Extra::conditional_format);
+        if (name == "named-range")
+            builder_.name_range(tag.get("name"), tag.get("cell-range-address"));
+        if (name == "content-validation" && conditions_.size() < kNamesMax)
+            conditions_.emplace(tag.get("name").substr(0, 100),
+                                tag.get("condition").substr(0, 2 * kListSourceBytesMax));
+    }
+    void note_validation(std::string_view name) {
+        constexpr std::string_view kList = "of:cell-content-is-in-list(";
+        const auto found = conditions_.find(std::string{name});
+        if (found == conditions_.end() || found->second.empty() || column_count_ == 0) return;
+        const std::string_view condition = found->second;
+        const CellRange cells{row_, row_ + row_count_ - 1, column_, column_ + column_count_ - 1};
+        if (!condition.starts_with(kList)) return builder_.add_extra(Extra::validation, cells);
+        builder_.add_drop_down(cells,
+                               condition.substr(kList.size(), condition.size() - kList.size() - 1));
     }
     bool open_table(const XmlTag& tag) {
         builder_.begin_sheet(std::string{tag.get("name")},
@@ -173,6 +212,7 @@ class OdsReader : public XmlHandler {
         if (rows > 1 || columns > 1)
             builder_.merge({row_, row_ + rows - 1, column_, column_ + columns - 1});
         builder_.add_formula(row_, column_, tag.get("formula"));
+        note_validation(tag.get("content-validation-name"));
         is_cell_counted_ = false;
         if (!tag.get("value-type").empty()) count_cell();
         if (builder_.needs_rows()) cell_.begin(tag);
@@ -182,7 +222,7 @@ class OdsReader : public XmlHandler {
     void close_cell() {
         is_in_cell_ = false;
         if (!builder_.needs_rows()) return;
-        auto cell = cell_.make_cell();
+        auto cell = cell_.make_cell(row_, column_);
         // The builder refuses the sheet at the first cell beyond the limit, and needs no further
         // one.
         if (!cell.shown.empty() && column_count_ > 0 && row_cells_.size() <= kColumnsMax) {
@@ -215,6 +255,7 @@ class OdsReader : public XmlHandler {
     bool is_cell_counted_ = false;
     std::string style_;
     std::set<std::string> hidden_styles_;
+    std::map<std::string, std::string> conditions_;  // by the name of the validation
     std::uint64_t described_columns_ = 0;
     std::uint64_t row_ = 1;
     std::uint64_t row_count_ = 1;

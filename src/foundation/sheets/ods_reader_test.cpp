@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "sheets/drop_downs.hpp"
 #include "sheets/sheet_fixture.hpp"
 
 namespace sheets {
@@ -38,6 +39,30 @@ TEST(OdsReader, reads_text_without_comments_and_pronunciation) {
                                 "<text:ruby-base>山</text:ruby-base><text:ruby-text>やま"
                                 "</text:ruby-text></text:ruby></text:p></table:table-cell>")),
               "1:a  b c\nd\t山");
+}
+
+TEST(OdsReader, finds_totals_drop_downs_comments_and_links) {
+    const auto file = make_ods(
+        R"x(<table:content-validations>
+        <table:content-validation name='a' condition='of:cell-content-is-in-list("x,y";"z")'/>
+        <table:content-validation name='b' condition='of:cell-content-is-in-list([$B.$A$1:.$A$9])'/>
+        </table:content-validations>)x" +
+        table(
+            row(cell("<text:a href='https://z.example'>z</text:a><text:a href='#B'/>",
+                     "content-validation-name='a'") +
+                cell("<office:annotation/>", "content-validation-name='b'")) +
+            row(cell("50.6500000000001",
+                     "formula='of:=SUM([.A1:.A1])' value-type='float' value='50.6500000000001'"))) +
+        table(row(cell("good")), "name='B'"));
+    const auto sheet = read_sheet(file).value();
+    EXPECT_EQ(sheet.rows[1][0].origin, CellOrigin::total);
+    EXPECT_EQ(sheet.rows[1][0].shown, "50.65");
+    EXPECT_THAT(sheet.extras, ElementsAre(testing::Key(Extra::comment), testing::Key(Extra::link)));
+    EXPECT_EQ(sheet.links.at({1, 0}), "https://z.example");
+    DropDownReader reader{file};
+    EXPECT_THAT(reader.list_values(sheet, sheet.drop_downs.at(0)[0], 2), ElementsAre("x,y", "z"));
+    EXPECT_THAT(reader.list_values(sheet, sheet.drop_downs.at(0)[0], 1), ElementsAre());
+    EXPECT_THAT(reader.list_values(sheet, sheet.drop_downs.at(1)[0], 2), ElementsAre("good"));
 }
 
 TEST(OdsReader, keeps_the_first_formulas_of_a_column) {

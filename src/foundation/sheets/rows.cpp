@@ -48,9 +48,9 @@ void Rows::add_cell(int row_number, std::size_t column, const Cell& cell) {
         refuse_size(kTextBytesMax >> 20, "MiB of text in its cells");
     if (cells_.size() == kCellsMax) refuse_size(kCellsMax, "cells");
     text_.append(cell.shown).append(value);
-    cells_.push_back({static_cast<std::uint32_t>(text_.size()),
-                      static_cast<std::uint16_t>(value.size()), static_cast<std::uint8_t>(column),
-                      cell.type});
+    cells_.push_back(StoredCell{static_cast<std::uint32_t>(text_.size()),
+                                static_cast<std::uint16_t>(value.size()),
+                                static_cast<std::uint8_t>(column), cell.type, cell.origin});
 }
 
 void Rows::end_row(int number, std::size_t size, bool is_hidden) {
@@ -71,7 +71,7 @@ Cell Rows::load(const StoredCell& cell) const {
     const std::size_t middle = cell.end - cell.value_size;
     const std::string_view shown{text_.data() + begin, middle - begin};
     const std::string_view value{text_.data() + middle, cell.value_size};
-    return {shown, has_own_value(cell.type) ? value : shown, cell.type};
+    return {shown, has_own_value(cell.type) ? value : shown, cell.type, cell.origin};
 }
 
 }  // namespace sheets

@@ -21,6 +21,13 @@ enum class CellType : std::uint8_t {
     formula,  // empty: the file has a formula but not its result, and `shown` is "="
 };
 
+enum class CellOrigin : std::uint8_t {
+    entered,
+    fetched,  // a text that a formula takes from another sheet
+    formula,
+    total,  // the sum or the average of cells above it
+};
+
 /// Both texts are UTF-8 without U+0000.  They are neither normalised nor trimmed, except that CSV
 /// loses the ASCII spaces outside its quotes.
 struct Cell {
@@ -29,6 +36,12 @@ struct Cell {
     std::string_view shown;
     std::string_view value;
     CellType type = CellType::text;
+    CellOrigin origin = CellOrigin::entered;
+
+    /// Whether somebody has entered its value, here or in another sheet.
+    [[nodiscard]] bool is_entered() const {
+        return !shown.empty() && (origin == CellOrigin::entered || origin == CellOrigin::fetched);
+    }
 };
 
 class Rows;
@@ -60,9 +73,10 @@ class Rows {
   public:
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
     [[nodiscard]] bool empty() const { return rows_.empty(); }
+    [[nodiscard]] std::size_t text_bytes() const { return text_.size(); }
     [[nodiscard]] Row operator[](std::size_t index) const { return {*this, index}; }
 
-    /// For the readers of this module.  Adds a cell to the right of those that were added since
+    /// Adds a cell to the right of those that were added since
     /// `end_row`, unless it is empty.  Throws `Refusal` at a limit.
     void add_cell(int row_number, std::size_t column, const Cell& cell);
     /// Ends a row, and drops it if it is empty.  `size` is raised to include its last value.
@@ -74,7 +88,8 @@ class Rows {
         std::uint32_t end;         // in `text_`, of what it shows and then its value
         std::uint16_t value_size;  // 0 for a text or an error
         std::uint8_t column;
-        CellType type;
+        CellType type : 4;
+        CellOrigin origin : 4;
     };
     struct StoredRow {
         std::uint32_t end;  // in `cells_`

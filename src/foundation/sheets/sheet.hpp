@@ -6,11 +6,13 @@
 #include <cstdint>
 #include <expected>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "sheets/references.hpp"
 #include "sheets/rows.hpp"
 
 namespace sheets {
@@ -55,6 +57,32 @@ struct CellFormula {
 inline constexpr std::size_t kFormulaBytesMax = 1'000;
 inline constexpr std::size_t kColumnFormulasMax = 16;
 
+/// What a workbook has beside the values and the formulas of its cells.
+enum class Extra : std::uint8_t { comment, link, drawing, validation, conditional_format };
+inline constexpr std::size_t kExtraPlacesMax = 5;
+
+struct ExtraPlaces {
+    std::int64_t count = 0;
+    std::vector<CellRange> first{};  // up to kExtraPlacesMax; a drawing has none
+
+    void add(const std::optional<CellRange>& place) {
+        ++count;
+        if (place && first.size() < kExtraPlacesMax) first.push_back(*place);
+    }
+};
+
+struct DropDown {
+    std::uint64_t last_row = 0;
+    std::string source{};  // for DropDownReader; empty if it exceeds kListSourceBytesMax
+};
+inline constexpr std::size_t kListSourceBytesMax = 8'000;
+inline constexpr std::size_t kColumnDropDownsMax = 4;
+
+/// A link beyond these limits is an `Extra`.  So is one to a place in the workbook.
+inline constexpr std::size_t kLinksMax = 100'000;
+inline constexpr std::size_t kLinkBytesMax = 2'000;
+inline constexpr std::size_t kAllLinksBytesMax = 16 << 20;
+
 struct Sheet {
     Format format = Format::csv;
     Rows rows;  // at least one
@@ -81,6 +109,11 @@ struct Sheet {
     std::vector<int> merged_rows;
     /// The first kColumnFormulasMax of each column.  Cells that share a formula have it only once.
     std::map<std::size_t, std::vector<CellFormula>> formulas;
+    std::map<Extra, ExtraPlaces> extras;
+    /// The first kColumnDropDownsMax different ones of each column.
+    std::map<std::size_t, std::vector<DropDown>> drop_downs;
+    std::map<std::pair<int, std::size_t>, std::string> links;  // addresses, by row and column
+    std::size_t link_columns = 0;  // that a caller has inserted into `rows` for these
 };
 
 struct Refusal {

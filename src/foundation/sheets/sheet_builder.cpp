@@ -13,12 +13,23 @@ namespace sheets {
 namespace {
 
 constexpr std::size_t kMergesMax = 1'000'000;
+constexpr std::size_t kDropDownsMax = 1'000'000;  // one for each column of each range
 constexpr int kRefusedSheetsMax = 3;  // each can take as long as a sheet of the largest size
 
 std::string cut_for_choice(std::string_view text, std::size_t size) {
     if (text.size() <= size) return std::string{text};
     while (size > 0 && (text[size] & 0xC0) == 0x80) --size;
     return std::string{text.substr(0, size)};
+}
+
+/// Returns the address of `HYPERLINK("address","text")`, unless the formula computes it.
+std::string_view find_linked_address(std::string_view formula) {
+    constexpr std::string_view kCall = "HYPERLINK(\"";
+    if (formula.starts_with("of:=")) formula.remove_prefix(4);
+    if (!formula.starts_with(kCall)) return {};
+    formula.remove_prefix(kCall.size());
+    const auto address = formula.substr(0, formula.find('"'));
+    return formula.find_first_of(",;)", address.size()) == address.size() + 1 ? address : "";
 }
 
 /// A merged cell shows its value in all of its rows, and hides what its other cells contain.
@@ -115,6 +126,8 @@ void SheetBuilder::add_cell(std::uint64_t row, std::uint64_t column, const Cell&
 
 void SheetBuilder::add_formula(std::uint64_t row, std::uint64_t column, std::string_view text) {
     if (text.empty() || current_.rank == 0 || column >= kColumnsMax || row > kRowNumberMax) return;
+    if (const auto address = find_linked_address(text); !address.empty())
+        return add_link({row, row, column, column}, address);
     if (auto& known = current_.formulas[column]; known.size() < kColumnFormulasMax)
         known.push_back({static_cast<int>(row), cut_for_choice(text, kFormulaBytesMax)});
 }
@@ -141,6 +154,45 @@ void SheetBuilder::merge(const CellRange& range) {
     current_.merges.push_back(range);
 }
 
+void SheetBuilder::add_extra(Extra kind, const std::optional<CellRange>& place) {
+    current_.extras[kind].add(place);
+}
+
+void SheetBuilder::add_link(const CellRange& range, std::string_view address) {
+    if (current_.rank == 0) return;
+    const bool fits = address.size() <= kLinkBytesMax && current_.links.size() < kLinksMax &&
+                      current_.link_bytes + address.size() <= kAllLinksBytesMax &&
+                      range.first_row <= kRowNumberMax;
+    const bool is_kept =
+        fits && !address.empty() && !address.starts_with('#') &&
+        current_.links.try_emplace({static_cast<int>(range.first_row), range.first_column}, address)
+            .second;
+    if (is_kept) current_.link_bytes += address.size();
+    if (!is_kept || range.last_row > range.first_row) add_extra(Extra::link, range);
+}
+
+void SheetBuilder::add_drop_down(const CellRange& range, std::string_view source) {
+    if (current_.rank == 0) return;
+    if (source.size() > kListSourceBytesMax) source = {};
+    for (auto column = range.first_column; column <= range.last_column && column < kColumnsMax;
+         ++column) {
+        if (++current_.drop_down_count > kDropDownsMax) return;
+        auto& known = current_.drop_downs[column];
+        if (const auto same = std::ranges::find(known, source, &DropDown::source);
+            same != known.end())
+            same->last_row = std::max(same->last_row, range.last_row);
+        else if (known.size() < kColumnDropDownsMax)
+            known.push_back({range.last_row, std::string{source}});
+    }
+}
+
+void SheetBuilder::name_range(std::string_view name, std::string_view reference) {
+    if (named_ranges_.size() == kNamesMax || name.size() + reference.size() > kFormulaBytesMax)
+        return;
+    auto& known = named_ranges_.emplace(name, reference).first->second;
+    if (known != reference) known.clear();
+}
+
 void SheetBuilder::end_sheet() {
     if (current_.has_first_row) sheet_.sheets.push_back(current_.choice);
     if (current_.rank > 0 && (current_.has_first_row || !wanted_.empty()))
@@ -163,6 +215,13 @@ Sheet SheetBuilder::finish() {
         wanted_.empty() && std::ranges::count(sheet_.sheets, false, &SheetChoice::is_hidden) != 1;
     sheet_.rows = std::move(best_.rows);
     sheet_.formulas = std::move(best_.formulas);
+    sheet_.extras = std::move(best_.extras);
+    sheet_.drop_downs = std::move(best_.drop_downs);
+    sheet_.links = std::move(best_.links);
+    for (auto& [column, lists] : sheet_.drop_downs)
+        for (auto& list : lists)
+            if (const auto named = named_ranges_.find(list.source); named != named_ranges_.end())
+                list.source = named->second;
     if (!best_.merges.empty()) apply_merges(std::move(best_.merges), sheet_);
     for (std::size_t column = 0; column < kColumnsMax; ++column) {
         if (!best_.hidden_columns[column]) continue;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sheets/sheet.hpp"
@@ -14,15 +15,10 @@ namespace sheets {
 
 inline constexpr std::size_t kSheetsMax = 1'000;
 inline constexpr std::size_t kCellBytesMax = 1 << 20;
-inline constexpr std::uint64_t kRowNumberMax = 1 << 24;  // that of LibreOffice
+inline constexpr std::size_t kNamesMax = 1'000;  // of ranges or validations; others are ignored
 
 /// Appends to the text of a cell.  Throws `Refusal` above `kCellBytesMax`.
 void append_to_cell(std::string& text, std::string_view piece);
-
-/// Rows count from 1, and columns from 0.  The last ones are included.
-struct CellRange {
-    std::uint64_t first_row, last_row, first_column, last_column;
-};
 
 /// Gets the sheets of a workbook one after the other, and keeps the one that the user wants.  A
 /// sheet that exceeds a limit does not keep the user from importing another one.  All methods can
@@ -41,7 +37,12 @@ class SheetBuilder {
     void end_row(bool is_hidden);
     void hide_columns(std::uint64_t first, std::uint64_t count);
     void merge(const CellRange& range);
+    void add_extra(Extra kind, const std::optional<CellRange>& place = {});
+    void add_link(const CellRange& range, std::string_view address);
+    void add_drop_down(const CellRange& range, std::string_view source);
     void end_sheet();
+    /// A drop-down can have the name as its source.  A name with several meanings has none.
+    void name_range(std::string_view name, std::string_view reference);
 
     /// The result has no rows if no sheet has a value.
     Sheet finish();
@@ -55,6 +56,11 @@ class SheetBuilder {
         std::bitset<kColumnsMax> hidden_columns{};
         std::vector<CellRange> merges{};
         std::map<std::size_t, std::vector<CellFormula>> formulas{};
+        std::map<Extra, ExtraPlaces> extras{};
+        std::map<std::size_t, std::vector<DropDown>> drop_downs{};
+        std::map<std::pair<int, std::size_t>, std::string> links{};
+        std::size_t link_bytes = 0;
+        std::size_t drop_down_count = 0;
         std::uint64_t row = 0;
         std::uint64_t next_column = 0;
         bool has_first_row = false;
@@ -64,6 +70,7 @@ class SheetBuilder {
 
     Sheet sheet_;
     std::string wanted_;
+    std::map<std::string, std::string> named_ranges_;
     Draft current_;
     Draft best_;
     std::size_t sheet_count_ = 0;

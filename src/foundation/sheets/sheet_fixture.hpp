@@ -22,7 +22,7 @@ inline std::string describe(std::string_view bytes, const ReadOptions& options =
         text += (index > 0 ? " " : "") + std::to_string(row.number());
         text += row.is_hidden() ? "(hidden):" : ":";
         for (std::size_t column = 0; column < row.size(); ++column) {
-            const auto [shown, value, type] = row[column];
+            const auto [shown, value, type, origin] = row[column];
             text.append(column > 0 ? "|" : "").append(shown);
             if (type == CellType::text) continue;
             text += '<' + types.at(static_cast<std::size_t>(type));
@@ -45,6 +45,7 @@ struct XlsxParts {
     std::string styles{};
     std::string settings{};
     char hidden_sheet = 0;
+    std::string comments{};  // of the sheet A, which then also has the link `web`
 };
 
 inline std::string make_xlsx(const XlsxParts& parts) {
@@ -66,6 +67,13 @@ inline std::string make_xlsx(const XlsxParts& parts) {
                 (name[0] == parts.hidden_sheet ? "hidden" : "visible") + "'/>";
         files.emplace_back("xl/" + name + ".xml", "<worksheet>" + sheet + "</worksheet>");
         ++name[0];
+    }
+    if (!parts.comments.empty()) {
+        files.emplace_back("xl/_rels/A.xml.rels",
+                           "<Relationships>" + link("1", "comments", "notes.xml") +
+                               link("web", "hyperlink", "https://example.org/a") +
+                               "</Relationships>");
+        files.emplace_back("xl/notes.xml", "<comments>" + parts.comments + "</comments>");
     }
     files.emplace_back("xl/_rels/book.xml.rels", "<Relationships>" + links + "</Relationships>");
     files.emplace_back("xl/book.xml",

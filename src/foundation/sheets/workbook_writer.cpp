@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sheets/references.hpp"
 #include "sheets/xlsx_parts.hpp"
 
 namespace sheets {
@@ -90,11 +91,6 @@ void append_xlsx_text(std::string& xml, std::string_view text) {
     }
 }
 
-std::string write_column_letters(std::size_t column) {
-    return (column < 26 ? "" : write_column_letters(column / 26 - 1)) +
-           static_cast<char>('A' + column % 26);
-}
-
 std::string name_sheet_part(std::size_t number) {
     return fmt::format("worksheets/sheet{}.xml", number);
 }
@@ -110,7 +106,7 @@ CellStyle choose_cell_style(const base::Json& value) {
 }
 
 std::string name_cell(std::size_t row, std::size_t column) {
-    return write_column_letters(column) + std::to_string(row + 1);
+    return write_address(row + 1, column);
 }
 
 void WorkbookWriter::begin_sheet(SheetPlan plan) {

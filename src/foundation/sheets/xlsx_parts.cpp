@@ -15,13 +15,18 @@ namespace {
 constexpr std::size_t kStylesMax = 200'000;  // three times Excel's limit
 constexpr std::size_t kNumberFormatsMax = 10'000;
 
+std::string name_links_part(const std::string& source) {
+    const auto name = source.rfind('/') + 1;
+    return source.substr(0, name) + "_rels/" + source.substr(name) + ".rels";
+}
+
 /// The links from one part to others.
 class XlsxLinks : public XmlHandler {
   public:
     /// `source` is empty for the links of the file itself.
     XlsxLinks(ZipReader& zip, const std::string& source)
         : folder_{source.substr(0, source.rfind('/') + 1)} {
-        read_xml(zip, folder_ + "_rels/" + source.substr(folder_.size()) + ".rels", *this);
+        read_xml(zip, name_links_part(source), *this);
     }
 
     /// Returns the part of the first link with this type and, if given, this id, or nothing.
@@ -31,8 +36,14 @@ class XlsxLinks : public XmlHandler {
         return {};
     }
 
+    [[nodiscard]] const std::map<std::string, std::string>& addresses() const { return addresses_; }
+
     bool open(const XmlTag& tag) final {
         if (tag.name != "Relationship") return true;
+        if (tag.get("Type").ends_with("/hyperlink")) {
+            add_address(tag);
+            return false;
+        }
         if (links_.size() == kZipEntriesMax) refuse_size(kZipEntriesMax, "parts");
         const auto type = tag.get("Type");
         std::string target{tag.get("Target").substr(0, 500)};
@@ -43,6 +54,11 @@ class XlsxLinks : public XmlHandler {
     }
 
   private:
+    void add_address(const XmlTag& tag) {
+        address_bytes_ += tag.get("Target").size();
+        if (addresses_.size() < kLinksMax && address_bytes_ <= kAllLinksBytesMax)
+            addresses_.emplace(tag.get("Id").substr(0, 100), tag.get("Target"));
+    }
     [[nodiscard]] std::string resolve(std::string_view target) const {
         if (target.starts_with('/')) return std::string{target.substr(1)};
         auto folder = folder_;
@@ -57,6 +73,8 @@ class XlsxLinks : public XmlHandler {
     };
     std::string folder_;
     std::vector<Link> links_;
+    std::map<std::string, std::string> addresses_;
+    std::size_t address_bytes_ = 0;
 };
 
 class XlsxSheetList : public XmlHandler {
@@ -67,8 +85,17 @@ class XlsxSheetList : public XmlHandler {
         if (tag.name == "workbookPr") book_.counts_from_1904 = tag.is_true("date1904");
         if (tag.name == "calcPr") book_.needs_calculation = tag.is_true("fullCalcOnLoad");
         if (tag.name == "sheet") add_sheet(tag);
-        return tag.name == "workbook" || tag.name == "sheets";
+        is_in_name_ = tag.name == "definedName" && book_.named_ranges.size() < kNamesMax;
+        if (is_in_name_)
+            book_.named_ranges.emplace_back(tag.get("name").substr(0, kFormulaBytesMax), "");
+        return is_in_name_ || tag.name == "workbook" || tag.name == "sheets" ||
+               tag.name == "definedNames";
     }
+    void add_text(std::string_view piece) override {
+        if (is_in_name_ && book_.named_ranges.back().second.size() <= kFormulaBytesMax)
+            book_.named_ranges.back().second += piece.substr(0, kFormulaBytesMax);
+    }
+    void close(std::string_view /*name*/) override { is_in_name_ = false; }
 
   private:
     void add_sheet(const XmlTag& tag) {
@@ -83,6 +110,7 @@ class XlsxSheetList : public XmlHandler {
 
     const XlsxLinks& links_;
     XlsxWorkbook& book_;
+    bool is_in_name_ = false;
 };
 
 class XlsxStrings : public XmlHandler {
@@ -162,6 +190,14 @@ XlsxWorkbook read_xlsx_parts(ZipReader& zip) {
     if (const auto part = links.find("sharedStrings"); zip.contains(part))
         read_xml(zip, part, strings);
     return book;
+}
+
+XlsxSheetRelations read_sheet_relations(ZipReader& zip, const XlsxSheet& sheet) {
+    if (sheet.part.empty() || !zip.contains(name_links_part(sheet.part))) return {};
+    const XlsxLinks links{zip, sheet.part};
+    std::vector parts{links.find("comments"), links.find("drawing")};
+    std::erase_if(parts, [&zip](const std::string& part) { return !zip.contains(part); });
+    return {parts, links.addresses()};
 }
 
 bool starts_with_xlsx_escape(std::string_view text) {

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sheets/number_format.hpp"
@@ -20,6 +21,7 @@ struct XlsxSheet {
 
 struct XlsxWorkbook {
     std::vector<XlsxSheet> sheets;
+    std::vector<std::pair<std::string, std::string>> named_ranges;  // names and references
     bool counts_from_1904 = false;
     /// The file asks for all formulas to be calculated, as libraries do that cannot calculate.
     bool needs_calculation = false;
@@ -34,6 +36,14 @@ struct XlsxWorkbook {
 
 /// Throws `Refusal`.
 XlsxWorkbook read_xlsx_parts(ZipReader& zip);
+
+/// What a sheet has outside its own part.
+struct XlsxSheetRelations {
+    std::vector<std::string> extra_parts;          // with its comments and drawings
+    std::map<std::string, std::string> addresses;  // of its links, by their ids
+};
+/// Throws `Refusal`.
+XlsxSheetRelations read_sheet_relations(ZipReader& zip, const XlsxSheet& sheet);
 
 /// Returns true if the text begins with an escaped UTF-16 unit, such as _x000D_.
 bool starts_with_xlsx_escape(std::string_view text);

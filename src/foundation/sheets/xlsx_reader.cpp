@@ -6,6 +6,7 @@
 
 #include "sheets/refusals.hpp"
 #include "sheets/sheet_builder.hpp"
+#include "sheets/xlsx_extras.hpp"
 #include "sheets/xlsx_parts.hpp"
 #include "sheets/xml_reader.hpp"
 
@@ -30,10 +31,11 @@ CellAddress parse_cell_address(std::string_view text) {
 
 class XlsxSheetReader : public XmlHandler {
   public:
-    XlsxSheetReader(const XlsxWorkbook& book, SheetBuilder& builder)
-        : book_{book}, builder_{builder} {}
+    XlsxSheetReader(const XlsxWorkbook& book, SheetBuilder& builder, XlsxExtrasReader& extras)
+        : book_{book}, builder_{builder}, extras_{extras} {}
 
     bool open(const XmlTag& tag) override {
+        if (extras_.is_active()) return extras_.open(tag);
         const auto name = tag.name;
         is_in_text_ = name == "v" || name == "t";
         is_in_formula_ = name == "f";
@@ -53,15 +55,17 @@ class XlsxSheetReader : public XmlHandler {
             if (name == "col" && tag.is_true("hidden")) hide_columns(tag);
             if (name == "mergeCell") merge(tag.get("ref"));
             return name == "is" || name == "r" || name == "sheetData" || name == "worksheet" ||
-                   name == "cols" || name == "mergeCells";
+                   name == "cols" || name == "mergeCells" || extras_.open(tag);
         }
         return true;
     }
     void add_text(std::string_view piece) override {
+        if (extras_.is_active()) extras_.add_text(piece);
         if (is_in_text_) append_to_cell(text_, piece);
         if (is_in_formula_ && formula_.size() <= kFormulaBytesMax) formula_ += piece;
     }
     void close(std::string_view name) override {
+        if (extras_.is_active()) return extras_.close(name);
         is_in_text_ = is_in_formula_ = false;
         if (name == "c") close_cell();
         if (name == "row") builder_.end_row(is_row_hidden_);
@@ -83,8 +87,12 @@ class XlsxSheetReader : public XmlHandler {
     }
     void close_cell() {
         builder_.add_formula(address_.row, address_.column, formula_);
-        if (type_ != "s" || text_.empty())
-            return builder_.add_cell(address_.row, address_.column, make_cell().view());
+        if (type_ != "s" || text_.empty()) {
+            auto cell = make_cell();
+            if (has_formula_)
+                cell.origin = classify_formula(formula_, cell.type, address_.row, address_.column);
+            return builder_.add_cell(address_.row, address_.column, cell.view());
+        }
         const auto text = book_.find_string(parse_count(text_));
         builder_.add_cell(address_.row, address_.column, {text, text});
     }
@@ -115,14 +123,16 @@ class XlsxSheetReader : public XmlHandler {
             return text_ == "1" || text_ == "true" ? OwnedCell{"TRUE", "true", CellType::boolean}
                                                    : OwnedCell{"FALSE", "false", CellType::boolean};
         if (!is_number()) return {unescape_xlsx_text(text_)};
-        const auto number = Decimal::parse(text_);
+        auto number = Decimal::parse(text_);
         if (!number) return {"#NUM!", {}, CellType::error};
+        if (has_formula_) number = number->remove_binary_error().value_or(*number);
         if (style_ >= book_.styles.size()) return make_number_cell(*number, {});
         return book_.formats.at(book_.styles[style_]).make_cell(*number, book_.counts_from_1904);
     }
 
     const XlsxWorkbook& book_;
     SheetBuilder& builder_;
+    XlsxExtrasReader& extras_;
     CellAddress address_{0, 0};
     std::uint64_t next_column_ = 0;
     bool is_row_hidden_ = false;
@@ -141,10 +151,15 @@ class XlsxSheetReader : public XmlHandler {
 Sheet read_xlsx(ZipReader& zip, const std::string& wanted) {
     const auto book = read_xlsx_parts(zip);
     SheetBuilder builder{Format::xlsx, wanted};
+    for (const auto& [name, reference] : book.named_ranges) builder.name_range(name, reference);
     for (const auto& sheet : book.sheets) {
         builder.begin_sheet(sheet.name, sheet.is_hidden);
-        XlsxSheetReader reader{book, builder};
+        const auto relations = read_sheet_relations(zip, sheet);
+        XlsxExtrasReader extras{builder, relations};
+        XlsxSheetReader reader{book, builder, extras};
         if (!sheet.part.empty()) read_xml(zip, sheet.part, reader);
+        if (builder.needs_rows())
+            for (const auto& part : relations.extra_parts) read_xml(zip, part, extras);
         builder.end_sheet();
     }
     return builder.finish();

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
-#include <set>
 #include <tuple>
 
 #include "base/base64url.hpp"
@@ -13,6 +12,7 @@
 #include "lang/checker.hpp"
 #include "lang/clearing.hpp"
 #include "lang/contract_size.hpp"
+#include "lang/derived/derived_columns.hpp"
 #include "lang/description.hpp"
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
@@ -23,6 +23,9 @@
 #include "lang/registers/readers.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/signed_writes.hpp"
+#include "lang/registers/whole_quotients.hpp"
+#include "lang/rights/columns.hpp"
+#include "lang/rights/rights_checker.hpp"
 
 namespace lang {
 
@@ -193,35 +196,39 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
         return std::unexpected{std::vector<Diagnostic>(
             1, {{line, 1}, "this line is not valid UTF-8 text", "save the file as UTF-8"})};
     Contract contract;
+    const auto fail = [&] {
+        explain_derived_uses(contract.file, diagnostics);
+        return std::unexpected{sorted(std::move(diagnostics))};
+    };
     contract.file = parse(source, diagnostics);
     // After a syntax error the tree is incomplete, and the checker would report unknown names.
-    if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
+    if (!diagnostics.empty()) return fail();
     contract.file.generation = generation;
     contract.file.operand_order = order;
     if (generation >= 4) inherit_lineage(contract.file, lineage);
     check_generation(contract.file, diagnostics);
     TypeTable types{contract.file, diagnostics};
     resolve_collections(contract.file, types);
+    if (diagnostics.empty()) resolve_derived_columns(contract.file, diagnostics);
     std::vector<RightsFault> faults;
     if (generation >= 2 && diagnostics.empty()) faults = find_rights_faults(contract.file);
     std::erase_if(faults, [](const auto& one) { return one.kind == RightsFault::Kind::old_code; });
     contract.expansion = expand(contract.file, types, diagnostics);
     // The checker would miss the generated actions.
-    if (!contract.file.name.empty() && !diagnostics.empty())
-        return std::unexpected{sorted(std::move(diagnostics))};
+    if (!contract.file.name.empty() && !diagnostics.empty()) return fail();
     contract.warnings = check(contract.file, types, diagnostics);
     if (diagnostics.empty())
         for (const auto& fault : faults)
             (fault.diagnostic.is_warning ? contract.warnings : diagnostics)
                 .push_back(fault.diagnostic);
-    if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
+    if (!diagnostics.empty()) return fail();
     compile_actions(contract, types, only, diagnostics);
     if (!contract.file.name.empty() && only.empty() && diagnostics.empty()) {
         contract.collections = describe_collections(contract.file, source, types, diagnostics);
         contract.description =
             describe_contract(contract.file, contract.collections, types, diagnostics);
     }
-    if (!diagnostics.empty()) return std::unexpected{sorted(std::move(diagnostics))};
+    if (!diagnostics.empty()) return fail();
     if (contract.actions.empty())
         return std::unexpected{std::vector<Diagnostic>(
             1, {{}, "this file has no action", "add one: `action name(parameter: Type) { … }`"})};
@@ -267,6 +274,8 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     std::ranges::move(find_lost_reasons(contract->file), std::back_inserter(warnings));
     std::ranges::move(find_expiring_reasons(contract->file), std::back_inserter(warnings));
     std::ranges::move(find_sign_off_gaps(contract->file), std::back_inserter(warnings));
+    std::ranges::move(find_whole_quotients(contract->file), std::back_inserter(warnings));
+    std::ranges::move(find_unbound_writes(contract->file), std::back_inserter(warnings));
     warnings = sorted(std::move(warnings));
     return contract;
 }
@@ -311,9 +320,7 @@ Json contract_payload(const Contract& contract, std::string_view source,
                                {"name", contract.file.name},
                                {"source", base::hex(base::sha256(source))},
                                {"version", contract.file.version}});
-    std::set<std::string> roles;
-    for (const auto& function : contract.file.functions)
-        if (function.for_any_owner) roles.insert(function.roles.begin(), function.roles.end());
+    const auto roles = list_powerful_roles(contract.file);
     if (contract.file.generation >= 3 && !roles.empty())
         token.set("powerful_roles", Json::Array(roles.begin(), roles.end()));
     return token;

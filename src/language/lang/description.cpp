@@ -9,6 +9,7 @@
 
 #include "contract/values.hpp"
 #include "lang/cursor.hpp"
+#include "lang/derived/derived_columns.hpp"
 #include "lang/documentation.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/certificates.hpp"
@@ -17,6 +18,8 @@
 #include "lang/registers/outline.hpp"
 #include "lang/registers/presentation.hpp"
 #include "lang/registers/readers.hpp"
+#include "lang/rights/columns.hpp"
+#include "lang/rights/rights_description.hpp"
 
 namespace lang {
 
@@ -27,6 +30,7 @@ namespace {
 /// With the ids of 64 functions, the token then fits into a transaction that proposes it.
 constexpr std::size_t kDescriptionBytesMax = 28 * 1024;
 constexpr std::size_t kDescribedCollectionsMax = 64;
+constexpr std::size_t kDescribedRolesMax = 64;  // in `powerful_roles`
 constexpr int kDescribedDepthMax = 24;
 
 std::string name_description_limit(const File& file) {
@@ -48,6 +52,13 @@ Json describe_sign_off(const SignOff& sign_off) {
     return entry;
 }
 
+Json::Array list_retired_choices(const MemberRules& member) {
+    Json::Array choices;
+    choices.reserve(member.retired_choices.size());
+    for (const Token& choice : member.retired_choices) choices.emplace_back(choice.text);
+    return choices;
+}
+
 void describe_rules(const Collection& collection, const File& file, std::string_view source,
                     Json& entry) {
     const auto& declared = *collection.declared;
@@ -64,6 +75,7 @@ void describe_rules(const Collection& collection, const File& file, std::string_
         if (member.is_unique) lists["unique"].emplace_back(member.name);
         if (member.is_initial) lists["initial"].emplace_back(member.name);
         if (member.formula) add("computed", member, spell(member.formula->tokens));
+        if (!member.retired_choices.empty()) add("retired", member, list_retired_choices(member));
         if (const auto& pattern = member.number_pattern)
             entry.set("number",
                       pattern->empty() ? Json::object() : Json::object({{"pattern", *pattern}}));
@@ -82,8 +94,10 @@ void describe_rules(const Collection& collection, const File& file, std::string_
     for (const auto& [part, value] : *names.members())
         if (part != "members") entry.set(part, value);
     set_unless_empty(entry, "predecessors", declared.lineage.describe_predecessors());
+    set_unless_empty(entry, "rights", describe_rights(collection, file));
     for (const auto& check : declared.checks) lists["checks"].emplace_back(spell(check.tokens));
     for (const auto& one : declared.sign_offs) lists["signs"].push_back(describe_sign_off(one));
+    if (!declared.derived.empty()) lists["derived"] = describe_derived_columns(collection, source);
     if (const auto& history = declared.history)
         entry.set("history",
                   history->years == 0 ? Json::object() : Json::object({{"years", history->years}}));
@@ -178,6 +192,11 @@ Json describe_contract(const File& file, const Json& collections, const TypeTabl
                         Json::object({{"name", contracts.front()},
                                       {"tables", Json::Array(tables.begin(), tables.end())}}));
     }
+    if (file.generation >= 4 && list_powerful_roles(file).size() > kDescribedRolesMax)
+        diagnostics.push_back({{},
+                               "this contract has more than 64 roles that need approval",
+                               "these are the roles of `read` and of `for any owner`; one role "
+                               "with `if assigned == caller` can replace many"});
     if (diagnostics.empty() &&
         measure_description(collections, description) > find_description_limit(file))
         diagnostics.push_back({{},

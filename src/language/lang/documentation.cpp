@@ -105,6 +105,10 @@ std::string find_comment(const CommentLines& comments, const File& file, const F
     const auto collection =
         std::ranges::find(file.collections, action.generated_for, &Collection::name);
     if (collection == file.collections.end()) return own;
+    // The comment above one of several rights does not describe the whole action.
+    if (collection->declared && collection->declared->updates.size() > 1 &&
+        action.name.starts_with("update_"))
+        own.clear();
     // A right that the source does not name has the position of another one.
     const bool is_named =
         (!action.name.starts_with("erase_") && !action.name.starts_with("recompute_")) ||

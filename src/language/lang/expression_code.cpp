@@ -213,6 +213,7 @@ Operand ExpressionCode::port(const Expr& expr) {
 Operand ExpressionCode::name(const Expr& expr) {
     if (expr.variable >= 0) return variable(expr.variable);
     if (expr.text == kArgumentsName) return Builder::port(Port::ARGS);
+    if (expr.text == "__held") return Builder::port(Port::HELD);
     if (expr.text == "caller") return Builder::port(Port::CALLER);
     if (expr.text == "organisation") return Builder::port(Port::ORGANISATION);
     return Builder::port(expr.text == "height" ? Port::HEIGHT : Port::TIME);

@@ -40,6 +40,9 @@ constexpr PortFunction kPortFunctions[] = {
     {"__is_organisation", contract::Port::HASORG, 1, boolean},
     {"__get", contract::Port::GET, 2, value},
     {"__json", contract::Port::TEXT, 1, text},
+    {"__member", contract::Port::FIELD, 2, value},
+    {"__find_member", contract::Port::FIELD, 2, integer},  // 0 if it is missing
+    {"__set_member", contract::Port::SET, 3, value},
     {"__same", contract::Port::SAME, 2, boolean}};
 
 /// Turns a name into an optional member of the arguments, so that `exists` can test it.
@@ -286,6 +289,11 @@ Type ExpressionChecker::name_type(Expr& expr, const std::string& hint) {
         (expr.text == "__caller" || expr.text == "__organisation" || expr.text == "__time")) {
         expr.text.erase(0, 2);
         return basic_type(expr.text == "time" ? integer : text);
+    }
+    if (has_own_names() && expr.text == "__held") return basic_type(integer);
+    if (has_own_names() && expr.text == "__reason") {
+        expr.text.erase(0, 2);
+        return rewrite_as_argument(expr, basic_type(text));
     }
     if (has_own_names() && expr.text == "__readers") {
         expr.text = contract::kReadersArgument;

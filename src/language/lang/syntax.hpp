@@ -19,6 +19,7 @@
 namespace lang {
 
 struct Field;
+struct Term;
 
 /// A correction that changes generated code begins a new generation of the compiler.  The
 /// description of a contract has its generation, so a later program can reproduce the contract.
@@ -260,9 +261,37 @@ struct MemberRules {
     std::optional<Condition> formula = {};           // with values in place of constants
     std::optional<std::string> number_pattern = {};  // of a running number; it can be empty
     std::string successor = {};                      // of `replaced by`
+    std::vector<Token> retired_choices = {};         // forms no longer offer them
 };
 
-/// Who may call a generated action.
+/// `derived NAME: TYPE = FORMULA;`
+struct DerivedDeclaration {
+    Position position;
+    std::string name;
+    std::string after;  // the member or derived column before it
+    std::optional<TypeExpr> type_expr = {};
+    std::shared_ptr<const Term> formula = {};
+    // Set by `resolve_derived_columns`:
+    Type type = {};
+    bool is_private = false;
+    std::vector<std::string> reads = {};  // the collections of the linked records that it needs
+};
+
+/// A comparison in the condition of a view, a certificate or a `read` right.
+struct MemberFilter {
+    Token member;
+    std::string relation;  // eq, ne, lt, le, gt, ge, in or empty
+    Expr value;
+};
+
+/// `from "A", "B" to "C"` and the label of a `step`.
+struct StateChange {
+    std::vector<Token> from;
+    Token to;
+    std::string label;  // may be empty
+};
+
+/// Who may call a generated action, or make some of the changes of `update`.
 struct Right {
     Position position;
     std::string verb;  // create, update, delete, erase, recompute, sign or unsign
@@ -272,7 +301,18 @@ struct Right {
     bool needs_reason = false;
     std::string sign_off = {};  // its name, for `sign` and `unsign`
     bool needs_own_key = false;
-    bool is_inherited = false;  // an `erase` that the source does not declare
+    bool is_inherited = false;        // an `erase` that the source does not declare
+    std::vector<Token> columns = {};  // none for all; a step has one
+    std::optional<StateChange> step = {};
+};
+
+/// `read COLUMNS by ROLES if CONDITION;`
+struct ReadRight {
+    Position position;
+    std::vector<std::string> roles = {};
+    std::vector<Token> columns = {};  // none for all
+    std::vector<MemberFilter> filters = {};
+    std::string condition = {};  // their source
 };
 
 /// `sign NAME "MEANING" by ROLE, not author, locks;`.  It also declares two rights and a member.
@@ -298,10 +338,16 @@ struct Declaration {
     std::vector<MemberRules> members;
     std::vector<Token> removed;
     std::vector<Condition> checks;
-    std::vector<Right> rights;
+    std::vector<Right> rights;  // one for each generated action
     std::vector<SignOff> sign_offs;
     std::optional<History> history;
     CollectionLineage lineage = {};  // includes this version; empty before generation 4
+    std::vector<DerivedDeclaration> derived = {};
+    /// Each `update` and `step`, if there are several or one names columns.  Then `update` is
+    /// *divided*, and its item in `rights` admits the callers of all these.
+    std::vector<Right> updates = {};
+    std::vector<Right> state_creators = {};  // `create with any COLUMN by ROLES;`
+    std::vector<ReadRight> reads = {};
 };
 
 struct Collection {
@@ -323,11 +369,7 @@ struct Collection {
 };
 
 struct View {
-    struct Filter {
-        Token member;
-        std::string relation;  // eq, ne, lt, le, gt, ge, in or empty
-        Expr value;
-    };
+    using Filter = MemberFilter;
     Position position;
     std::string name;
     Token collection;

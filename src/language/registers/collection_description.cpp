@@ -7,6 +7,7 @@
 #include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/derived/listed_columns.hpp"
 #include "registers/schema.hpp"
 
 namespace registers {
@@ -107,11 +108,8 @@ Json find_collection_entry(const Json& contract, const std::string& collection) 
 }
 
 CollectionDescription describe_collection(const ledger::State& state, const std::string& name) {
-    const auto owner =
-        contract::is_name(name) ? ledger::find_collection_owner(state, name) : std::nullopt;
-    if (!owner) return {};
-    const auto contract = ledger::find_contract(state, owner->contract).value_or(Json{});
-    return CollectionDescription::parse(find_collection_entry(contract, name));
+    return CollectionDescription::parse(
+        find_collection_entry(find_owning_contract(state, name), name));
 }
 
 std::map<std::string, Json> list_collection_entries(const ledger::State& state) {

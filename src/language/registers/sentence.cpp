@@ -25,7 +25,10 @@ Json::Array list_coded_texts(const std::vector<Sentence>& sentences) {
 
 Json Sentence::to_json() const {
     if (code.empty()) return text;
-    return Json::object({{"code", code}, {"text", text}, {"values", list_coded_texts(values)}});
+    auto coded =
+        Json::object({{"code", code}, {"text", text}, {"values", list_coded_texts(values)}});
+    if (*wording != '\0') coded.set("wording", wording);
+    return coded;
 }
 
 Sentence to_sentence_value(std::string text) { return {"", std::move(text)}; }
@@ -44,7 +47,7 @@ Sentence fill_wording(Wording wording, std::vector<Sentence> values) {
     }
     JOT_ASSERT(!rest.contains(kPlaceholder));
     text.append(rest);
-    return {wording.code, std::move(text), std::move(values)};
+    return {wording.code, std::move(text), std::move(values), wording.english};
 }
 
 Sentence make_english_sentence(std::string text) { return {"english", std::move(text)}; }

@@ -20,6 +20,7 @@ struct Sentence {
     std::string code;  // empty for a text that is the same in all languages, such as a name
     std::string text;  // in English
     std::vector<Sentence> values = {};
+    const char* wording = "";  // `text` with `{}` for each value, if it comes from a Wording
 
     /// Returns a CodedText of openapi/schemas.json.
     [[nodiscard]] base::Json to_json() const;

@@ -11,7 +11,8 @@ TEST(Sentence, is_sent_in_english_and_as_a_code_with_values) {
     set_sentences(answer, "notes", {make_sentence({"note.keep", "Keep {} {}."}, "lots", period)});
     EXPECT_EQ(answer, base::parse_json(R"({
         "coded_notes": [{"code": "note.keep", "text": "Keep lots for 3 years.", "values": [
-            "lots", {"code": "period.years", "text": "for 3 years", "values": ["3"]}]}],
+            "lots", {"code": "period.years", "text": "for 3 years", "values": ["3"],
+                     "wording": "for {} years"}], "wording": "Keep {} {}."}],
         "notes": ["Keep lots for 3 years."]})")
                           .value());
 }

@@ -155,6 +155,9 @@ class Checker {
             }
         });
         found.rows = std::ssize(rows.own);
+        if (const auto* derived = scope.declaration.find("derived");
+            derived && derived->array() && !scope.imitates_format_1)
+            found.derived_columns = std::ssize(*derived->array());
         found.named_rows = std::ssize(rows.named);
         found.totals = add_up(scope, rows.own);
     }

@@ -80,6 +80,11 @@ void describe_cautions(const CollectionFindings& found, const Wording& words, Se
          "Zellen der Zeilen, die als gelöscht markiert sind: {}");
     note(found.outdated_rows, "Rows that are older than a formula: {}",
          "Zeilen, die älter als eine Formel sind: {}");
+    note(found.derived_columns,
+         "Derived columns, which an export has but no statement: {}. Statements and sign-offs "
+         "cover only their inputs.",
+         "Abgeleitete Spalten, die ein Export enthält, aber kein Nachweis: {}. Nachweise und "
+         "Abzeichnungen umfassen nur ihre Eingabewerte.");
     note(found.named_rows,
          "Records of others that name this owner: {}. They are genuine, but only a statement for "
          "all owners proves that none is missing or was changed later.",

@@ -53,6 +53,7 @@ struct CollectionFindings {
     std::int64_t partial_sign_offs = 0;  // that do not cover all values of their rows
     std::int64_t erased_cells = 0;
     std::int64_t outdated_rows = 0;
+    std::int64_t derived_columns = 0;
     std::vector<NumberGap> gaps = {};
     std::vector<Incident> incidents = {};  // only in the collection kIncidents
     std::int64_t named_rows = 0;           // of other owners

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "lang/rights/rights_code.hpp"
 #include "lang/types.hpp"
 #include "workbench/trace.hpp"
 
@@ -42,6 +43,10 @@ void add_rules(const lang::Collection& collection, std::vector<DeclaredRule>& ru
     for (const auto& check : collection.declared->checks) add(check, "check", " must satisfy ");
     for (const auto& right : collection.declared->rights)
         if (right.condition) add(*right.condition, "if", " can only be ");
+    for (const auto& right : collection.declared->updates)
+        if (right.condition)
+            rules.push_back({right.condition->tokens.front().position.line, "if",
+                             lang::name_unmet_condition(right, collection), false});
 }
 
 }  // namespace
@@ -107,7 +112,8 @@ std::vector<DeclaredRule> find_untested_rules(const lang::Contract& contract,
         if (collection.declared && !collection.is_foreign) add_rules(collection, rules);
     std::erase_if(rules, [&](const DeclaredRule& rule) {
         return std::ranges::any_of(calls, [&](const CallCost& call) {
-            return call.refusal_line == rule.line && call.refusal.contains(rule.refusal);
+            return (call.refusal_line == rule.line || !rule.has_own_line) &&
+                   call.refusal.contains(rule.refusal);
         });
     });
     const auto place = [](const DeclaredRule& rule) { return std::pair{rule.line, rule.word}; };

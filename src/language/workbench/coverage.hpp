@@ -45,7 +45,8 @@ std::vector<ActionCoverage> compute_coverage(const lang::Contract& contract,
 struct DeclaredRule {
     int line = 0;
     std::string word;
-    std::string refusal;  // a part of its message
+    std::string refusal;       // a part of its message
+    bool has_own_line = true;  // otherwise only the message tells that it has refused a call
 };
 /// Returns the rules that have refused no call, by line.
 std::vector<DeclaredRule> find_untested_rules(const lang::Contract& contract,

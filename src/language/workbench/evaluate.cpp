@@ -5,7 +5,9 @@
 #include <ranges>
 
 #include "contract/formats.hpp"
+#include "lang/derived/derived_columns.hpp"
 #include "lang/registers/literals.hpp"
+#include "workbench/derived_values.hpp"
 #include "workbench/test_files.hpp"
 
 namespace workbench {
@@ -22,6 +24,7 @@ constexpr std::size_t kTestValueBytesMax = std::size_t{4} * 1024 * 1024;
 constexpr int kTestValueDepthMax = 128;
 constexpr std::size_t kTestStepsMax = 2'000'000;
 constexpr std::size_t kBytesPerStep = 32;
+constexpr std::size_t kStepsPerDerivedInput = 100;
 
 [[noreturn]] void fail_at(const Expr& expr, std::string message, std::string hint = {}) {
     throw TestFailure{{expr.position, std::move(message), std::move(hint)}};
@@ -66,6 +69,7 @@ Value Evaluator::compute(const Expr& expr) {
         case Expr::Kind::member: {
             const auto base = evaluate(expr.parts[0]);
             if (const Value* member = base.find(expr.text)) return *member;
+            if (auto derived = read_derived(expr)) return std::move(*derived);
             fail_at(expr, describe(expr.parts[0]) + " has no member " + expr.text);
         }
         case Expr::Kind::index: return read_item(expr);
@@ -155,6 +159,21 @@ Value Evaluator::read_item(const Expr& expr) {
         index.word >= std::ssize(*list.parts))
         fail_at(expr, describe(expr.parts[0]) + " has no item " + index.to_source());
     return list.parts->at(static_cast<std::size_t>(index.word)).second;
+}
+
+std::optional<Value> Evaluator::read_derived(const Expr& member) {
+    const Expr& record = member.parts[0];
+    if (record.kind != Expr::Kind::index || !is_collection(record.parts[0])) return std::nullopt;
+    const auto* column =
+        lang::find_derived(*session_.find_collection(record.parts[0].text), member.text);
+    if (column == nullptr) return std::nullopt;
+    const auto result = compute_derived(session_, find_key(record), member.text,
+                                        [&] { charge(member, kStepsPerDerivedInput); });
+    if (!result)
+        fail_at(member, describe(member) +
+                            " has no result: " + std::string{registers::name_mark(result.error())});
+    if (result->is_null()) return std::nullopt;
+    return Value::of_json(*result, column->type);
 }
 
 Value Evaluator::read_collection(const Expr& expr) {
@@ -260,7 +279,8 @@ Value Evaluator::count_parts(const Expr& expr) {
 }
 
 bool Evaluator::exists(const Expr& expr) {
-    if (expr.kind == Expr::Kind::member) return evaluate(expr.parts[0]).find(expr.text) != nullptr;
+    if (expr.kind == Expr::Kind::member)
+        return evaluate(expr.parts[0]).find(expr.text) != nullptr || read_derived(expr).has_value();
     return session_.records.get(find_key(expr)).has_value();
 }
 

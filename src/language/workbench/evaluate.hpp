@@ -2,6 +2,7 @@
 #pragma once
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -44,6 +45,8 @@ class Evaluator {
     Value compute(const lang::Expr& expr);
     Value read_name(const lang::Expr& expr);
     Value read_item(const lang::Expr& expr);
+    /// Returns nothing unless this is `COLLECTION[KEY].NAME` for a derived column with a value.
+    std::optional<Value> read_derived(const lang::Expr& member);
     Value call(const lang::Expr& expr);
     Value convert_time(const lang::Expr& call);
     Value aggregate(const lang::Expr& expr);

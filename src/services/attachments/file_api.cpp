@@ -109,6 +109,7 @@ void FileApi::set_listener(std::function<void()> listener) {
 
 std::set<std::string> FileApi::tracked_hashes(const std::string& asked) {
     std::set<std::string> hashes;
+    if (keeper_ == nullptr) return hashes;
     keeper_->use_parts([&](const FileKeeper::Parts& parts) {
         if (const auto row =
                 asked.size() == 20 ? parts.index.find_by_short_hash(asked) : std::nullopt;

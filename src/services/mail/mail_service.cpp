@@ -16,6 +16,7 @@
 #include "mail/letters.hpp"
 #include "mail/password.hpp"
 #include "os/whole_file.hpp"
+#include "private_data/snapshot.hpp"
 #include "registers/collection_description.hpp"
 #include "registers/labels.hpp"
 
@@ -126,7 +127,14 @@ os::Worker::Pause MailService::run_round(const std::stop_token& stop) {
     return {{}, std::chrono::seconds{has_more ? 0 : 1}};
 }
 
-bool MailService::is_current() { return api::is_current(*node_.view.get(), *node_.info.get()); }
+bool MailService::is_current() {
+    const auto view = node_.view.get();
+    // The only mail of the day would lack the views that need private values.
+    if (const auto& values = view->private_values;
+        values && !values->is_current && values->has_just_started)
+        return false;
+    return api::is_current(*view, *node_.info.get());
+}
 
 bool MailService::has_right(const base::WalletId& wallet) {
     return may_get_mail(node_.view.get()->tip->state, wallet, node_.key);
@@ -136,8 +144,8 @@ bool MailService::has_right(const base::WalletId& wallet) {
 std::optional<api::Response> MailService::ask_read_model(const base::WalletId& wallet,
                                                          std::int64_t day) {
     api::Request request;
-    // This caller has no scope, so no count can depend on a private value.
     request.caller.wallet = wallet;
+    request.caller.scopes = {"private"};  // the roles of the wallet still decide
     const auto promise = std::make_shared<std::promise<api::Response>>();
     auto response = promise->get_future();
     node_.lists->ask(request, api::count_waiting(request.caller, contract::write_date(day).value()),

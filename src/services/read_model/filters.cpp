@@ -75,6 +75,10 @@ SortKeyRanges find_ranges(Database& database, const api::RecordQuery::Filter& fi
 
 }  // namespace
 
+void Filter::widen(const SortKeyRanges& more) {
+    ranges = invert_ranges(intersect_ranges(invert_ranges(ranges), invert_ranges(more)));
+}
+
 bool Filter::accepts(std::string_view sort_key) const {
     return std::ranges::any_of(ranges, [sort_key](const SortKeyRange& range) {
         return sort_key >= range.first && sort_key < range.end;
@@ -87,6 +91,14 @@ bool Filter::passes(const base::Json& record,
                                [this](const std::string& sort_key) { return accepts(sort_key); });
 }
 
+std::string name_reference_index(const registers::CollectionDescription& description,
+                                 const std::string& path) {
+    // A member that is one text needs no second index.
+    const bool is_one_text =
+        description.type_of(path).is(registers::kTextType) && !path.contains('.');
+    return is_one_text ? path : std::string{kItemsPrefix} + path;
+}
+
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
                                  const registers::CollectionDescription& description) {
     std::vector<Filter> filters;
@@ -95,15 +107,13 @@ std::vector<Filter> make_filters(Database& database, const api::RecordQuery& que
         const auto* kind = description.type_of(wanted.member).kind;
         if (wanted.op == FilterOperator::refers && description.types.contains(wanted.member))
             filter.member = wanted.member.substr(0, wanted.member.find('.'));
-        // A member that is one text needs no second index.
-        const bool has_items = wanted.op == FilterOperator::refers &&
-                               (kind != &registers::kTextType || filter.member != wanted.member);
-        if (has_items) {
-            filter.index = std::string{kItemsPrefix} + wanted.member;
-            kind = &registers::kAnyType;
-        }
+        if (wanted.op == FilterOperator::refers)
+            filter.index = name_reference_index(description, wanted.member);
+        const bool has_items = filter.index != wanted.member;
+        if (has_items) kind = &registers::kAnyType;
         auto same = std::ranges::find(filters, filter.index, &Filter::index);
         if (has_items || same == filters.end()) same = filters.insert(filters.end(), filter);
+        same->needs_value |= wanted.needs_value;
         same->ranges = intersect_ranges(same->ranges, find_ranges(database, wanted, kind));
     }
     return filters;

@@ -15,12 +15,19 @@ struct Filter {
     std::string member;  // of the record itself, also if the filter names a nested one
     std::string index;   // the name of the row of `members` that has the sort keys
     SortKeyRanges ranges;
+    bool needs_value = false;  // see api::RecordQuery::Filter
 
+    /// Lets it accept these keys too.
+    void widen(const SortKeyRanges& more);
     [[nodiscard]] bool accepts(std::string_view sort_key) const;
     /// Requires: the record is in its current form.
     [[nodiscard]] bool passes(const base::Json& record,
                               const registers::CollectionDescription& description) const;
 };
+
+/// Returns the name of the row of `members` whose sort keys are the keys at this path.
+std::string name_reference_index(const registers::CollectionDescription& description,
+                                 const std::string& path);
 
 /// Joins the filters of one member, such as the two ends of a range.  A filter accepts all forms of
 /// a text, unless they are the keys of different records.

@@ -4,7 +4,8 @@
 // A page continues after the sort key and number of the last record of the previous page, so
 // changes in between neither repeat nor skip other records.  In the order of a private member,
 // a sort key would put a name into URLs.  `next` then names the last record and its version.  Only
-// if that record has changed itself, the page begins at an offset.
+// if that record has changed itself, the page begins at an offset.  So does each page in the order
+// of a derived column, whose values can change although their records do not.
 #include "read_model/pages.hpp"
 
 #include <algorithm>
@@ -12,9 +13,11 @@
 #include <utility>
 
 #include "contract/disclosure.hpp"
+#include "read_model/linked/derived_cells.hpp"
 #include "read_model/outdated.hpp"
 #include "read_model/page_filler.hpp"
 #include "read_model/ranges_by_key.hpp"
+#include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
 #include "registers/columns.hpp"
@@ -38,7 +41,8 @@ class PageReader {
           after_{std::move(after)},
           member_{collection.resolve_sort(query.sort)},
           filters_{std::move(filters)} {
-        if (!collection.members.contains(member_)) member_.clear();
+        if (!collection.members.contains(member_) && !collection.is_derived(member_))
+            member_.clear();
     }
 
     RecordPage read() {
@@ -56,7 +60,13 @@ class PageReader {
 
   private:
     /// If the query has one filter and no other condition, counts its records without reading them.
+    /// The rules of the caller can be this filter.
     std::optional<std::int64_t> count_only_filter() {
+        if (const auto* rules = collection_.find_row_rules(query_)) {
+            auto joined = filters_.empty() ? rules->join_filters() : std::nullopt;
+            if (!joined) return std::nullopt;
+            filters_.push_back(std::move(*joined));
+        }
         if (filters_.size() != 1 || is_items(filters_[0].index) || !query_.keys.empty() ||
             !query_.search.empty() || query_.only_outdated)
             return std::nullopt;
@@ -68,18 +78,21 @@ class PageReader {
     /// all.
     bool needs_selection(std::int64_t counted, std::int64_t all) {
         if (query_.limit == 0 || member_ == filters_[0].index) return false;
-        if (collection_.is_private(member_) || std::cmp_less_equal(counted, kSortedInMemoryMax))
+        if (collection_.is_private(member_) || collection_.is_derived(member_) ||
+            std::cmp_less_equal(counted, kSortedInMemoryMax))
             return true;
         tests_left_ = counted / kSortKeysPerRecord;
         return (query_.offset + query_.limit) > tests_left_ * counted / std::max(all, counted);
     }
 
     void select() {
+        if (query_.filters.empty()) filters_.clear();  // the selection applies the rules itself
         selected_ = select_records(collection_, query_, filters_);
         filters_.clear();
     }
 
     RecordPage read_rows() {
+        if (collection_.is_derived(member_)) return sort_derived();
         if (collection_.is_private(member_)) return sort_private_terms();
         if (selected_ && selected_->size() <= kSortedInMemoryMax) return sort_selected();
         SortKeyRanges ranges{{"", kAfterSortKeys}};
@@ -165,20 +178,34 @@ class PageReader {
         for (auto id = collection_.first_record();
              const auto& terms : collection_.private_terms->records()) {
             if (terms.exists && is_selected(id))
-                records.emplace_back(collection_.visible(terms).sort_key(member_), id);
+                records.emplace_back(collection_.visible(id, terms, member_).sort_key(member_), id);
             ++id;
         }
+        return cut_page(records, count_earlier(records),
+                        [this](std::int64_t record) { return version_of(record); });
+    }
+
+    RecordPage sort_derived() {
+        const auto cells = collection_.derived->compute_column(member_, selected_);
+        PrivateOrder records;
+        for (const auto& cell : cells) records.emplace_back(cell.sort_key, cell.record);
+        return cut_page(records, after_ ? after_->record : 0, [](std::int64_t) { return ""; });
+    }
+
+    /// Sorts only the records of the page.  `name_last` gives the cursor its text.
+    RecordPage cut_page(PrivateOrder& records, std::int64_t earlier, const auto& name_last) {
         const auto clamp = [&](std::int64_t index) { return std::min(index, std::ssize(records)); };
-        const auto offset = clamp(clamp(count_earlier(records)) + clamp(query_.offset));
+        const auto offset = clamp(clamp(earlier) + clamp(query_.offset));
         const auto first = records.begin() + offset;
         const auto end = records.begin() + clamp(offset + query_.limit + 1);
         std::nth_element(records.begin(), first, records.end(), order());
-        std::partial_sort(first, end, records.end(), order());
+        std::nth_element(first, end, records.end(), order());
+        std::sort(first, end, order());
         PageFiller filler{database_, 0, query_.limit};
         for (auto at = first; at != end && filler.add(at->second, "");) ++at;
         auto page = filler.take();
         if (const auto count = std::ssize(page.rows); !page.next.empty())
-            page.next = write_cursor({version_of(first[count - 1].second), offset + count});
+            page.next = write_cursor({name_last(first[count - 1].second), offset + count});
         return page;
     }
 
@@ -209,15 +236,17 @@ bool has_incomparable_value(const base::Json& record, const RecordQuery& query,
 
 std::expected<bool, std::string> passes_filters(std::string_view text, const RecordQuery& query,
                                                 const std::vector<Filter>& filters,
-                                                const registers::CollectionDescription& description,
+                                                const Collection& collection,
                                                 const EarlierForm* form) {
     if (filters.empty()) return true;
+    const auto& description = collection.description;
     const auto record = form ? form->show(parse_members(text)) : parse_members(text, description);
     if (form && has_incomparable_value(record, query, *form, description))
         return std::unexpected{"A column had another type at that time, and its filter cannot "
                                "compare the old values. Leave this filter out."};
-    return std::ranges::all_of(
-        filters, [&](const Filter& filter) { return filter.passes(record, description); });
+    return std::ranges::all_of(filters, [&](const Filter& filter) {
+        return collection.is_derived(filter.member) || filter.passes(record, description);
+    });
 }
 
 /// Earlier heights have no index.  A page therefore ends after a limited number of records, even
@@ -228,6 +257,7 @@ std::expected<RecordPage, std::string> read_earlier_page(const Collection& colle
                                                          Cursor after, const EarlierForm* form) {
     constexpr std::int64_t kScannedMax = 10'000;
     auto& database = collection.database;
+    const auto matching = apply_filters(collection, {}, {}, collection.find_row_rules(query));
     const auto keys = base::write_json(base::Json::Array(query.keys.begin(), query.keys.end()));
     auto record =
         query.keys.empty()
@@ -247,6 +277,7 @@ std::expected<RecordPage, std::string> read_earlier_page(const Collection& colle
             break;
         }
         after = {record.text(0), record.integer(1)};
+        if (matching && !std::ranges::binary_search(*matching, after.record)) continue;
         auto version =
             database.query("SELECT value, position FROM versions WHERE record = ? AND position < ? "
                            "ORDER BY position DESC",
@@ -254,10 +285,9 @@ std::expected<RecordPage, std::string> read_earlier_page(const Collection& colle
         if (!version.next() || version.view(0).empty()) continue;
         bytes += version.view(0).size();
         if (query.only_outdated && !was_outdated(database, after.record, *query.at)) continue;
-        const auto passes =
-            passes_filters(version.view(0), query, filters, collection.description, form);
+        const auto passes = passes_filters(version.view(0), query, filters, collection, form);
         if (!passes) return std::unexpected{passes.error()};
-        if (*passes)
+        if (*passes && (!collection.derived || collection.derived->passes(after.record, filters)))
             page.rows.push_back(
                 {after.sort_key, version.text(0), {version.integer(1) / kPositionsPerBlock}});
     }
@@ -296,6 +326,7 @@ std::expected<RecordPage, std::string> check_and_read(const Collection& collecti
     std::expected<RecordPage, std::string> page = RecordPage{.total = 0};
     if (query.at || !collection.members.empty()) page = read(filters, after);
     if (page) page->unknown_member = find_unknown_member(collection, filters, {order});
+    if (page) page->undecided = collection.count_undecided();
     return page;
 }
 

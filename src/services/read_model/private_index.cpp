@@ -2,10 +2,12 @@
 #include "read_model/private_index.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "contract/disclosure.hpp"
 #include "ledger/base_format.hpp"
 #include "private_data/snapshot.hpp"
+#include "read_model/histories.hpp"
 #include "read_model/record_index.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
@@ -25,8 +27,11 @@ struct PrivateLoader {
     PrivateCollection& records;
     std::string organisation;  // of this node
     Members members = read_members(database, collection);
-    registers::CollectionDescription description = read_description(database, collection);
+    api::ColumnNames columns{read_collection_entry(database, collection)};
+    const registers::CollectionDescription& description = columns.description;
     std::int64_t first = collection * kRecordsPerCollection;
+    /// Most records have the same facts, so a scan finds them in the processor's cache.
+    std::map<api::RecordFacts, std::shared_ptr<const api::RecordFacts>> known_facts = {};
 
     /// Notes the records that either branch has changed, and those that lacked a value.
     void note_changes_above(base::Height fork) {
@@ -71,9 +76,10 @@ struct PrivateLoader {
         terms.exists = !row.view(1).empty();
         if (!terms.exists) return terms;
         const ledger::RecordKey key{name, row.text(0)};
-        const auto revealed = contract::reveal(
-            parse_members(row.view(1), description),
-            [&](const std::string& digest) { return std::optional{open(key, digest, terms)}; });
+        const auto stored = parse_members(row.view(1), description);
+        const auto revealed = columns.reads.empty()
+                                  ? open_all(key, stored, terms, terms.text, [](const auto*) {})
+                                  : open_columns(key, stored, terms);
         for (std::size_t at = 0; at < terms.text.size(); ++at)
             if (terms.text[at] == ' ')
                 terms.beginnings |= bits_of_beginning(std::string_view{terms.text}.substr(at + 1));
@@ -90,22 +96,59 @@ struct PrivateLoader {
         return terms;
     }
 
-    /// Returns null if the node does not have the value, and `[]` if the value is null.
-    base::Json open(const ledger::RecordKey& key, const std::string& digest, PrivateTerms& terms) {
+    /// Each column has its own limit of words, so that a hidden value cannot crowd out others.
+    base::Json open_columns(const ledger::RecordKey& key, const base::Json& record,
+                            PrivateTerms& terms) {
+        api::RecordOrigins origins{columns, read_record_writes(database, key, height)};
+        auto revealed = base::Json::object();
+        for (const auto& [member, value] : *record.members()) {
+            const auto column = columns.find_number(member);
+            if (!column) continue;
+            std::string words;
+            const auto note = std::bind_front(&api::RecordOrigins::note_value, &origins, *column);
+            revealed.set(member, open_all(key, value, terms, words, note));
+            if (words.empty()) continue;
+            terms.text += words;
+            terms.columns.push_back({static_cast<std::uint32_t>(*column),
+                                     static_cast<std::uint32_t>(terms.text.size())});
+        }
+        auto& shared = known_facts[origins.facts()];
+        if (!shared) shared = std::make_shared<const api::RecordFacts>(origins.facts());
+        terms.facts = shared;
+        terms.columns.shrink_to_fit();
+        return revealed;
+    }
+
+    /// Replaces a digest by null if the node does not have the value, and by `[]` if the value is
+    /// null.  `note` gets what the ledger knows about each value, or null for a missing one.
+    base::Json open_all(const ledger::RecordKey& key, const base::Json& sealed, PrivateTerms& terms,
+                        std::string& words,
+                        const std::function<void(const ledger::PrivateValue*)>& note) {
+        return contract::reveal(sealed, [&](const std::string& digest) {
+            auto opened = open(key, digest, terms);
+            note(opened ? &opened->first : nullptr);
+            if (!opened) return std::optional{base::Json{}};
+            auto& value = opened->second;
+            append_words(value, words);
+            if (value.is_null()) value = base::Json::Array{};
+            return std::optional{std::move(value)};
+        });
+    }
+
+    std::optional<std::pair<ledger::PrivateValue, base::Json>> open(const ledger::RecordKey& key,
+                                                                    const std::string& digest,
+                                                                    PrivateTerms& terms) {
         const auto id = tip.digests.find_id(key, digest, height);
-        if (!id) return {};
-        const auto found = tip.digests.find(*id).value();
+        if (!id) return std::nullopt;
+        auto found = tip.digests.find(*id).value();
         const auto& readers = found.organisations;
-        if (!readers.empty() && !readers.contains(organisation)) return {};
+        if (!readers.empty() && !readers.contains(organisation)) return std::nullopt;
         const auto stored = view.private_values->values.read_disclosure(*id);
         terms.lacks_values |= !stored;
-        if (!stored) return {};
+        if (!stored) return std::nullopt;
         (readers.empty() ? terms.has_common : terms.has_own) = true;
         if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_back(*id);
-        auto value = contract::parse_disclosure(*stored)->value;
-        append_words(value, terms.text);
-        if (value.is_null()) value = base::Json::Array{};
-        return value;
+        return std::pair{std::move(found), contract::parse_disclosure(*stored)->value};
     }
 };
 
@@ -139,6 +182,13 @@ std::optional<std::string_view> PrivateTerms::find_sort_key(
         if (const auto key = take(); name == member && accepts(key)) return key;
     }
     return std::nullopt;
+}
+
+bool PrivateTerms::lacks(std::string_view member) const {
+    // A member that the record does not have has no key at all.
+    static const base::Json kUnknown;
+    static const auto kUnknownKey = sort_key_of(&kUnknown);
+    return !exists || find_sort_key(member, [](std::string_view) { return true; }) == kUnknownKey;
 }
 
 std::string_view PrivateTerms::sort_key(std::string_view member) const {

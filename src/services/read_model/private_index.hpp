@@ -5,8 +5,10 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <memory>
 #include <vector>
 
+#include "api/rights/record_origins.hpp"
 #include "engine/view.hpp"
 #include "read_model/sqlite.hpp"
 
@@ -14,6 +16,12 @@ namespace read_model {
 
 /// Returns a bit for the first byte of a word, and one for its first two bytes.
 std::uint64_t bits_of_beginning(std::string_view word);
+
+/// The words of a column begin where those of the previous one end.
+struct ColumnWords {
+    std::uint32_t column = 0;
+    std::uint32_t end = 0;
+};
 
 /// What the private values of one record contribute.
 struct PrivateTerms {
@@ -27,6 +35,9 @@ struct PrivateTerms {
     /// The restricted values that a contract has moved here.  Other roles open them.
     std::vector<ledger::ValueId> moved;
     std::string text;  // the words, and then the sort keys
+    // Only a collection with `read` rights has these two.
+    std::shared_ptr<const api::RecordFacts> facts;
+    std::vector<ColumnWords> columns;
 
     /// Each word is between spaces.
     [[nodiscard]] std::string_view words() const { return {text.data(), word_bytes}; }
@@ -37,6 +48,8 @@ struct PrivateTerms {
     [[nodiscard]] std::optional<std::string_view> find_sort_key(
         std::string_view member, const std::function<bool(std::string_view)>& accepts) const;
     [[nodiscard]] std::string_view sort_key(std::string_view member) const;
+    /// Whether the member may have a value that these terms do not know.
+    [[nodiscard]] bool lacks(std::string_view member) const;
 };
 
 /// A query has needed private terms that are not all in memory yet.

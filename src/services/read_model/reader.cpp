@@ -2,20 +2,25 @@
 #include "read_model/reader.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <ranges>
 #include <utility>
 
 #include "api/records/record_findings.hpp"
-#include "base/loose_json.hpp"
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
+#include "read_model/erased_cells.hpp"
 #include "read_model/histories.hpp"
+#include "read_model/linked/derived_cells.hpp"
+#include "read_model/linked/title_search.hpp"
 #include "read_model/pages.hpp"
+#include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/similar_keys.hpp"
 #include "read_model/terms.hpp"
 #include "read_model/totals.hpp"
 #include "read_model/trails.hpp"
+#include "registers/derived/listed_columns.hpp"
 
 namespace read_model {
 
@@ -52,9 +57,41 @@ std::int64_t Reader::find_collection(const std::string& name) {
 
 Collection Reader::open_collection(const api::RecordQuery& query) {
     const auto id = find_collection(query.collection);
-    const bool has_terms = (query.reads_private || query.reads_own) && private_index_ != nullptr;
+    const bool has_terms = (query.reads_private || query.reads_own || query.partial_rights) &&
+                           private_index_ != nullptr;
     const auto* terms = has_terms ? private_index_->find(id) : nullptr;
-    return {database_, id, terms, query.reads_private, query.reads_own, query.may_read};
+    Collection collection{database_,     id, terms, query.reads_private, query.reads_own,
+                          query.may_read};
+    if (query.partial_rights != nullptr)
+        collection.rules = std::make_shared<RowRules>(collection, *query.partial_rights);
+    return collection;
+}
+
+template <class Result>
+Result Reader::read_linked(const api::RecordQuery& query,
+                           const std::function<Result(const Collection&)>& read) {
+    auto collection = open_collection(query);
+    LinkedTables tables{*this, query, std::bind_front(&Reader::open_collection, this)};
+    if (query.searches_titles)
+        collection.find_by_titles =
+            std::bind_front(find_by_titles, std::ref(tables), query.collection);
+    std::optional<DerivedCells> derived;
+    if (const auto entry = read_collection_entry(database_, collection.id);
+        query.today && entry.find("derived") != nullptr) {
+        auto listed = registers::ListedColumns::parse(entry);
+        collection.description = std::move(listed.description);
+        collection.derived = &derived.emplace(
+            tables, query, registers::find_owning_contract(block_.state, query.collection),
+            listed.derived);
+    }
+    try {
+        return read(collection);
+    } catch (const TooManyCells&) {
+        return std::unexpected{typename Result::error_type{
+            "This request needs more than " + std::to_string(CellBudget::kCellsMax) +
+            " cells for derived columns or titles. Add a filter on a stored column, or search for "
+            "longer words."}};
+    }
 }
 
 const chain::ExecutedBlock* Reader::read_block(base::Height height) {
@@ -137,7 +174,13 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     if (at > height_)
         return std::unexpected{"There is no block " + std::to_string(query.at->value) +
                                " yet. The newest one is " + std::to_string(height_.value) + '.'};
-    const auto collection = open_collection(query);
+    return read_linked<std::expected<api::RecordPage, std::string>>(
+        query, [&](const Collection& collection) { return read_checked_page(collection, query); });
+}
+
+std::expected<api::RecordPage, std::string> Reader::read_checked_page(
+    const Collection& collection, const api::RecordQuery& query) {
+    const auto at = query.at.value_or(height_);
     std::optional<EarlierForm> form;
     if (query.at) form.emplace(collection, query.collection, block_.state, at);
     if (form && !form->has_conversions()) form.reset();
@@ -147,24 +190,36 @@ std::expected<api::RecordPage, std::string> Reader::list_records(const api::Reco
     if (form)
         for (auto& row : page->rows)
             row.text = base::write_json(form->show(parse_members(row.text)));
+    if (collection.derived != nullptr)
+        for (auto& row : page->rows) row.derived = collection.derived->describe(row.key);
     return page;
 }
 
 std::expected<api::RecordPage, std::string> Reader::list_keys(const api::RecordQuery& query) {
-    return read_keys(open_collection(query), query);
+    return read_linked<std::expected<api::RecordPage, std::string>>(
+        query, [&](const Collection& collection) { return read_keys(collection, query); });
+}
+
+std::function<bool(const base::Json&)> Reader::make_record_test(const api::RecordQuery& query) {
+    auto described = read_description(database_, find_collection(query.collection));
+    auto made = make_filters(database_, query, described);
+    return [description = std::move(described), filters = std::move(made)](const auto& record) {
+        return std::ranges::all_of(
+            filters, [&](const Filter& filter) { return filter.passes(record, description); });
+    };
 }
 
 std::expected<api::Totals, api::TotalsRefusal> Reader::compute_totals(
     const api::TotalsQuery& query) {
     const api::RecordFindings findings{*this, query.records.collection};
-    const auto is_emptied = [&findings](base::Json row, const std::string& member) {
-        findings.add_emptied(row);
-        return std::ranges::count(base::loose::list_texts(row, "emptied"), member) > 0;
-    };
+    const auto is_emptied = std::bind_front(was_emptied, std::cref(findings));
     const auto release = [this] {
         if (std::exchange(private_index_, nullptr) != nullptr && release_index_) release_index_();
     };
-    return read_totals(open_collection(query.records), query, release, is_emptied);
+    return read_linked<std::expected<api::Totals, api::TotalsRefusal>>(
+        query.records, [&](const Collection& collection) {
+            return read_totals(collection, query, release, is_emptied);
+        });
 }
 
 std::vector<api::SimilarKey> Reader::find_similar_keys(const std::string& text) {

@@ -33,6 +33,7 @@ class Reader final : public api::Queries {
     std::expected<api::RecordPage, std::string> list_records(
         const api::RecordQuery& query) override;
     std::expected<api::RecordPage, std::string> list_keys(const api::RecordQuery& query) override;
+    std::function<bool(const base::Json&)> make_record_test(const api::RecordQuery& query) override;
     std::expected<api::Totals, api::TotalsRefusal> compute_totals(
         const api::TotalsQuery& query) override;
     std::vector<api::SimilarKey> find_similar_keys(const std::string& text) override;
@@ -51,6 +52,12 @@ class Reader final : public api::Queries {
     /// Returns 0 if the file does not have the collection.
     std::int64_t find_collection(const std::string& name);
     Collection open_collection(const api::RecordQuery& query);
+    /// Calls `read` with the collection of the query, which has its derived columns and titles.
+    template <class Result>
+    Result read_linked(const api::RecordQuery& query,
+                       const std::function<Result(const Collection&)>& read);
+    std::expected<api::RecordPage, std::string> read_checked_page(const Collection& collection,
+                                                                  const api::RecordQuery& query);
     void check_rows(const std::string& collection, const api::RecordPage& page, base::Height at);
     bool may_be_in_chain(const ledger::RecordKey& key, const api::RecordVersion& version);
     bool may_be_text_after(base::Height height, const ledger::RecordKey& key,

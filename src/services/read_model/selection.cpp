@@ -5,6 +5,8 @@
 #include <iterator>
 #include <span>
 
+#include "read_model/linked/derived_cells.hpp"
+#include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
 #include "text/normal_form.hpp"
 #include "text/search.hpp"
@@ -19,10 +21,13 @@ RecordIds read_ids(Rows&& row) {
     return ids;
 }
 
-RecordIds unite(const RecordIds& a, const RecordIds& b) {
-    RecordIds both;
-    std::ranges::set_union(a, b, std::back_inserter(both));
-    return both;
+/// If the caller's role does not open one of its values, a record behaves like one without any.
+bool role_opens_all(const Collection& collection, const PrivateTerms& terms) {
+    const auto is_open = [&](const ledger::ValueId& value) {
+        return collection.may_read && collection.may_read(value);
+    };
+    return (!terms.has_common || collection.reads_common) &&
+           (!terms.has_own || collection.reads_own) && std::ranges::all_of(terms.moved, is_open);
 }
 
 /// nullopt means all records.
@@ -42,12 +47,12 @@ RecordIds scan_private(const Collection& collection, const Selection& selected,
     RecordIds ids;
     if (selected) {
         for (const auto record : *selected)
-            if (matches(collection.visible(records.at(static_cast<std::size_t>(record - first)))))
+            if (matches(record, records.at(static_cast<std::size_t>(record - first))))
                 ids.push_back(record);
         return ids;
     }
     for (auto record = first; const auto& terms : records) {
-        if (terms.exists && matches(collection.visible(terms))) ids.push_back(record);
+        if (terms.exists && matches(record, terms)) ids.push_back(record);
         ++record;
     }
     return ids;
@@ -73,10 +78,15 @@ RecordIds apply_filter(const Collection& collection, Selection selected, const F
     if (!collection.members.contains(filter.member)) {
         // No record has the member, so all pass or none.
         if (!filter.passes(base::Json::object(), collection.description)) return {};
-        return selected ? *selected : read_ranges(collection, {"", "", {{"", kAfterSortKeys}}});
+        return selected ? *selected : collection.list_records();
     }
     if (collection.is_private(filter.member))
-        return scan_private(collection, selected, [&](const PrivateTerms& terms) {
+        return scan_private(collection, selected, [&](std::int64_t record, const auto& all) {
+            const PrivateTerms& terms = collection.visible(record, all, filter.member);
+            if (filter.needs_value && terms.lacks(filter.member)) {
+                ++collection.lacking;
+                return false;
+            }
             if (!is_items(filter.index)) return filter.accepts(terms.sort_key(filter.member));
             const auto accepts = [&](std::string_view key) { return filter.accepts(key); };
             return terms.find_sort_key(filter.member, accepts).has_value();
@@ -87,6 +97,12 @@ RecordIds apply_filter(const Collection& collection, Selection selected, const F
         return !filter.passes(collection.read_record(record), collection.description);
     });
     return std::move(*selected);
+}
+
+/// Returns what a text of words between spaces must contain to match.
+std::string delimit_word(const std::string& word, bool is_whole) {
+    if (is_whole) return ' ' + word + ' ';
+    return text::is_unspaced(word) ? word : ' ' + word;
 }
 
 /// Requires: the word is folded, so it has no character of the query language of FTS5.
@@ -103,23 +119,14 @@ RecordIds find_word(const Collection& collection, const Selection& selected,
                                        "? AND rowid < ? ORDER BY rowid",
                                        {match, first, first + kRecordsPerCollection})));
     if (collection.private_terms == nullptr) return ids;
-    const auto wanted = (is_substring ? "" : " ") + word + (is_whole ? " " : "");
+    const auto wanted = delimit_word(word, is_whole);
     const auto bits = is_substring ? 0 : bits_of_beginning(word);
-    return unite(ids, scan_private(collection, selected, [&](const PrivateTerms& terms) {
-                     return (terms.beginnings & bits) == bits && terms.words().contains(wanted);
-                 }));
-}
-
-RecordIds find_term(const Collection& collection, const Selection& selected,
-                    const text::SearchTerm& term, bool is_whole) {
-    RecordIds ids;
-    for (const auto& words : term) {
-        auto found = find_word(collection, selected, words.front(), is_whole);
-        for (const auto& word : std::span{words}.subspan(1))
-            found = find_word(collection, std::move(found), word, is_whole);
-        ids = ids.empty() ? std::move(found) : unite(ids, found);
-    }
-    return ids;
+    const auto has_word = [&](std::int64_t record, const PrivateTerms& terms) {
+        if ((terms.beginnings & bits) != bits || !terms.words().contains(wanted)) return false;
+        return collection.rules ? collection.rules->shows_text(record, terms, wanted)
+                                : role_opens_all(collection, terms);
+    };
+    return unite(ids, scan_private(collection, selected, has_word));
 }
 
 std::optional<std::string> refuse_member(const Collection& collection,
@@ -135,10 +142,39 @@ std::optional<std::string> refuse_member(const Collection& collection,
 
 }  // namespace
 
+RecordIds unite(const RecordIds& a, const RecordIds& b) {
+    RecordIds both;
+    std::ranges::set_union(a, b, std::back_inserter(both));
+    return both;
+}
+
+const PrivateTerms& Collection::visible(std::int64_t record, const PrivateTerms& terms,
+                                        const std::string& member) const {
+    static const PrivateTerms kNone;
+    const bool is_open = rules ? rules->shows(record, terms, member) : role_opens_all(*this, terms);
+    return is_open ? terms : kNone;
+}
+
+RowRules* Collection::find_row_rules(const api::RecordQuery& query) const {
+    return rules && query.keys.empty() && rules->leaves_out_rows() ? rules.get() : nullptr;
+}
+
 std::int64_t Collection::first_record() const { return id * kRecordsPerCollection; }
 
 std::int64_t Collection::count_records() const {
     return database.find_integer("SELECT count FROM collections WHERE id = ?", {id}).value_or(0);
+}
+
+RecordIds Collection::list_records() const {
+    return read_ranges(*this, {"", "", {{"", kAfterSortKeys}}});
+}
+
+bool Collection::is_derived(const std::string& member) const {
+    return derived != nullptr && derived->has(member);
+}
+
+std::int64_t Collection::count_undecided() const {
+    return lacking + (derived != nullptr ? derived->count_undecided() : 0);
 }
 
 std::int64_t Collection::count_outdated() const {
@@ -146,6 +182,12 @@ std::int64_t Collection::count_outdated() const {
         .find_integer("SELECT count(*) FROM outdated WHERE record >= ? AND record < ?",
                       {first_record(), first_record() + kRecordsPerCollection})
         .value_or(0);
+}
+
+RecordIds Collection::list_outdated() const {
+    return read_ids(database.query(
+        "SELECT record FROM outdated WHERE record >= ? AND record < ? ORDER BY record",
+        {first_record(), first_record() + kRecordsPerCollection}));
 }
 
 bool Collection::is_private(const std::string& member) const {
@@ -178,6 +220,7 @@ std::optional<std::int64_t> Collection::count(const Filter& filter) const {
 
 std::optional<std::string> refuse_unindexed(const Collection& collection,
                                             const std::string& member) {
+    if (collection.is_derived(member)) return std::nullopt;
     if (is_items(member) || (!collection.members.contains(member) && is_full(collection.members)))
         return "Only the members that /v1/collections lists can be used to sort or filter.";
     return std::nullopt;
@@ -197,9 +240,46 @@ std::string find_unknown_member(const Collection& collection, const std::vector<
                                 std::vector<std::string> members) {
     for (const auto& filter : filters) members.push_back(filter.member);
     std::erase_if(members, [&](const std::string& member) {
-        return is_key(member) || collection.members.contains(member);
+        return is_key(member) || collection.members.contains(member) ||
+               collection.is_derived(member);
     });
     return members.empty() ? "" : members.back();
+}
+
+RecordIds find_term(const Collection& collection, const Selection& selected,
+                    const text::SearchTerm& term, bool is_whole) {
+    RecordIds ids;
+    for (const auto& words : term) {
+        auto found = find_word(collection, selected, words.front(), is_whole);
+        for (const auto& word : std::span{words}.subspan(1))
+            found = find_word(collection, std::move(found), word, is_whole);
+        ids = ids.empty() ? std::move(found) : unite(ids, found);
+    }
+    return ids;
+}
+
+bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whole) {
+    const auto has_word = [&](const std::string& word) {
+        return words.contains(delimit_word(word, is_whole));
+    };
+    return std::ranges::any_of(
+        term, [&](const auto& spelling) { return std::ranges::all_of(spelling, has_word); });
+}
+
+std::optional<RecordIds> apply_filters(const Collection& collection, Selection selected,
+                                       const std::vector<Filter>& filters, RowRules* rules) {
+    std::multimap<std::int64_t, const Filter*> by_count;  // null means the rules
+    for (const auto& filter : filters)
+        if (!collection.is_derived(filter.member))
+            by_count.emplace(collection.count(filter).value_or(INT64_MAX), &filter);
+    if (rules != nullptr) by_count.emplace(by_count.empty() ? 0 : rules->estimate_count(), nullptr);
+    for (const auto& [count, filter] : by_count) {
+        if (filter != nullptr)
+            selected = apply_filter(collection, std::move(selected), *filter, count);
+        else if (rules != nullptr)
+            selected = rules->select(selected);
+    }
+    return selected;
 }
 
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
@@ -208,21 +288,26 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
     Filter keys;
     for (const auto& key : query.keys) keys.ranges.push_back({key, key + '\0'});
     if (!query.keys.empty()) selected = read_ranges(collection, keys);
-    if (const auto first = collection.first_record(); query.only_outdated)
-        selected = intersect(selected, read_ids(collection.database.query(
-                                           "SELECT record FROM outdated WHERE record >= ? AND "
-                                           "record < ? ORDER BY record",
-                                           {first, first + kRecordsPerCollection})));
-    std::multimap<std::int64_t, const Filter*> by_count;
-    for (const auto& filter : filters)
-        by_count.emplace(collection.count(filter).value_or(INT64_MAX), &filter);
-    for (const auto& [count, filter] : by_count)
-        selected = apply_filter(collection, std::move(selected), *filter, count);
+    if (query.only_outdated) selected = intersect(selected, collection.list_outdated());
+    selected =
+        apply_filters(collection, std::move(selected), filters, collection.find_row_rules(query));
     const auto terms = text::parse_search(query.search);
     const auto search = text::clean(query.search);
     if (terms.empty() && !search.empty()) return RecordIds{};
     const bool is_whole = search.starts_with('"') && search.ends_with('"');
-    for (const auto& term : terms) selected = find_term(collection, selected, term, is_whole);
+    for (const auto& term : terms) {
+        auto found = find_term(collection, selected, term, is_whole);
+        if (collection.find_by_titles)
+            found = unite(found, intersect(selected, collection.find_by_titles(term, is_whole)));
+        selected = std::move(found);
+    }
+    const auto is_derived = [&](const Filter& one) { return collection.is_derived(one.member); };
+    if (std::ranges::none_of(filters, is_derived)) return selected;
+    // Derived columns come last, so that they are computed for as few records as possible.
+    if (!selected) selected = collection.list_records();
+    std::erase_if(*selected, [&](std::int64_t record) {
+        return !collection.derived->passes(record, filters);
+    });
     return selected;
 }
 

@@ -3,11 +3,14 @@
 #pragma once
 #include <algorithm>
 #include <functional>
+#include <memory>
+
 #include "api/records/queries.hpp"
 #include "read_model/filters.hpp"
 #include "read_model/private_index.hpp"
 #include "read_model/record_index.hpp"
 #include "read_model/terms.hpp"
+#include "text/search.hpp"
 
 namespace read_model {
 
@@ -17,6 +20,14 @@ struct SortKeysMissing {
     std::string member;
     auto operator<=>(const SortKeysMissing&) const = default;
 };
+
+/// Numbers of records in ascending order.
+using RecordIds = std::vector<std::int64_t>;
+
+RecordIds unite(const RecordIds& a, const RecordIds& b);
+
+class DerivedCells;
+class RowRules;
 
 /// A collection in one snapshot of the file.
 struct Collection {
@@ -28,21 +39,24 @@ struct Collection {
     std::function<bool(const ledger::ValueId&)> may_read = {};
     Members members = read_members(database, id);
     registers::CollectionDescription description = read_description(database, id);
+    DerivedCells* derived = nullptr;  // if it is set, `description` includes these columns
+    /// Returns further matches of a search, if it is set.
+    std::function<RecordIds(const text::SearchTerm&, bool is_whole)> find_by_titles = {};
+    mutable std::int64_t lacking = 0;      // records without the private value that a filter needs
+    std::shared_ptr<RowRules> rules = {};  // null unless the caller reads by `read` rights
 
-    /// Returns the terms as the caller may see them.  If the caller may not read one of its values,
-    /// the record behaves like one without any.
-    [[nodiscard]] const PrivateTerms& visible(const PrivateTerms& terms) const {
-        static const PrivateTerms kNone;
-        const auto is_hidden = [this](const ledger::ValueId& value) {
-            return !may_read || !may_read(value);
-        };
-        return (terms.has_common && !reads_common) || (terms.has_own && !reads_own) ||
-                       std::ranges::any_of(terms.moved, is_hidden)
-                   ? kNone
-                   : terms;
-    }
+    /// Returns the terms of a record if the caller may use their sort keys of this member, and
+    /// otherwise those of a record without any values.
+    [[nodiscard]] const PrivateTerms& visible(std::int64_t record, const PrivateTerms& terms,
+                                              const std::string& member) const;
+    /// Returns `rules` if they leave records out of this query, and otherwise null.
+    [[nodiscard]] RowRules* find_row_rules(const api::RecordQuery& query) const;
     [[nodiscard]] std::int64_t first_record() const;
     [[nodiscard]] std::int64_t count_records() const;
+    [[nodiscard]] RecordIds list_records() const;
+    [[nodiscard]] bool is_derived(const std::string& member) const;
+    /// Returns how many records the filters have left out so far for lack of a value.
+    [[nodiscard]] std::int64_t count_undecided() const;
     /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;
     /// Returns the member that `sort` names.  `key` is the key, unless records have such a member.
@@ -52,15 +66,13 @@ struct Collection {
     /// Returns the current form of a record that exists.
     [[nodiscard]] base::Json read_record(std::int64_t record) const;
     [[nodiscard]] std::int64_t count_outdated() const;
+    [[nodiscard]] RecordIds list_outdated() const;
     /// Returns how many sort keys pass, if the file has them.  Throws SortKeysMissing.
     [[nodiscard]] std::optional<std::int64_t> count(const Filter& filter) const;
 };
 
 /// Reading and testing one record takes about as long as reading this many sort keys.
 inline constexpr std::int64_t kSortKeysPerRecord = 30;
-
-/// Numbers of records in ascending order.
-using RecordIds = std::vector<std::int64_t>;
 
 /// Says why the file has no sort keys for this member, although records may have it.
 std::optional<std::string> refuse_unindexed(const Collection& collection,
@@ -74,8 +86,22 @@ std::optional<std::string> refuse_members(const Collection& collection,
 std::string find_unknown_member(const Collection& collection, const std::vector<Filter>& filters,
                                 std::vector<std::string> members);
 
-/// Applies `keys`, `only_outdated`, the filters and `search`.  Returns nullopt, which means all
-/// records, if the query has none of them.  Requires: `refuse_members` has no objection.
+/// Returns those of the selected records, or of all, that have the term in their own words.
+RecordIds find_term(const Collection& collection, const std::optional<RecordIds>& selected,
+                    const text::SearchTerm& term, bool is_whole);
+/// Requires: each of the folded words is between spaces.
+bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whole);
+
+/// Applies the filters of stored columns and `rules`, the narrowest first.  nullopt means all
+/// records.
+std::optional<RecordIds> apply_filters(const Collection& collection,
+                                       std::optional<RecordIds> selected,
+                                       const std::vector<Filter>& filters,
+                                       RowRules* rules = nullptr);
+
+/// Applies `keys`, `only_outdated`, the caller's rules, the filters and `search`.  Returns nullopt,
+/// which means all records, if the query has none of them.  Requires: `refuse_members` has no
+/// objection.
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
                                         const std::vector<Filter>& filters);
 

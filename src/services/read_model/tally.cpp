@@ -95,6 +95,15 @@ std::vector<std::string> list_amounts(const registers::CollectionDescription& de
 
 int count_mean_decimals(const MemberType& type) { return std::max(type.decimals, 2); }
 
+std::optional<Json> restore_value(std::string_view sort_key, const MemberType& type) {
+    if (type.is(registers::kTextType)) return restore_text(sort_key);
+    if (type.is(registers::kBooleanType) && sort_key.starts_with('3'))
+        return Json{sort_key == "3true"};
+    if (!is_number(type) && !is_on_calendar(type)) return std::nullopt;
+    const auto measure = read_measure(sort_key, type);
+    return measure ? write_measure(*measure, type) : std::nullopt;
+}
+
 void Tally::Sum::add(const Sum& other) {
     total += other.total;
     count += other.count;
@@ -144,6 +153,14 @@ std::uint32_t Tally::find_group(std::string_view sort_key, std::int64_t example)
     return found->second;
 }
 
+text::TimeZone Tally::find_zone(const api::TotalsQuery& query) {
+    if (query.time_zone.empty())
+        return [seconds = query.zone.minutes * 60](std::int64_t /*instant*/) { return seconds; };
+    if (auto zone = text::find_time_zone(query.time_zone)) return zone;
+    throw api::TotalsRefusal{
+        "The time zone must be a name such as Europe/Berlin, UTC, or an offset such as +01:00."};
+}
+
 /// A group has the records that one filter finds: `empty`, `where`, or a range of dates.
 std::string Tally::find_order(std::string_view sort_key) const {
     static const auto kEmptyText = sort_keys_of_empty().front().first;
@@ -158,7 +175,9 @@ std::string Tally::find_order(std::string_view sort_key) const {
     const std::size_t length = group.period == api::Grouping::Period::month ? 7 : 4;
     // The zone can move a time out of the years 1 to 9999.
     const auto day =
-        is_time(grouped_type_) ? contract::write_date(query_.zone.day_of({*moment})) : std::nullopt;
+        is_time(grouped_type_)
+            ? contract::write_date(lang::UtcOffset{}.day_of({*moment + zone_(*moment)}))
+            : std::nullopt;
     return sort_key.front() + std::string{(day ? *day : sort_key.substr(1)).substr(0, length)};
 }
 
@@ -169,6 +188,11 @@ void Tally::add_value(std::uint32_t group, std::size_t member, SortKey value) {
     const auto number = read_measure(*value, types_[member]);
     if (!number) throw refuse_total(query_.of[member]);
     sum.add({*number, 1, 0, *number, *number});
+}
+
+void Tally::add_mark(std::uint32_t group, std::size_t member, std::string_view cause) {
+    auto& sum = groups_[group].sums[member];
+    ++(cause == "withheld" || cause == "not_delivered" ? sum.lacking : sum.missing);
 }
 
 api::MemberTotals Tally::write_sum(const Sum& sum, std::size_t member) const {

@@ -13,6 +13,7 @@
 
 #include "api/records/totals_query.hpp"
 #include "registers/collection_description.hpp"
+#include "text/time_zones.hpp"
 
 namespace read_model {
 
@@ -20,6 +21,11 @@ namespace read_model {
 std::vector<std::string> list_amounts(const registers::CollectionDescription& description);
 /// Returns the decimals of the mean of a member.
 int count_mean_decimals(const registers::MemberType& type);
+
+/// Returns the value that has this sort key.  Returns nullopt if the key does not tell, as for a
+/// long text or a missing value, or if the value does not have this type.
+std::optional<base::Json> restore_value(std::string_view sort_key,
+                                        const registers::MemberType& type);
 
 /// Collects records and their values, in any order.  All functions throw api::TotalsRefusal.
 class Tally {
@@ -35,6 +41,8 @@ class Tally {
     std::uint32_t add_records(SortKey value, std::int64_t example, std::int64_t count = 1);
     /// `member` is an index into `of`.
     void add_value(std::uint32_t group, std::size_t member, SortKey value);
+    /// Counts a cell of a derived column that has no result.  `cause` is as in the API.
+    void add_mark(std::uint32_t group, std::size_t member, std::string_view cause);
     /// Counts a cell that is erased, outdated or not converted.
     void add_missing(std::uint32_t group, std::size_t member) {
         ++groups_[group].sums[member].missing;
@@ -71,12 +79,14 @@ class Tally {
         std::int64_t lacking = 0;
     };
 
+    static text::TimeZone find_zone(const api::TotalsQuery& query);
     std::uint32_t find_group(std::string_view sort_key, std::int64_t example);
     [[nodiscard]] std::string find_order(std::string_view sort_key) const;
     [[nodiscard]] api::MemberTotals write_sum(const Sum& sum, std::size_t member) const;
     [[nodiscard]] api::GroupTotals write_group(const Group& group) const;
 
     const api::TotalsQuery& query_;
+    text::TimeZone zone_ = find_zone(query_);
     registers::MemberType grouped_type_;
     std::vector<registers::MemberType> types_;  // of `of`
     std::vector<Group> groups_;

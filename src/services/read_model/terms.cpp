@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::size_t kSearchedBytesMax = 4'096;
 constexpr std::size_t kWordsBytesMax = 2 * kSearchedBytesMax;  // with the other spellings
+constexpr std::size_t kPlainBytesMax = 64;  // a sort key has only the hash of a longer text
 
 bool is_digest_or_id(const std::string& text) {
     return text.size() == contract::kDigestLength && base::base64url_decode(text).has_value();
@@ -43,7 +44,6 @@ void append_text(const std::string& text, std::string& words) {
 
 /// Has a limited length, and is not the beginning of the result for another text.
 std::string identify_text(const std::string& text) {
-    constexpr std::size_t kPlainBytesMax = 64;
     if (text.size() <= kPlainBytesMax && !text.contains('\0')) return text + '\0';
     return '#' + base::hex(base::sha256(text)) + '\0';
 }
@@ -110,6 +110,13 @@ std::string sort_key_of(const Json* value, const registers::ValueType* kind) {
 std::string_view cut_to_normal_form(std::string_view sort_key) {
     if (!sort_key.starts_with('2')) return sort_key;
     return sort_key.substr(0, sort_key.find('\0', sort_key.find('\0') + 1) + 1);
+}
+
+std::optional<std::string> restore_text(std::string_view sort_key) {
+    if (!sort_key.starts_with('2') || cut_to_normal_form(sort_key) != sort_key) return std::nullopt;
+    sort_key.remove_suffix(1);
+    const auto text = sort_key.substr(sort_key.find('\0') + 1);
+    return text.size() <= kPlainBytesMax ? std::optional{std::string{text}} : std::nullopt;
 }
 
 bool is_key(std::string_view member) { return member.empty() || member == kCollatedKey; }

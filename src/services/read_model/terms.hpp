@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The words by which a record is found, and the keys by which it is sorted and filtered.
 #pragma once
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,6 +30,8 @@ inline constexpr std::string_view kContainerSortKey = "4";
 inline bool is_missing(std::string_view sort_key) { return sort_key.front() >= '8'; }
 /// Returns the beginning that the keys of all forms of a text share.  Other keys stay as they are.
 std::string_view cut_to_normal_form(std::string_view sort_key);
+/// Returns the text that has this key, if it is short and in its normal form.
+std::optional<std::string> restore_text(std::string_view sort_key);
 
 /// Whether this row of the table `members` represents the key of a record.
 bool is_key(std::string_view member);

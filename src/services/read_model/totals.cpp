@@ -11,6 +11,8 @@
 #include <map>
 #include <utility>
 
+#include "read_model/erased_cells.hpp"
+#include "read_model/linked/derived_cells.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/tally.hpp"
 #include "read_model/terms.hpp"
@@ -25,8 +27,9 @@ class PrivateColumn {
   public:
     PrivateColumn(const Collection& collection, const std::string& member) {
         if (collection.private_terms == nullptr) return;
-        for (const auto& terms : collection.private_terms->records()) {
-            bytes_ += collection.visible(terms).sort_key(member);
+        for (auto record = collection.first_record();
+             const auto& terms : collection.private_terms->records()) {
+            bytes_ += collection.visible(record++, terms, member).sort_key(member);
             starts_.push_back(bytes_.size());
         }
     }
@@ -56,8 +59,7 @@ class MissingCells {
           replaced_{columns.find_replaced(member)},
           earlier_names_{columns.earlier_names(member)} {
         if (collection.description.computed.contains(member))
-            outdated_ =
-                select_records(collection, {.collection = {}, .only_outdated = true}, {}).value();
+            outdated_ = collection.list_outdated();
     }
 
     /// `sort_key` is that of the stored value, so not that of a private one.
@@ -65,7 +67,7 @@ class MissingCells {
         static const auto kAbsent = sort_key_of(nullptr);
         if (std::ranges::binary_search(outdated_, record)) return true;
         if (sort_key != kAbsent) return is_missing(sort_key) && !is_emptied(record, member_);
-        if (was_erased_under_earlier_name(record)) return true;
+        if (was_erased_under(collection_.database, record, earlier_names_)) return true;
         if (replaced_.empty()) return false;
         const auto members = collection_.read_record(record);
         const auto* old = members.find(replaced_);
@@ -75,29 +77,6 @@ class MissingCells {
   private:
     /// Each test reads a history.  Further cells count as erased.
     static constexpr int kEmptiedTestsMax = 1'000;
-
-    /// A conversion skips an erased cell, and a later write drops the old member.  So only the
-    /// version that has taken the last value away tells that it was an erasure.
-    [[nodiscard]] bool was_erased_under_earlier_name(std::int64_t record) const {
-        if (earlier_names_.empty()) return false;
-        auto row = collection_.database.query(
-            "SELECT value, EXISTS (SELECT 1 FROM json_each(actions) AS action WHERE action.value "
-            "->> 'name' GLOB 'erase_*') FROM versions WHERE record = ? ORDER BY position DESC",
-            {record});
-        bool is_next_erased = false;
-        while (row.next() && row.optional_text(0)) {
-            const auto members = parse_members(row.view(0));
-            bool is_cleared = false;
-            for (const auto& name : earlier_names_) {
-                const auto* value = members.find(name);
-                if (value == nullptr) continue;
-                if (value->array() == nullptr || !value->array()->empty()) return is_next_erased;
-                is_cleared = true;
-            }
-            is_next_erased = is_cleared && row.integer(1) != 0;
-        }
-        return false;
-    }
 
     bool is_emptied(std::int64_t record, const std::string& member) {
         if (!is_emptied_ || ++tests_ > kEmptiedTestsMax) return false;
@@ -131,13 +110,16 @@ class TotalsReader {
                         ? RecordIds{}
                         : select_records(collection, query.records, filters)} {
         constexpr std::size_t kParsedRecordsMax = 2'000;
-        reads_records_ = selected_ && selected_->size() <= kParsedRecordsMax &&
+        for (const auto& member : members)
+            if (collection.is_derived(member) && !derived_.contains(member))
+                derived_[member] = collection.derived->compute_column(member, selected_);
+        reads_records_ = derived_.empty() && selected_ && selected_->size() <= kParsedRecordsMax &&
                          std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
         const registers::Columns columns{read_collection_entry(database_, collection.id)};
         for (const auto& member : query.of)
             missing_.emplace_back(collection, member, columns, is_emptied);
         for (const auto& member : members) {
-            if (!collection.members.contains(member)) continue;
+            if (!collection.members.contains(member) || derived_.contains(member)) continue;
             if (!reads_records_) member_ids_[member] = collection.sorted_member(member);
             if (collection.members.at(member).is_private)
                 private_columns_.try_emplace(member, collection, member);
@@ -150,6 +132,12 @@ class TotalsReader {
         else
             add_sort_keys();
         return tally_.finish([this](std::int64_t record, api::GroupTotals& group) {
+            if (const auto cells = derived_.find(query_.group->member); cells != derived_.end()) {
+                group.value =
+                    std::ranges::lower_bound(cells->second, record, {}, &DerivedCells::Cell::record)
+                        ->value.value();
+                return;
+            }
             auto row = database_.query("SELECT key, value FROM latest WHERE record = ?", {record});
             if (!row.next()) throw DamagedFile{"a record is missing"};
             const auto members = parse_members(row.view(1), collection_.description);
@@ -202,7 +190,11 @@ class TotalsReader {
         groups_.assign(last ? number_of(*last) + 1 : 0, selected_ ? kNotSelected : 0);
         if (selected_)
             for (const auto record : *selected_) group_of(record) = 0;
-        if (query_.group && member_ids_.contains(query_.group->member))
+        if (query_.group && derived_.contains(query_.group->member))
+            for (const auto& [record, sort_key, value] : derived_.at(query_.group->member))
+                group_of(record) =
+                    tally_.add_records(value ? Tally::SortKey{sort_key} : std::nullopt, record);
+        else if (query_.group && member_ids_.contains(query_.group->member))
             scan(query_.group->member, [this](std::int64_t record, std::uint32_t& group,
                                               Tally::SortKey value, std::string_view /*stored*/) {
                 group = tally_.add_records(value, record);
@@ -210,12 +202,23 @@ class TotalsReader {
         else
             tally_.add_records(sort_key_of(nullptr), 0, count);
         for (std::size_t i = 0; i < query_.of.size(); ++i)
-            if (member_ids_.contains(query_.of[i]))
+            if (derived_.contains(query_.of[i]))
+                add_derived(i);
+            else if (member_ids_.contains(query_.of[i]))
                 scan(query_.of[i], [this, i](std::int64_t record, std::uint32_t group,
                                              Tally::SortKey value, std::string_view stored) {
                     tally_.add_value(group, i, value);
                     if (missing_[i].contains(record, stored)) tally_.add_missing(group, i);
                 });
+    }
+
+    /// `member` is an index into `of`.
+    void add_derived(std::size_t member) {
+        for (const auto& [record, sort_key, value] : derived_.at(query_.of[member]))
+            if (value)
+                tally_.add_value(group_of(record), member, sort_key);
+            else
+                tally_.add_mark(group_of(record), member, name_mark(value.error()));
     }
 
     std::uint32_t& group_of(std::int64_t record) {
@@ -243,6 +246,7 @@ class TotalsReader {
     bool reads_records_ = false;
     std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
     std::map<std::string, PrivateColumn> private_columns_;
+    std::map<std::string, std::vector<DerivedCells::Cell>> derived_;
     std::vector<MissingCells> missing_;  // in the order of `of`
     std::vector<std::uint32_t> groups_;  // by the number of the record
 };
@@ -265,6 +269,7 @@ std::expected<api::Totals, api::TotalsRefusal> read_totals(
         release_private_terms();
         auto totals = reader.read();
         totals.unknown_member = find_unknown_member(collection, filters, members);
+        totals.undecided = collection.count_undecided();
         return totals;
     } catch (const api::TotalsRefusal& refusal) {
         return std::unexpected{refusal};

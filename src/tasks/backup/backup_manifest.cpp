@@ -11,6 +11,7 @@
 #include "base/blocks_file.hpp"
 #include "client/errors.hpp"
 #include "os/whole_file.hpp"
+#include "read_log/day_files.hpp"
 #include "store/checked_json.hpp"
 #include "webhooks/webhook_files.hpp"
 
@@ -29,7 +30,7 @@ bool is_attached_file(const BackupFile& file) {
 
 /// Returns the first format that can have a small file with this name.
 std::int64_t first_format_with(std::string_view name) {
-    if (name == "mail.secret") return 4;
+    if (name == "mail.secret" || name == "acceptances.json") return 4;
     if (name == "mail.txt" || name == "sign_on.secret" || name == "sign_on.txt") return 3;
     const bool is_new_in_2 = name == "log.key" || name == "vouchers.txt" ||
                              name == kPrivateRegisterFile || webhooks::is_webhook_file(name);
@@ -38,6 +39,7 @@ std::int64_t first_format_with(std::string_view name) {
 
 std::int64_t first_format_of(const BackupFile& file) {
     if (file.name == "format_version" && file.sha256 != base::sha256("1\n")) return 4;
+    if (read_log::parse_day_file(file.name)) return 4;
     return is_attached_file(file) ? 2 : first_format_with(file.name);
 }
 
@@ -46,7 +48,8 @@ bool may_be_in_backup(std::string_view name) {
     if (name.starts_with(kSegments))
         return base::segment_number(name.substr(kSegments.size())).has_value();
     return is_copied_unchanged(name) || name == "blocks.log" || name == "private.log" ||
-           name == kMachineConfigCopy || name == kRegisterPassphraseFile;
+           name == kMachineConfigCopy || name == kRegisterPassphraseFile ||
+           read_log::parse_day_file(name).has_value();
 }
 
 std::optional<BackupFile> parse_backup_file(const Json& json) {

@@ -14,9 +14,9 @@ namespace backup {
 // The list of the files in a backup.  docs/SPEC.md defines its format.
 
 /// Format 2 can have attached files, vouchers, webhooks and a private register, and format 3 also
-/// the subscribers of the daily mail and the files of sign-on.  Format 4 adds the mail password and
-/// data format 2.  A backup gets the lowest format that has all its files, so that older programs
-/// read it if they can.
+/// the subscribers of the daily mail and the files of sign-on.  Format 4 adds the mail password,
+/// the log of reads and data format 2.  A backup gets the lowest format that has all its files, so
+/// that older programs read it if they can.
 inline constexpr std::int64_t kBackupFormat = 4;
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr std::size_t kManifestBytesMax = 256 << 20;  // more than a million files

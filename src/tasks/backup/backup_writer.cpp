@@ -69,6 +69,7 @@ class BackupWriter {
         if (provisional || !damaged_.empty()) manifest_.has_all_blocks = false;
         if (contents.has_files) copy_attached_files();
         copy_private_values();  // before the keys: private.jwe is older than the first value
+        position_.reads = copy_read_lines(home_, {}, output_, manifest_);
         copy_small_files();
         if (contents.has_machine_config) copy_file(kMachineConfigCopy, store::kServiceConfigFile);
         output_.write_lists(manifest_);

@@ -6,6 +6,7 @@
 #include "backup/backup_manifest.hpp"
 #include "backup/output.hpp"
 #include "backup/private_lines.hpp"
+#include "backup/read_lines.hpp"
 
 namespace backup {
 
@@ -16,6 +17,7 @@ struct Position {
     base::BlockId block = {};  // at this height
     base::Height final = {};   // the blocks up to this one cannot be replaced
     LogPosition values = {};
+    ReadsPosition reads = {};
 };
 
 struct BackupResult {

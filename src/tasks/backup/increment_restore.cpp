@@ -10,10 +10,12 @@
 #include <vector>
 
 #include "backup/private_lines.hpp"
+#include "backup/read_lines.hpp"
 #include "backup/stream.hpp"
 #include "base/time_text.hpp"
 #include "client/errors.hpp"
 #include "private_data/store.hpp"
+#include "read_log/day_files.hpp"
 #include "store/data_format.hpp"
 
 namespace backup {
@@ -86,6 +88,13 @@ std::optional<base::Time> apply_increments(const IncrementSource& source, Output
     };
     extend("blocks.log", join_block_records);
     extend(private_data::kLogFile, join_private_lines);
+    for (const auto& file : manifest.files) {
+        const auto continues = [&](const Increment& one) {
+            return unpacked.at(one.id).manifest.contains(file.name);
+        };
+        if (read_log::parse_day_file(file.name) && std::ranges::any_of(path, continues))
+            extend(file.name, join_read_lines);
+    }
     // The daily backup can be older than the upgrade of the node.
     if (!path.empty() && manifest.contains(store::kDataFormatFile))
         store::write_data_format(output.folder());

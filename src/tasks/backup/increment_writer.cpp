@@ -23,6 +23,8 @@ namespace {
 
 constexpr std::size_t kRepeatedIncrements = 7;
 constexpr std::int64_t kRepeatedBytesMax = 32 << 20;
+/// People read all day, so reads alone cause an increment only after this time.
+constexpr std::int64_t kReadsWaitSeconds = 600;
 
 /// The result is not open if the file does not exist.
 os::File open_home_file(const std::string& home, const std::string& name) {
@@ -73,7 +75,9 @@ bool IncrementWriter::has_changes() {
     const auto log = open_home_file(home_, kLogFile);
     const auto sent = fit_position(position_after(path_.size()), *tip, log);
     return has_new_transactions(*tip, sent.height) ||
-           (log.is_open() && has_private_changes(log, sent.values)) || !find_new_files().empty();
+           (log.is_open() && has_private_changes(log, sent.values)) || !find_new_files().empty() ||
+           (client::now().seconds - sent.time.seconds >= kReadsWaitSeconds &&
+            find_reads_end(home_) != sent.reads);
 }
 
 FileNames IncrementWriter::find_new_files() {
@@ -142,6 +146,7 @@ void IncrementWriter::write_changes(const Position& from, SentIncrement& next, O
             to(chain_store::make_record_frame(lines) + lines);
         }
     }));
+    next.position.reads = copy_read_lines(home_, from.reads, output, manifest);
     next.files.merge(find_new_files());
     for (const auto& name : std::exchange(next.files, {}))
         if (const auto file = open_home_file(home_, name); file.is_open()) {

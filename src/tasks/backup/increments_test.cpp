@@ -149,6 +149,39 @@ TEST_F(ContinuedBackup, sends_only_the_changes_and_restores_them) {
     EXPECT_EQ(manifest_.height, tip_->height());
 }
 
+TEST_F(ContinuedBackup, sends_only_the_new_lines_of_the_log_of_reads) {
+    const std::string first = "reads/2027-03-01.log";
+    const std::string second = "reads/2027-03-02.log";
+    std::filesystem::create_directory(home_ / "reads");
+    os::write_file(home_ / first, "early read\nhalf a", 0600);
+    EXPECT_FALSE(writer_->has_changes()) << "reads wait for a change";
+    mine_transaction();
+    send();
+    // A daily backup overlaps the increments that the node sends meanwhile.
+    daily_.clear();
+    StreamOutput output{[this](std::string_view bytes) { daily_ += bytes; }};
+    EXPECT_TRUE(
+        write_manifest(write_backup(home_.path(), output, {}).manifest).contains(R"("format":4)"));
+    os::write_file(home_ / first, "early read\nhalf a line\n", 0600);
+    os::write_file(home_ / second, "next day\n", 0600);
+    restart();
+    mine_transaction();
+    EXPECT_FALSE(send().contains("early read"));
+    ASSERT_TRUE(restore());
+    EXPECT_EQ(read_restored(first) + read_restored(second), "early read\nhalf a line\nnext day\n");
+    EXPECT_FALSE(is_backup_name("reads/../2027-03-01.log"));
+}
+
+TEST_F(ContinuedBackup, sends_reads_alone_after_ten_minutes) {
+    auto earlier = writer_->base();
+    earlier.position.time.seconds -= 600;
+    writer_.emplace(home_.path(), earlier, [this] { return tip_; });
+    EXPECT_FALSE(writer_->has_changes());
+    std::filesystem::create_directory(home_ / "reads");
+    os::write_file(home_ / "reads/2027-03-01.log", "a read\n", 0600);
+    EXPECT_TRUE(send().contains("a read"));
+}
+
 TEST_F(ContinuedBackup, sends_empty_blocks_only_with_a_change) {
     const auto empty = tip_ = net_.mine({}).value();
     restart();

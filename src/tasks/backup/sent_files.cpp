@@ -28,6 +28,8 @@ Json write_position(const Position& position) {
                          {"end", position.values.end},
                          {"final", position.final.value},
                          {"height", position.height.value},
+                         {"reads_bytes", position.reads.bytes},
+                         {"reads_day", position.reads.day},
                          {"seal", position.values.seal},
                          {"seal_offset", position.values.seal_offset},
                          {"time", position.time.seconds}});
@@ -39,7 +41,8 @@ Position read_position(const Json& json) {
             .block = {base::hash_from_hex(text_or_empty(json, "block")).value_or(base::Hash{})},
             .final = {number_or(json, "final", 0)},
             .values = {number_or(json, "end", 0), number_or(json, "seal_offset", 0),
-                       text_or_empty(json, "seal")}};
+                       text_or_empty(json, "seal")},
+            .reads = {number_or(json, "reads_day", 0), number_or(json, "reads_bytes", 0)}};
 }
 
 std::string describe_setting(const std::string& home, const Place& place) {

@@ -31,7 +31,7 @@ constexpr std::int64_t kRecordsPerRequest = 1'000;
 constexpr std::size_t kKeysPerRequest = 200;
 constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
 
-std::string write_selection(const RecordSelection& selection, base::Time now) {
+std::string write_selection(const RecordSelection& selection, base::Time now, bool has_derived) {
     std::string query;
     for (const auto& [member, value] : selection.where)
         query += "&where." + base::percent_encode(member) + '=' + base::percent_encode(value);
@@ -41,9 +41,10 @@ std::string write_selection(const RecordSelection& selection, base::Time now) {
     if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
     // Older nodes do not know this parameter.
     if (const auto today = selection.today.value_or(find_utc_offset(now).day_of(now));
-        !selection.view.empty() && today != lang::UtcOffset{}.day_of(now))
+        (has_derived || !selection.view.empty()) && today != lang::UtcOffset{}.day_of(now))
         query += "&today=" + contract::write_date(today).value_or("");
     if (!selection.search.empty()) query += "&q=" + base::percent_encode(selection.search);
+    if (selection.searches_titles) query += "&titles=true";
     if (!selection.sort.empty()) query += "&sort=" + base::percent_encode(selection.sort);
     if (selection.only_outdated) query += "&outdated=true";
     if (selection.with_sign_offs) query += "&sign_offs=true";
@@ -157,6 +158,14 @@ Json ListedCollection::mark_erased(Json record) const {
     return record;
 }
 
+Json ListedRecord::join_derived() const {
+    auto joined = value;
+    for (const auto& [name, cell] : base::loose::members_or_none(derived))
+        if (const Json* cause = cell.find("missing"); joined.members() && !cell.is_null())
+            joined.set(name, cause ? Json::object({{"...", *cause}}) : cell);
+    return joined;
+}
+
 std::vector<ListedCollection> request_collections(const Node& node) {
     const auto answer = node.get("/v1/collections");
     std::vector<ListedCollection> all;
@@ -164,6 +173,9 @@ std::vector<ListedCollection> request_collections(const Node& node) {
         all.push_back({text_of(item, "name"), number_of(item, "count"), flag_of(item, "protocol")});
         for (const Json& member : list_of(item, "members"))
             all.back().members.push_back({text_of(member, "name"), flag_of(member, "private")});
+        if (item.find("derived"))
+            for (const Json& column : list_of(item, "derived"))
+                all.back().derived.push_back({text_of(column, "name"), flag_of(column, "private")});
     }
     return all;
 }
@@ -243,24 +255,40 @@ bool RecordReader::can_read_private() {
     return *has_access_;
 }
 
+Json RecordReader::request_public(const std::string& path) {
+    if (reads_linked_) return node_.get_signed_in(path + "&linked=true", wallet_);
+    return needs_caller_ ? node_.get_signed_in(path, wallet_) : node_.get(path);
+}
+
+std::string RecordReader::write_query(const RecordSelection& selection) const {
+    return write_selection(selection, node_.clock().now(), !collection_.derived.empty());
+}
+
+void RecordReader::note_undecided(const Json& answer) {
+    constexpr std::string_view kNote = "Some records are left out, because a derived column in a "
+                                       "condition has no result for them.";
+    if (answer.find("undecided") && !note_.contains(kNote))
+        note_.append(note_.empty() ? "" : " ").append(kNote);
+}
+
 RecordReader::Page RecordReader::request(const std::string& private_path,
                                          const std::string& public_path) {
     if (!collection_.has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
-        auto answer =
-            needs_caller_ ? node_.get_signed_in(public_path, wallet_) : node_.get(public_path);
+        auto answer = request_public(public_path);
         if (!has_digests(answer) || !can_read_private()) return {std::move(answer)};
     }
     Page page{node_.get_signed_in(private_path, wallet_)};
     page.values = PrivateValues::from_answer(page.answer);
     if (page.values.has_withheld() && note_.empty())
         note_ = "Some private values are not shown. They belong to other organisations, or need a "
-                "role that the admins have not granted to yours.";
+                "role that you lack. `jotchain rights show` says what you may read.";
     if (page.values.has_undelivered()) note_ = kUndeliveredValuesNote;
     return page;
 }
 
 void RecordReader::check_member(const std::string& name) {
+    if (std::ranges::count(collection_.derived, name, &ListedCollection::Member::name) > 0) return;
     const auto* member = collection_.find(name);
     if (member && member->is_private && !can_read_private())
         throw RefusedError{"The member " + name +
@@ -282,16 +310,25 @@ ListedView RecordReader::prepare(const RecordSelection& selection) {
     auto view = selection.view.empty() ? ListedView{}
                                        : request_view(node_, collection_.name, selection.view);
     needs_caller_ = view.needs_caller;
+    const bool has_private_inputs =
+        selection.with_derived &&
+        std::ranges::any_of(collection_.derived, &ListedCollection::Member::is_private);
+    // Without a login, the derived cells have marks.
+    const auto sign_in = [this] { node_.get_signed_in("/v1/collections", wallet_); };
+    reads_linked_ = (has_private_inputs || selection.searches_titles) && !skips_private_ &&
+                    try_private_request(collection_.name, sign_in).empty();
     return view;
 }
 
 Json RecordReader::read_totals(const RecordSelection& selection, const std::string& parameters) {
     prepare(selection);
     const auto path = "/v1/totals/" + base::percent_encode(collection_.name);
-    const auto query = '?' + write_selection(selection, node_.clock().now()) + parameters;
-    if (collection_.has_private() && can_read_private())
-        return node_.get_signed_in(path + "/private" + query, wallet_);
-    return needs_caller_ ? node_.get_signed_in(path + query, wallet_) : node_.get(path + query);
+    const auto query = '?' + write_query(selection) + parameters;
+    auto answer = collection_.has_private() && can_read_private()
+                      ? node_.get_signed_in(path + "/private" + query, wallet_)
+                      : request_public(path + query);
+    note_undecided(answer);
+    return answer;
 }
 
 void RecordReader::read(const RecordSelection& selection,
@@ -305,10 +342,8 @@ void RecordReader::read(const RecordSelection& selection,
     auto by_key = selection;
     by_key.sort.clear();
     for (const auto& keys : write_key_queries(selection.keys))
-        if (!read_pages(write_selection(selection, node_.clock().now()) + keys, limit, seen,
-                        visit) &&
-            can_move)
-            read_pages(write_selection(by_key, node_.clock().now()) + "&sort=" + keys, limit, seen,
+        if (!read_pages(write_query(selection) + keys, limit, seen, visit) && can_move)
+            read_pages(write_query(by_key) + "&sort=" + keys, limit, seen,
                        visit);  // keys never move
 }
 
@@ -323,6 +358,7 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
     for_each_page([&](const std::string& after) {
         const auto rest = base::percent_encode(collection_.name) + "?limit=" + size + query + after;
         auto page = request("/v1/private/" + rest, "/v1/records/" + rest);
+        note_undecided(page.answer);
         if (page.answer.find("total")) {
             heights.insert(number_of(page.answer, "height"));
             total = number_of(page.answer, "total");
@@ -337,6 +373,7 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
                 if (auto readers = page.values.find_readers(member))
                     listed.readers[name] = std::move(*readers);
             listed.sign_offs = base::loose::member_or_null(record, "sign_offs");
+            listed.derived = base::loose::member_or_null(record, "derived");
             listed.earlier = base::loose::member_or_null(record, "earlier");
             if (auto* versions = listed.earlier.array())
                 for (Json& version : *versions)
@@ -352,6 +389,7 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
 
 std::int64_t RecordReader::read_history(const std::string& key,
                                         const std::function<void(Json)>& visit) {
+    reads_linked_ = false;
     std::int64_t begins_at = 0;
     const auto record = base::percent_encode(collection_.name) + '/' + base::percent_encode(key);
     for_each_page([&](const std::string& after) {

@@ -26,6 +26,7 @@ struct ListedCollection {
     std::int64_t count = 0;
     bool is_protocol = false;
     std::vector<Member> members = {};  // that any record has or had
+    std::vector<Member> derived = {};  // such a column is private if an input is
 
     /// Returns null if no record has had this member.
     [[nodiscard]] const Member* find(const std::string& member) const;
@@ -55,10 +56,12 @@ struct RecordSelection {
     std::optional<std::int64_t> limit = {};  // for all pages together
     std::vector<Condition> conditions = {};
     std::string view = {};
-    std::optional<std::int64_t> today = {};  // for the view; by default that of this machine
+    std::optional<std::int64_t> today = {};  // by default that of this machine
     bool only_outdated = false;              // not with `at`
     bool with_sign_offs = false;             // not for totals
     bool with_earlier = false;               // not for totals; older nodes refuse it
+    bool with_derived = false;               // the reader signs in if derived columns need that
+    bool searches_titles = false;            // also those that references show
 };
 
 inline constexpr const char* kWhereForms =
@@ -95,6 +98,10 @@ struct ListedRecord {
     /// The earlier versions with `height` and `value`, as in `read_history`.  It is null unless the
     /// selection asks for them, and the node has sent all.
     base::Json earlier = {};
+    base::Json derived = {};  // as in the API
+
+    /// Returns `value` with the derived columns that are not empty.  A mark is `{"...":CAUSE}`.
+    [[nodiscard]] base::Json join_derived() const;
 };
 
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses
@@ -129,6 +136,9 @@ class RecordReader {
     struct Page;
     /// Requests `private_path` if the reader can, and otherwise `public_path`.
     Page request(const std::string& private_path, const std::string& public_path);
+    base::Json request_public(const std::string& path);
+    [[nodiscard]] std::string write_query(const RecordSelection& selection) const;
+    void note_undecided(const base::Json& answer);
     /// Visits the records that are not in `keys`, and adds them, until it has `limit` keys. Returns
     /// false if the list has changed meanwhile.
     bool read_pages(const std::string& query, std::int64_t limit, std::set<std::string>& keys,
@@ -142,6 +152,7 @@ class RecordReader {
     jose::Signer* wallet_;
     bool skips_private_ = false;
     bool needs_caller_ = false;       // for the view that is being read
+    bool reads_linked_ = false;       // the selection needs private values of other collections
     std::optional<bool> has_access_;  // to private values; nullopt until the node was asked
     std::string note_;
 };

@@ -1,171 +1,313 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/cell_formulas.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <cmath>
+#include <charconv>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "contract/formats.hpp"
-#include "sheets/cell_values.hpp"
+#include "sheets/references.hpp"
 #include "text/normal_form.hpp"
 
 namespace design {
 
 namespace {
 
-constexpr int kFormulaOperandsMax = 32;
+constexpr int kCellCallDepthMax = 32;
 
-class CellFormulaParser {
+using CellArguments = std::vector<std::string_view>;
+
+/// Returns the size of the character at the beginning, or of all that it quotes or brackets.
+std::size_t measure_formula_piece(std::string_view text) {
+    int depth = 0;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const char c = text[at];
+        if (c == '"' || c == '\'') at = text.find(c, at + 1);
+        if (at == std::string_view::npos) break;
+        if (c == '(' || c == '[') ++depth;
+        if (c == ')' || c == ']') --depth;
+        if (depth <= 0) return at + 1;
+    }
+    return text.size();
+}
+
+/// Returns the size of the name, number or reference at the beginning.
+std::size_t measure_formula_word(std::string_view text) {
+    std::size_t size = 0;
+    while (size < text.size() && !std::string_view{" \r\n\"(),;+-*/%^&=<>"}.contains(text[size]))
+        size += measure_formula_piece(text.substr(size));
+    return size;
+}
+
+/// An .ods file separates them with `;`.
+CellArguments split_cell_arguments(std::string_view text) {
+    CellArguments arguments;
+    for (std::size_t begin = 0, end = 0; begin <= text.size(); begin = ++end) {
+        while (end < text.size() && text[end] != ',' && text[end] != ';')
+            end += measure_formula_piece(text.substr(end));
+        auto argument = text.substr(begin, end - begin);
+        argument.remove_prefix(std::min(argument.find_first_not_of(" \r\n"), argument.size()));
+        arguments.push_back(argument.substr(0, argument.find_last_not_of(" \r\n") + 1));
+    }
+    return arguments;
+}
+
+/// Returns `<> "paid"` for the criterion `"<>paid"`, and `> 5` for `">5"`.
+std::optional<std::string> write_criterion(std::string_view text) {
+    const bool is_quoted = text.size() > 1 && text.starts_with('"') && text.ends_with('"');
+    if (is_quoted) text = text.substr(1, text.size() - 2);
+    const auto sign = text.substr(0, text.find_first_not_of("<>="));
+    const auto value = text.substr(sign.size());
+    const bool is_number = !value.empty() && value.find_first_not_of("0123456789.-%") == value.npos;
+    if (value.find_first_of("*?\"") != value.npos || !(is_quoted || is_number)) return std::nullopt;
+    return fmt::format("{0} {1}{2}{1}", sign.empty() ? "=" : sign, is_number ? "" : "\"", value);
+}
+
+/// Makes a translated formula give 12.5 in place of 0.125.  An empty result stays empty.
+std::string scale_to_percent(std::string_view text) {
+    const auto word = text.substr(0, measure_formula_word(text));
+    const auto rest = text.substr(word.size());
+    if (text == R"("")") return std::string{text};
+    if (rest == "%") return std::string{word};
+    if ((word != "IF" && word != "IFERROR") || !rest.starts_with('(') ||
+        measure_formula_piece(rest) != rest.size())
+        return fmt::format("({}) * 100", text);
+    std::vector<std::string> parts;
+    for (const auto part : split_cell_arguments(rest.substr(1, rest.size() - 2)))
+        parts.push_back(word == "IF" && parts.empty() ? std::string{part} : scale_to_percent(part));
+    return fmt::format("{}({})", word, fmt::join(parts, ", "));
+}
+
+/// An empty percentage would count as 0, so a test for emptiness must read the member itself.
+bool tests_emptiness(std::string_view rest) {
+    const auto value = rest.find_first_not_of(" <>=");
+    return value != rest.npos && rest.substr(value).starts_with(R"("")");
+}
+
+class CellFormulaTranslator {
   public:
-    CellFormulaParser(const sheets::CellFormula& cell, std::span<const std::string> headers)
-        : rest_{cell.text}, row_{cell.row}, headers_{headers} {}
+    CellFormulaTranslator(int row, std::size_t sheet, std::span<const SheetSurvey> surveys,
+                          std::span<const ProposedSheet> proposed)
+        : row_{row}, sheet_{sheet}, surveys_{surveys}, proposed_{proposed} {}
 
-    std::optional<Formula> run() {
-        accept("of:=");
-        const bool is_guarded = accept("IF(");
-        const auto tested = is_guarded ? read_cell() : Formula{};
-        if (is_guarded)
-            for (const char* word : {"=", R"("")", ",", R"("")", ","}) expect(word);
-        auto formula = read_sum();
-        if (is_guarded) expect(")");
-        const auto inputs = list_inputs(formula);
-        accept("");
-        if (has_failed_ || !rest_.empty() || inputs.empty() ||
-            (is_guarded && std::ranges::count(inputs, tested.column) == 0))
-            return std::nullopt;
-        return formula;
+    std::optional<TranslatedFormula> run(std::string_view text, bool counts_percent) {
+        require(text.size() + 4 < sheets::kFormulaBytesMax);  // a longer one may have been cut
+        if (text.starts_with("of:=")) text.remove_prefix(4);
+        if (text.starts_with('+')) text.remove_prefix(1);
+        auto translated = translate(text, false);
+        if (has_failed_ || inputs_.empty()) return std::nullopt;
+        if (counts_percent) translated = scale_to_percent(translated);
+        return TranslatedFormula{std::move(translated), std::move(inputs_)};
     }
 
   private:
-    /// An .ods file separates arguments with `;`.
-    bool accept(std::string_view word) {
-        while (rest_.starts_with(' ')) rest_.remove_prefix(1);
-        if (has_failed_ || !(rest_.starts_with(word) || (word == "," && rest_.starts_with(';'))))
-            return false;
-        rest_.remove_prefix(word.size());
-        return true;
-    }
-    void expect(std::string_view word) { require(accept(word)); }
-    void require(bool condition) { has_failed_ = has_failed_ || !condition; }
-    std::string_view take(std::size_t size) {
-        const auto taken = rest_.substr(0, size);
-        rest_.remove_prefix(taken.size());
-        return taken;
+    struct Columns {
+        ColumnPlace first;
+        std::size_t last = 0;
+        bool is_own_row = false;
+        bool has_all_rows = false;
+    };
+
+    bool require(bool condition) {
+        has_failed_ = has_failed_ || !condition;
+        return !has_failed_;
     }
 
-    Formula read_sum() {
-        auto sum = read_product();
-        for (bool adds = false; (adds = accept("+")) || accept("-");)
-            sum = Formula{adds ? Operator::add : Operator::subtract, {sum, read_product()}};
-        return sum;
-    }
-
-    Formula read_product() {
-        auto product = read_operand();
-        for (bool multiplies = false; (multiplies = accept("*")) || accept("/");)
-            product = Formula{multiplies ? Operator::multiply : Operator::divide,
-                              {product, read_operand()}};
-        return product;
-    }
-
-    Formula read_operand() {
-        require(++operands_ <= kFormulaOperandsMax);
-        if (accept("-")) return {Operator::subtract, {Formula{}, read_operand()}};
-        if (accept("ROUND(")) return read_call(Operator::round);
-        if (accept("EDATE(")) return read_call(Operator::add_months);
-        if (accept("(")) {
-            auto inner = read_sum();
-            expect(")");
-            return inner;
+    std::string translate(std::string_view text, bool takes_range) {
+        takes_range = takes_range && measure_formula_word(text) == text.size();
+        std::string result;
+        while (!text.empty() && !has_failed_) {
+            const auto word = text.substr(0, measure_formula_word(text));
+            text.remove_prefix(word.size());
+            if (!word.empty() && !text.starts_with('(')) {
+                const bool is_literal = word == "TRUE" || word == "FALSE" ||
+                                        word.find_first_not_of("0123456789.") == word.npos;
+                result += is_literal ? std::string{word} : translate_cells(word, takes_range);
+                if (result.ends_with('%') && tests_emptiness(text)) result.pop_back();
+                continue;
+            }
+            const auto piece = text.substr(0, measure_formula_piece(text));
+            text.remove_prefix(piece.size());
+            if (!piece.starts_with('(')) {
+                result += piece;
+            } else if (require(piece.ends_with(')') && ++depth_ <= kCellCallDepthMax)) {
+                result +=
+                    translate_call(word, split_cell_arguments(piece.substr(1, piece.size() - 2)));
+                --depth_;
+            }
         }
-        const auto digits = take(rest_.find_first_not_of("0123456789."));
-        if (digits.empty()) return read_cell();
-        const auto parsed = Quantity::parse(digits);
-        auto number = parsed.value_or(Quantity{});
-        if (accept("%")) number.decimals += 2;
-        require(parsed && number.decimals <= contract::kDeclaredDecimalsMax);
-        return {.number = number};
+        return result;
     }
 
-    Formula read_call(Operator what) {
-        Formula call{what, {read_sum()}};
-        expect(",");
-        const auto& second = call.parts.emplace_back(read_sum());
-        expect(")");
-        if (what == Operator::round)
-            require(second.what == Operator::number && second.number.decimals == 0 &&
-                    second.number.units <= contract::kDeclaredDecimalsMax);
-        return call;
+    std::string translate_call(std::string_view name, const CellArguments& given) {
+        if (name.starts_with("_xlfn.")) name.remove_prefix(6);
+        if (name == "TRUE" || name == "FALSE") return std::string{name};
+        if (name == "VLOOKUP") return translate_look_up(given);
+        if (name == "SUMIF" && given.size() == 3)
+            return translate_total(given[2], {given[0], given[1]});
+        if (name == "SUMIFS")
+            return translate_total(given[0], CellArguments(given.begin() + 1, given.end()));
+        if (name == "COUNTIF" || name == "COUNTIFS") return translate_total({}, given);
+        std::vector<std::string> parts;
+        for (const auto argument : given)
+            parts.push_back(translate(argument, name == "SUM" || name == "MIN" || name == "MAX"));
+        if (name == "ISBLANK" && parts[0].ends_with('%')) parts[0].pop_back();
+        return fmt::format("{}({})", name, fmt::join(parts, ", "));
     }
 
-    /// Reads `C2`, `$C2`, `[.C2]` or `Table1[[#This Row],[Day]]`.
-    Formula read_cell() {
-        constexpr std::string_view kThisRow = "[[#This Row],[";
-        const bool has_brackets = accept("[.");
-        std::size_t column = 0;
-        if (const auto open = rest_.find_first_of("[(+-*/,=");
-            open != std::string_view::npos && rest_.substr(open).starts_with(kThisRow)) {
-            take(open + kThisRow.size());
-            const auto header = text::clean(take(rest_.find(']')));
-            column =
-                static_cast<std::size_t>(std::ranges::find(headers_, header) - headers_.begin());
-            expect("]]");
-        } else {
-            accept("$");
-            const auto letters = take(rest_.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ"));
-            for (const char letter : letters)
-                column = column * 26 + static_cast<std::size_t>(letter & 0x1F);
-            --column;
-            require(!letters.empty() && letters.size() <= 2);
-            expect(std::to_string(row_));
+    std::string translate_cells(std::string_view word, bool takes_range) {
+        const auto cells = find_columns(word);
+        require(cells.is_own_row && (takes_range || cells.first.column == cells.last));
+        std::vector<std::string> names;
+        for (auto column = cells.first.column; column <= cells.last && !has_failed_; ++column)
+            names.push_back(name_value({sheet_, column}));
+        return fmt::format("{}", fmt::join(names, ", "));
+    }
+
+    /// `pairs` has ranges and their criteria.  Without `summed`, it counts.
+    std::string translate_total(std::string_view summed, const CellArguments& pairs) {
+        if (!require(pairs.size() % 2 == 0 && !pairs.empty())) return {};
+        const auto other = find_columns(pairs[0]).first.sheet;
+        const auto find_range = [&](std::string_view word) {
+            const auto cells = find_columns(word);
+            require(cells.has_all_rows && cells.first.sheet == other &&
+                    cells.first.column == cells.last);
+            return cells.first;
+        };
+        std::string reference;
+        std::vector<std::string> conditions;
+        for (std::size_t at = 0; at < pairs.size(); at += 2) {
+            if (const auto criterion = write_criterion(pairs[at + 1])) {
+                const auto place = find_range(pairs[at]);
+                conditions.push_back(
+                    (tests_emptiness(*criterion) ? name_input(place) : name_value(place)) + ' ' +
+                    *criterion);
+                continue;
+            }
+            const auto key = find_columns(pairs[at + 1]);
+            require(reference.empty() && key.is_own_row &&
+                    refers_to(find_columns(pairs[at]).first, key.first));
+            reference = name_input(find_range(pairs[at]));
         }
-        if (has_brackets) expect("]");
-        require(column < headers_.size());
-        return {.what = Operator::column, .column = column};
+        require(!reference.empty());
+        return fmt::format(
+            "{}([{}]{} BY {}{}){}", summed.empty() ? "COUNT" : "SUM", proposed_[other].collection,
+            summed.empty() ? "" : '.' + name_input(find_range(summed)), reference,
+            conditions.empty() ? "" : fmt::format(" WHERE AND({})", fmt::join(conditions, ", ")),
+            !summed.empty() && is_percent_input(find_range(summed)) ? "%" : "");
     }
 
-    std::string_view rest_;
+    std::string translate_look_up(const CellArguments& given) {
+        if (!require(given.size() == 4 && (given[3] == "0" || given[3].starts_with("FALSE"))))
+            return {};
+        const auto reference = find_columns(given[0]);
+        const auto table = find_columns(given[1]);
+        std::size_t position = 0;
+        require(std::from_chars(given[2].begin(), given[2].end(), position).ptr == given[2].end());
+        require(reference.is_own_row && table.has_all_rows &&
+                refers_to(reference.first, table.first) && position > 0 &&
+                position <= table.last - table.first.column + 1);
+        return name_input(reference.first) + '.' +
+               name_value({table.first.sheet, table.first.column + position - 1});
+    }
+
+    [[nodiscard]] bool refers_to(ColumnPlace reference, ColumnPlace key) const {
+        const auto& columns = proposed_[reference.sheet].columns;
+        if (reference.column >= columns.size()) return false;
+        const auto& type = columns[reference.column].type;
+        return type.kind == Kind::ref && type.target == key.sheet &&
+               (type.name_column ? type.name_column == key.column
+                                 : proposed_[key.sheet].key == std::vector{key.column});
+    }
+
+    [[nodiscard]] bool is_percent_input(ColumnPlace place) const {
+        const auto& columns = surveys_[place.sheet].columns;
+        return place.column < columns.size() && columns[place.column].counts_percent;
+    }
+
+    /// Returns what the cell means in the workbook, which its member can keep in another form.
+    std::string name_value(ColumnPlace place) {
+        const auto name = name_input(place);
+        if (has_failed_) return {};
+        const auto& type = proposed_[place.sheet].columns[place.column].type;
+        if (type.name_column) return name + '.' + name_input({type.target, *type.name_column});
+        return is_percent_input(place) ? name + '%' : name;
+    }
+
+    std::string name_input(ColumnPlace place) {
+        const auto& columns = proposed_[place.sheet].columns;
+        if (!require(place.column + surveys_[place.sheet].link_columns < columns.size())) return {};
+        inputs_.insert(place);
+        return '[' + columns[place.column].member.name + ']';
+    }
+
+    /// Reads `C2`, `[.B2:.D2]` or `Payments!$B:$B`.  `$C$2` is not of the own row.
+    Columns find_columns(std::string_view word) {
+        const auto found = sheets::parse_reference(word);
+        if (!found) return find_table_columns(word);
+        const auto& range = found->range;
+        const auto sheet = found->sheet.empty() ? sheet_ : find_sheet(found->sheet);
+        const auto& rows = surveys_[sheet].row_numbers;
+        require(range.first_column <= range.last_column);
+        return {{sheet, range.first_column},
+                range.last_column,
+                sheet == sheet_ && range.first_row == range.last_row &&
+                    std::cmp_equal(range.first_row, row_) &&
+                    !word.contains(fmt::format("${}", row_)),
+                rows.empty() || (std::cmp_less_equal(range.first_row, rows.front()) &&
+                                 std::cmp_greater_equal(range.last_row, rows.back()))};
+    }
+
+    /// Reads `Table1[[#This Row],[May]:[July]]`, or `Payments[Amount]` if a sheet has that name.
+    Columns find_table_columns(std::string_view word) {
+        constexpr std::string_view kThisRow = "[[#This Row],";
+        const auto table = word.substr(0, word.find('['));
+        auto names = word.substr(table.size());
+        const bool is_own_row = names.starts_with(kThisRow);
+        if (is_own_row) names.remove_prefix(kThisRow.size());
+        const auto sheet = is_own_row ? sheet_ : find_sheet(table);
+        if (names.size() <= 2) return {{sheet, 0}, sheets::kColumnsMax, false, true};
+        const auto find_header = [&](std::string_view name) {
+            name.remove_prefix(name.rfind('[') + 1);
+            const auto header = text::clean(name.substr(0, name.find(']')));
+            const auto& all = surveys_[sheet].columns;
+            return static_cast<std::size_t>(std::ranges::find(all, header, &ColumnSurvey::header) -
+                                            all.begin());
+        };
+        const Columns columns{{sheet, find_header(names.substr(0, names.find(']')))},
+                              find_header(names),
+                              is_own_row,
+                              !is_own_row};
+        require(columns.first.column <= columns.last);
+        return columns;
+    }
+
+    std::size_t find_sheet(std::string_view name) {
+        const auto found = std::ranges::find(surveys_, name, &SheetSurvey::name);
+        return require(found != surveys_.end()) ? static_cast<std::size_t>(found - surveys_.begin())
+                                                : sheet_;
+    }
+
     int row_;
-    std::span<const std::string> headers_;
-    int operands_ = 0;
+    std::size_t sheet_;
+    std::span<const SheetSurvey> surveys_;
+    std::span<const ProposedSheet> proposed_;
+    std::set<ColumnPlace> inputs_;
+    int depth_ = 0;
     bool has_failed_ = false;
 };
 
-std::optional<Quantity> read_cell_quantity(const sheets::Cell& cell) {
-    if (cell.type == sheets::CellType::number) return Quantity::parse(cell.value);
-    const auto days = contract::parse_date(cell.value);
-    return days ? std::optional{Quantity{*days, 0, true}} : std::nullopt;
-}
-
-bool is_blank_cell(const sheets::Cell& cell) {
-    return cell.type == sheets::CellType::text && text::clean(cell.shown).empty();
-}
-
 }  // namespace
 
-std::optional<Formula> parse_cell_formula(const sheets::CellFormula& cell,
-                                          std::span<const std::string> headers) {
-    return CellFormulaParser{cell, headers}.run();
-}
-
-bool gives_result(const Formula& formula, sheets::Row row, std::size_t column) {
-    const auto stored = row[column];
-    std::vector<std::optional<Quantity>> values(row.size());
-    for (const auto input : list_inputs(formula)) {
-        if (is_blank_cell(row[input])) return is_blank_cell(stored);
-        values[input] = read_cell_quantity(row[input]);
-    }
-    const auto result = evaluate(formula, values);
-    if (!result) return false;
-    if (result->is_date) return contract::write_date(result->units) == stored.value;
-    const auto number = sheets::Decimal::parse(stored.value);
-    if (stored.type != sheets::CellType::number || !number) return false;
-    // Spreadsheet programs compute in binary, so 100.1 - 100 is 0.0999999999999943.
-    const auto exact = static_cast<double>(result->units) /
-                       static_cast<double>(contract::power_of_ten(result->decimals));
-    return std::abs(exact - number->to_double()) <= 1e-10 + (std::abs(exact) * 1e-14);
+std::optional<TranslatedFormula> translate_cell_formula(const sheets::CellFormula& cell,
+                                                        ColumnPlace place,
+                                                        std::span<const SheetSurvey> surveys,
+                                                        std::span<const ProposedSheet> proposed) {
+    return CellFormulaTranslator{cell.row, place.sheet, surveys, proposed}.run(
+        cell.text, surveys[place.sheet].columns[place.column].counts_percent);
 }
 
 }  // namespace design

@@ -1,22 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
-// The formulas of workbooks that a contract can compute too.
+// Turns the formula of a cell into one over columns, in the notation of formula.hpp.
 #pragma once
-#include <cstddef>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 
-#include "design/formula.hpp"
+#include "design/proposal.hpp"
 #include "sheets/sheet.hpp"
 
 namespace design {
 
-/// Reads cells of the same row, numbers, `+ - * /`, ROUND and EDATE, also inside `IF(A2="","",…)`.
-/// Returns nothing for any other formula.  `headers` has a text for each column.
-std::optional<Formula> parse_cell_formula(const sheets::CellFormula& cell,
-                                          std::span<const std::string> headers);
+struct TranslatedFormula {
+    std::string text;  // with the names of members and collections
+    std::set<ColumnPlace> inputs;
+};
 
-/// Whether the formula gives what the row has stored in this column.  A blank input gives a blank.
-bool gives_result(const Formula& formula, sheets::Row row, std::size_t column);
+/// Replaces the cells of the same row, and SUMIF(S), COUNTIF(S) and VLOOKUP along a reference.
+/// Returns nothing if the formula reads any other cell, or none.  It does not check the rest.
+std::optional<TranslatedFormula> translate_cell_formula(const sheets::CellFormula& cell,
+                                                        ColumnPlace place,
+                                                        std::span<const SheetSurvey> surveys,
+                                                        std::span<const ProposedSheet> proposed);
 
 }  // namespace design

@@ -29,6 +29,7 @@ struct SheetChoices {
     std::string decimal_mark = {};
     std::map<std::size_t, ColumnChoices> columns = {};  // by index
     std::optional<bool> has_number = {};                // the key is a running number
+    std::string role = {};  // that may write, instead of that of the register
 
     [[nodiscard]] ColumnChoices of(std::size_t column) const {
         const auto found = columns.find(column);
@@ -66,6 +67,8 @@ struct Choices {
     /// Running numbers, formulas and the type `time` need protocol version 3.
     bool has_protocol_3 = false;
     std::string number_label = "No.";  // of a running number
+    /// The user sees each list of choices and confirms it, so private columns can get one too.
+    bool takes_drop_downs = false;
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

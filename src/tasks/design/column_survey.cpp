@@ -72,8 +72,9 @@ std::size_t survey_dates(ColumnSurvey& survey, FilledCells cells, const Spelling
             for (const auto kind : {Kind::date, Kind::time})
                 note_doubt(survey, kind, one.row, Doubt::short_year);
         if (date->has_time) survey.has_time_of_day = true;
-        if (one.cell.type == CellType::date || tables::split_local_time(one.clean))
-            mark_fitting(survey, one.row, Kind::time);
+        const auto time = tables::split_local_time(one.clean);
+        if (time && time->may_be_range) note_doubt(survey, Kind::time, one.row, Doubt::range);
+        if (one.cell.type == CellType::date || time) mark_fitting(survey, one.row, Kind::time);
         hashes.push_back(hash_cell_value(date->iso));
         mark_fitting(survey, one.row, Kind::date);
     }
@@ -86,7 +87,7 @@ std::size_t survey_dates(ColumnSurvey& survey, FilledCells cells, const Spelling
 
 std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
     constexpr std::size_t kDecimalsMax = contract::kDeclaredDecimalsMax;
-    tables::NumberColumn column{spellings.decimal_mark};
+    tables::NumberColumn column{spellings.decimal_mark, survey.counts_percent};
     for (const auto& one : cells) column.add(one.cell, text::clean(one.cell.shown));
     forget_fitting(survey, Kind::integer);
     forget_fitting(survey, Kind::decimal);
@@ -94,8 +95,7 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
     std::size_t widest = 0;
     for (const auto& [cell, clean, row] : cells) {
         if (cell.type != CellType::number && cell.type != CellType::text) continue;
-        const auto number =
-            cell.type == CellType::number ? std::string{cell.value} : column.read(clean);
+        const auto number = column.read_cell(cell, clean);
         if (!number) continue;
         const auto point = std::min(number->find('.'), number->size());
         const auto whole = point - (number->starts_with('-') ? 1 : 0);
@@ -131,6 +131,43 @@ std::size_t survey_truth_values(ColumnSurvey& survey, FilledCells cells, const S
     }
     survey.has_truth_word = column.has_certain_word();
     return survey.count(Kind::boolean);
+}
+
+/// Returns what the formats show around the numbers, such as `€` or `km/h`, if they agree.
+std::string find_common_unit(FilledCells cells) {
+    constexpr std::string_view kPadding = " +-()";
+    std::string common;
+    for (const auto& one : cells) {
+        const auto shown = one.cell.shown;
+        const auto first = shown.find_first_of(kSurveyedDigits);
+        if (one.cell.type != CellType::number || first == std::string_view::npos ||
+            shown == one.cell.value || tables::has_any_exponent(shown))
+            continue;
+        std::string unit{shown};
+        // Thousands can be parted by U+00A0 or U+202F.
+        for (const std::string_view space : {"\u00a0", "\u202f"})
+            for (auto at = unit.find(space); at != std::string::npos; at = unit.find(space, at))
+                unit.replace(at, space.size(), std::string(space.size(), ' '));
+        unit.erase(first, unit.find_first_not_of("0123456789.,' ", first) - first);
+        unit.erase(unit.find_last_not_of(kPadding) + 1);
+        unit.erase(0, unit.find_first_not_of(kPadding));
+        if (unit.empty()) continue;
+        if (unit.contains('%') || (!common.empty() && unit != common)) return {};
+        common = unit;
+    }
+    return make_label(common);
+}
+
+/// A plain 5 among percentages can mean 5% or 500%, unless the header tells.
+bool has_percentages(const std::string& header, FilledCells cells) {
+    const auto is_percent = [](const FilledCell& one) { return tables::is_percentage(one.cell); };
+    const auto is_plain = [&](const FilledCell& one) {
+        return !is_percent(one) &&
+               tables::NumberColumn{std::nullopt}.read_cell(one.cell, one.clean).value_or("0") !=
+                   "0";
+    };
+    return std::ranges::any_of(cells, is_percent) &&
+           (header.contains(tables::kPercentLabel) || std::ranges::none_of(cells, is_plain));
 }
 
 void survey_texts(ColumnSurvey& survey, FilledCells cells) {
@@ -183,12 +220,21 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
     }
     survey.filled = filled.size();
     survey_texts(survey, filled);
+    survey.unit = find_common_unit(filled);
+    survey.counts_percent = has_percentages(survey.header, filled);
     const auto first = FilledCells{filled}.first(std::min(filled.size(), kProbedCells));
     for (const auto survey_kind : {survey_dates, survey_numbers, survey_truth_values})
         if (survey_kind(survey, first, spellings) * 2 >= first.size() &&
             first.size() < filled.size())
             survey_kind(survey, filled, spellings);
     return survey;
+}
+
+std::vector<std::size_t> hash_texts(std::span<const std::string> texts) {
+    std::vector<std::size_t> hashes(texts.size());
+    std::ranges::transform(texts, hashes.begin(), hash_cell_value);
+    std::ranges::sort(hashes);
+    return hashes;
 }
 
 }  // namespace design

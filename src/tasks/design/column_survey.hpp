@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <array>
+#include <compare>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -11,10 +12,11 @@
 #include <vector>
 
 #include "contract/formats.hpp"
-#include "design/formula.hpp"
 #include "design/member.hpp"
 #include "registers/types/kind.hpp"
+#include "sheets/references.hpp"
 #include "sheets/rows.hpp"
+#include "sheets/sheet.hpp"
 #include "tables/local_dates.hpp"
 #include "tables/local_numbers.hpp"
 
@@ -31,11 +33,18 @@ constexpr std::uint32_t to_misfit_bit(Kind kind) {
     return 1U << static_cast<unsigned>(kind);
 }
 
-/// The formula of the first row of data that has one.
-struct ColumnFormula {
-    std::string text;
-    std::optional<Formula> simple = {};  // none if a contract could not compute it
-    int other_row = 0;                   // the first one whose stored result it does not give
+struct ColumnPlace {
+    std::size_t sheet = 0;
+    std::size_t column = 0;
+
+    auto operator<=>(const ColumnPlace&) const = default;
+};
+
+struct ColumnDropDown {
+    std::vector<std::string> values;              // none if they cannot be read
+    std::vector<sheets::Reference> sources = {};  // the cells that have them
+    std::optional<std::size_t> table = {};        // the index of the survey that is made of them
+    std::optional<ColumnPlace> names = {};        // their column, if they name the rows of a table
 };
 
 /// What the importer would make of the cells of one column, for each type.
@@ -64,7 +73,10 @@ struct ColumnSurvey {
     /// For a kind, the first doubt that it keeps a cell, and the index of that row.
     std::map<Kind, std::pair<tables::Doubt, std::size_t>> doubts = {};
     bool has_time_of_day = false;
-    std::optional<ColumnFormula> formula = {};
+    std::string unit = {};  // or the currency that the format of its numbers shows
+    std::optional<ColumnDropDown> drop_down = {};
+    std::vector<sheets::CellFormula> formulas = {};  // of the first rows of data that have one
+    bool counts_percent = false;                     // see tables::kPercentLabel
 
     [[nodiscard]] std::size_t count(Kind kind) const {
         return fitting.at(static_cast<std::size_t>(kind));
@@ -86,5 +98,8 @@ struct Spellings {
 
 ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cells,
                            const Spellings& spellings);
+
+/// Returns the sorted hashes that cells with these texts have.
+std::vector<std::size_t> hash_texts(std::span<const std::string> texts);
 
 }  // namespace design

@@ -9,10 +9,14 @@
 #include "base/loose_json.hpp"
 #include "client/argument_fields.hpp"
 #include "client/errors.hpp"
+#include "design/choice_edits.hpp"
 #include "design/corrections.hpp"
 #include "design/file_survey.hpp"
+#include "design/formulas/formula_edits.hpp"
 #include "design/member_uses.hpp"
+#include "design/rights/right_edits.hpp"
 #include "design/source_edits.hpp"
+#include "design/text_length.hpp"
 #include "lang/compiler.hpp"
 #include "tables/field_reader.hpp"
 #include "text/normal_form.hpp"
@@ -27,14 +31,16 @@ bool has_same_type(const Member& old, const Member& next) {
     return old.kind == next.kind && (old.kind != Kind::decimal || old.decimals == next.decimals);
 }
 
-bool is_convertible(const Member& old, const Member& next) {
+bool is_convertible(const Member& old, const Edit& edit) {
+    const auto& next = edit.member;
     const auto is_one_of = [](Kind kind, std::initializer_list<Kind> kinds) {
         return std::ranges::count(kinds, kind) > 0;
     };
     if (old.is_private && !next.is_private && !is_one_of(next.kind, {Kind::choice, Kind::ref}))
         return false;
+    if (has_same_type(old, next) && edit.characters) return true;
     if (has_same_type(old, next))
-        return !old.is_private && next.is_private && !is_one_of(old.kind, {Kind::ref, Kind::file});
+        return old.is_private != next.is_private && !is_one_of(old.kind, {Kind::ref, Kind::file});
     if (is_one_of(old.kind, {Kind::integer, Kind::decimal}))
         return next.kind == Kind::decimal && next.decimals > old.decimals;
     return is_one_of(old.kind, {Kind::string, Kind::text, Kind::choice}) &&
@@ -42,38 +48,18 @@ bool is_convertible(const Member& old, const Member& next) {
                                  Kind::boolean, Kind::ref});
 }
 
-void require_changeable(EditedCollection& edited, const Member& old, const Member& next) {
+void require_changeable(EditedCollection& edited, const Member& old, const Edit& edit) {
     const auto& declared = edited.declared();
-    const auto& rules = edited.find_rules(old.name);
-    if (rules.is_key || rules.is_initial ||
-        find_formula(edited.text(), edited.find_member(old.name)).first != 0)
+    if (find_formula(edited.text(), edited.find_member(old.name)).first != 0 ||
+        edited.find_rules(old.name).is_key || edited.find_rules(old.name).is_initial)
         refuse("fixed_type", "The type of a key, a computed or an `initial` member cannot change.");
     if (std::ranges::any_of(declared.members, [](auto& one) { return !one.successor.empty(); }))
         refuse("conversion_open",
                "Another type in this collection is changing. Finish that first.");
-    if (!is_convertible(old, next))
+    if (!is_convertible(old, edit))
         refuse("bad_conversion", "A text can become a choice, a number, a date, a truth value or a "
-                                 "reference. A number can get more decimals, and a public value "
-                                 "can become private.");
-    const auto update = std::ranges::find(declared.rights, "update", &lang::Right::verb);
-    const auto names_member = [&](const lang::Token& token) {
-        return token.kind == lang::Token::Kind::name &&
-               std::ranges::count(declared.members, token.text, &lang::MemberRules::name) > 0;
-    };
-    if (update == declared.rights.end() ||
-        (update->condition && std::ranges::any_of(update->condition->tokens, names_member)))
-        refuse("no_update", "The register does not let users correct every record, so they could "
-                            "not all be converted.");
-}
-
-/// Returns the type of a simple member as the source has it, without `private`.
-std::string spell_plain_type(const SourceText& text, TokenRange member) {
-    const auto end_of = [&](std::size_t word) {
-        return text.is(word + 1, "(") ? text.find_partner(word + 1) : word;
-    };
-    auto first = text.find(member, ":") + 1;
-    if (text.is(first, "private")) first = end_of(first) + 1;
-    return text.spell({first, end_of(first)});
+                                 "reference. A number can get more decimals. A public value "
+                                 "can become private, and a private choice public.");
 }
 
 /// A member with a default keeps it, because old records can lack the member.
@@ -130,21 +116,24 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
     auto& text = edited.text();
     auto old = edited.describe(edit.member.name);
     auto next = edit.member;
-    require_changeable(edited, old, next);
+    require_changeable(edited, old, edit);
     const auto item = edited.find_member(old.name);
     const auto& rules = edited.find_rules(old.name);
-    const auto old_type = spell_plain_type(text, item);
+    const auto old_type = text.spell(find_plain_type(text, item));
     const bool keeps_type = has_same_type(old, next);
     if (keeps_type) next.choices = old.choices;
     edited.prepare_member(next);
     old.readers = next.readers;
     old.label = require_label(edit.member.label);
     next.name = edited.list_used_names().add(old.name, edited.declared().singular);
+    convert_in_rights(edited, old.name, next);
     next.label = move_labels(edited, old, next);
+    auto type =
+        keeps_type ? old_type + write_retired(rules.retired_choices) : write_member_type(next);
+    if (keeps_type && edit.characters) type = write_resized_type(edited, edit);
 
     text.replace(item, fmt::format("{}?: {}{}{}{};", next.name,
-                                   next.is_private ? "private" + next.readers + ' ' : "",
-                                   keeps_type ? old_type : write_member_type(next),
+                                   next.is_private ? "private" + next.readers + ' ' : "", type,
                                    rules.is_unique && !next.is_private ? " unique" : "",
                                    write_label(next.name, next.label)));
     text.add_after(item, write_frozen_member(old, old_type, rules, next.name));
@@ -155,6 +144,7 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
                                    base::quote_json(require_label(edit.value))));
     edited.replace_in_title(old.name, '{' + next.name + '}');
     rename_uses(text, {edit.collection, edited.declared().singular, old.name, next.name, false});
+    rename_derived_input(edited, old.name, next.name);
     auto source = text.finish();
     require_finishable(source, edit);
     return source;

@@ -149,6 +149,11 @@ TEST(Conversion, reads_cells_as_an_import_does) {
             found.push_back(cells[index] + (is_fault ? ": " : "? ") + remark.code);
         return found;
     };
+    EXPECT_THAT(list_remarks(R"({"type":"string","format":"decimal:3"})", {"12.5%", "1.25%", "%"}),
+                ElementsAre("12.5%? percent", "1.25%: invalid", "%: invalid"));
+    EXPECT_THAT(
+        list_remarks(R"x({"type":"string","format":"decimal:1","title":"(%)"})x", {"12.5%", "0.1"}),
+        ElementsAre("0.1? other_unit"));
     const char* date = R"({"type":"string","format":"date"})";
     EXPECT_THAT(list_remarks(date, {"03/04/2027", "soon"}), ElementsAre("date-order"));
     EXPECT_THAT(list_remarks(date, {"03/04/2027", "soon", "2027-03-01 13:45"},

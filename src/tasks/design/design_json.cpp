@@ -2,7 +2,6 @@
 #include "design/design_json.hpp"
 
 #include <algorithm>
-#include <ranges>
 
 #include "client/client.hpp"
 #include "contract/formats.hpp"
@@ -18,7 +17,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::ptrdiff_t kDescribedNotesMax = 20;
 constexpr std::int64_t kSheetRowNumberMax = 1'048'576;
 
 /// An object whose members are all optional.
@@ -86,6 +84,7 @@ Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& surv
                       {"public", !member.is_private},
                       {"type", column.type.name()},
                       {"types", std::move(types)}});
+    if (member.kind == Kind::choice) described.set("choices", to_json_list(member.choices));
     if (column.doubt) described.set("doubt", describe_row_note(*column.doubt));
     if (column.formula) described.set("formula", tables::describe_remark(*column.formula));
     return described;
@@ -107,8 +106,7 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
     for (std::size_t index = 0; index < sheet.columns.size(); ++index)
         columns.push_back(
             describe_proposed_column(survey, survey.columns[index], sheet.columns[index]));
-    for (const auto& note : survey.notes | std::views::take(kDescribedNotesMax))
-        notes.push_back(describe_row_note(note));
+    for (const auto& note : sheet.notes) notes.push_back(describe_row_note(note));
     for (const auto& question : sheet.questions)
         questions.push_back(tables::describe_question(question));
     const auto& faults = sheet.key_faults;
@@ -125,6 +123,7 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
                       {"number", sheet.number.has_value()},
                       {"questions", std::move(questions)},
                       {"rows", to_json_count(survey.rows)}});
+    if (!survey.list_of.empty()) described.set("list_of", survey.list_of);
     if (survey.why_left_out)
         described.set("why_left_out", tables::describe_remark(*survey.why_left_out));
     if (faults.count == 0) return described;
@@ -175,10 +174,12 @@ Member parse_edited_member(const Json& json, const OptionalMembers& given) {
 
 Choices parse_choices(const Json& json, bool has_protocol_3) {
     const OptionalMembers all{json,
-                              {"encoding", "erase_role", "history", "history_years", "number_label",
-                               "reasons", "role", "sheets", "sign", "title", "utc_offset"}};
+                              {"drop_downs", "encoding", "erase_role", "history", "history_years",
+                               "number_label", "reasons", "role", "sheets", "sign", "title",
+                               "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
     choices.has_protocol_3 = has_protocol_3;
+    choices.takes_drop_downs = all.flag("drop_downs") == true;
     if (!make_label(all.text("number_label")).empty())
         choices.number_label = all.text("number_label");
     auto& audit = choices.audit;
@@ -196,12 +197,13 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
     for (const Json& item : all.list("sheets")) {
         const OptionalMembers sheet{item,
                                     {"columns", "date_order", "decimal_mark", "header_row", "label",
-                                     "left_out", "name", "number"}};
+                                     "left_out", "name", "number", "role"}};
         auto& chosen = choices.sheets[sheet.text("name")];
         chosen = {sheet.text("label"), sheet.flag("left_out"),
                   static_cast<int>(sheet.number("header_row", kSheetRowNumberMax)),
                   sheet.text("date_order"), sheet.text("decimal_mark")};
         chosen.has_number = sheet.flag("number");
+        chosen.role = sheet.text("role");
         for (const Json& inner : sheet.list("columns")) {
             const OptionalMembers column{
                 inner,
@@ -221,10 +223,11 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
 
 Edit parse_edit(const Json& json) {
     const OptionalMembers given{json,
-                                {"attention", "choices", "collection", "columns", "decimals",
-                                 "formula", "group", "label", "language", "member", "number_label",
-                                 "public", "sign", "sort", "target", "type", "value", "verb",
-                                 "where"}};
+                                {"attention", "characters", "choices",      "collection", "columns",
+                                 "decimals",  "formula",    "from",         "group",      "label",
+                                 "language",  "member",     "number_label", "public",     "reason",
+                                 "right",     "roles",      "sign",         "sort",       "target",
+                                 "to",        "type",       "value",        "verb",       "where"}};
     const auto* verb = std::ranges::find(kEditVerbNames, given.text("verb"));
     if (verb == kEditVerbNames.end()) throw client::RefusedError{"A verb is unknown."};
     Edit edit{static_cast<Edit::Verb>(verb - kEditVerbNames.begin()), given.text("collection"),
@@ -232,12 +235,20 @@ Edit parse_edit(const Json& json) {
     for (const Json& item : given.list("where")) edit.conditions.push_back(parse_comparison(item));
     edit.view = {given.flag("attention") == true, given.text("sort"), given.text("group"),
                  given.texts("columns")};
-    if (const Json* formula = json.find("formula")) {
+    edit.right = {given.text("right"), given.texts("roles"), given.texts("columns"),
+                  given.text("from"),  given.text("to"),     given.flag("reason") == true};
+    if (const Json* formula = json.find("formula");
+        formula != nullptr && formula->string() != nullptr) {
+        edit.calculation.text = *formula->string();
+        if (json.find("decimals") != nullptr)
+            edit.calculation.decimals = given.number("decimals", contract::kDeclaredDecimalsMax);
+    } else if (formula != nullptr) {
         const OptionalMembers parts{*formula, {"left", "op", "right"}};
         edit.calculation = {parts.text("left"), parts.text("op"), parts.text("right")};
     }
     if (const Json* sign = json.find("sign")) edit.sign_off = parse_sign_off_choices(*sign);
     if (json.find("number_label") != nullptr) edit.number_label = given.text("number_label");
+    if (json.find("characters") != nullptr) edit.characters = client::number_of(json, "characters");
     return edit;
 }
 

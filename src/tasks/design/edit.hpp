@@ -3,6 +3,7 @@
 #pragma once
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,11 +30,24 @@ struct ViewChoices {
     std::vector<std::string> columns = {};
 };
 
-/// Each operand is a member or a number.
+/// A formula is a text, or has two operands that are each a member or a number.
 struct Calculation {
     std::string left = {};
     std::string sign = {};  // + - * / or months
     std::string right = {};
+    std::optional<std::string> text = {};
+    std::optional<std::size_t> decimals = {};  // of the result of `text`
+};
+
+/// A right, or a step of `Edit::member`, whose label is that of the button.
+struct RightChoices {
+    std::string verb = {};  // create, create_any, update, delete, erase or read
+    std::vector<std::string> roles = {};
+    std::vector<std::string> columns = {};  // empty for all
+    // Only a step has these.
+    std::string from = {};
+    std::string to = {};
+    bool needs_reason = false;
 };
 
 struct Edit {
@@ -41,16 +55,24 @@ struct Edit {
         rename,
         add,
         remove,
-        correct,         // changes nothing
-        add_choice,      // `member.choices`
-        compute,         // adds a computed member, or replaces the formula of `member.name`
-        convert,         // see conversion.hpp
-        add_check,       // `conditions`, with `value` as the message
-        remove_check,    // `value` is its condition, as the description has it
-        add_sign_off,    // `sign_off`
-        add_view,        // `value` is its name
-        remove_view,     // the same
-        add_collection,  // `value` is its label.  It gets `member`, and the roles of `collection`.
+        correct,          // changes nothing
+        add_choice,       // `member.choices`
+        compute,          // adds a computed member, or replaces the formula of `member.name`
+        convert,          // see conversion.hpp
+        add_check,        // `conditions`, with `value` as the message
+        remove_check,     // `value` is its condition, as the description has it
+        add_sign_off,     // `sign_off`
+        add_view,         // `value` is its name
+        remove_view,      // the same
+        add_collection,   // `value` is its label.  It gets `member` and the roles of `collection`.
+        rename_choice,    // `value` is the stored choice, and `member.label` what users read
+        retire_choice,    // `value` is the stored choice
+        set_length,       // `characters`
+        give_right,       // `right`, and `conditions` for reading
+        take_right,       // `right`
+        set_step,         // `right`
+        remove_step,      // `right`
+        set_first_state,  // `value` is the stored choice
     };
     Verb verb = Verb::rename;
     std::string collection = {};
@@ -66,11 +88,16 @@ struct Edit {
     Calculation calculation = {};
     SignOffChoices sign_off = {};
     std::string number_label = "No.";  // of the key of a new collection
+    /// The greatest length of a text, for `set_length`, `add` and `convert`.
+    std::optional<std::int64_t> characters = {};
+    RightChoices right = {};
 };
 
-inline constexpr std::array<std::string_view, 13> kEditVerbNames{
-    "rename",   "add",         "remove",        "correct",      "add_choice",
-    "compute",  "convert",     "add_check",     "remove_check", "add_sign_off",
-    "add_view", "remove_view", "add_collection"};
+inline constexpr std::array<std::string_view, 21> kEditVerbNames{
+    "rename",         "add",         "remove",         "correct",       "add_choice",
+    "compute",        "convert",     "add_check",      "remove_check",  "add_sign_off",
+    "add_view",       "remove_view", "add_collection", "rename_choice", "retire_choice",
+    "set_length",     "give_right",  "take_right",     "set_step",      "remove_step",
+    "set_first_state"};
 
 }  // namespace design

@@ -7,7 +7,9 @@
 
 #include "design/choices.hpp"
 #include "design/file_survey.hpp"
+#include "design/formulas/scope.hpp"
 #include "design/member_uses.hpp"
+#include "lang/derived/derived_columns.hpp"
 #include "lang/parser.hpp"
 #include "registers/types/kind.hpp"
 #include "text/latin_name.hpp"
@@ -77,7 +79,20 @@ const lang::MemberRules& EditedCollection::find_rules(const std::string& name) c
     return *found;
 }
 
+bool EditedCollection::is_derived(const std::string& name) const {
+    return lang::find_derived(collection_, name) != nullptr;
+}
+
 Member EditedCollection::describe(const std::string& name) const {
+    const auto scope = is_derived(name) ? FormulaScope::of_source(file_) : FormulaScope{};
+    if (const auto* derived = lang::find_column(scope.tables, collection_.name, name))
+        return {.name = name,
+                .label = name,
+                .kind = to_member_kind(derived->type),
+                .decimals = static_cast<std::size_t>(derived->type.decimals),
+                .is_optional = true,
+                .is_private = derived->is_private,
+                .is_derived = true};
     const auto& members =
         std::ranges::find(file_.types, collection_.name, &lang::TypeDeclaration::name)->members;
     const auto found = std::ranges::find(members, name, &lang::TypeExpr::Member::name);
@@ -120,6 +135,7 @@ Names EditedCollection::list_used_names(const std::string& own) const {
     Names names;
     for (const auto& other : file_.collections) names.reserve(other.name);
     for (const auto& name : declared().removed) names.reserve(name.text);
+    for (const auto& column : declared().derived) names.reserve(column.name);
     for (const auto& sign_off : declared().sign_offs) names.reserve(sign_off.name);
     for (const auto& member : declared().members) {
         if (member.name != own) names.reserve(member.name);
@@ -162,6 +178,16 @@ void EditedCollection::prepare_member(Member& member) {
     if (member.is_private && declared().history &&
         std::ranges::count(declared().rights, "erase", &lang::Right::verb) == 0)
         text_.add_after(list_items().back(), fmt::format("erase by {};", kDefaultEraseRole));
+}
+
+void EditedCollection::remove_translations(const std::string& name) {
+    for (const auto block : text_.list_declarations()) {
+        if (!text_.is(block.first, "labels")) continue;
+        for (const auto item : text_.list_items(block))
+            if (const auto& key = text_.at(item.first);
+                key.kind == lang::Token::Kind::text && key.text == name)
+                text_.remove(item);
+    }
 }
 
 void EditedCollection::replace_in_title(const std::string& member, const std::string& replacement) {

@@ -24,6 +24,7 @@ class EditedCollection {
     EditedCollection(const std::string& source, const std::string& name);
 
     [[nodiscard]] SourceText& text() { return text_; }
+    [[nodiscard]] const SourceText& text() const { return text_; }
     [[nodiscard]] const lang::File& file() const { return file_; }
     [[nodiscard]] const lang::Collection& collection() const { return collection_; }
     [[nodiscard]] const lang::Declaration& declared() const { return *collection_.declared; }
@@ -33,6 +34,7 @@ class EditedCollection {
 
     [[nodiscard]] TokenRange find_member(const std::string& name) const;
     [[nodiscard]] const lang::MemberRules& find_rules(const std::string& name) const;
+    [[nodiscard]] bool is_derived(const std::string& name) const;
     /// Returns the type of a member, also of `owner` or a sign-off.  A list or a record has the
     /// kind `file`.
     [[nodiscard]] Member describe(const std::string& name) const;
@@ -50,6 +52,8 @@ class EditedCollection {
     /// of a history, this adds the right to erase.
     void prepare_member(Member& member);
     void replace_in_title(const std::string& member, const std::string& replacement);
+    /// Removes the statements of `labels` about the name of a view or a step.
+    void remove_translations(const std::string& name);
 
   private:
     lang::File file_;

@@ -4,12 +4,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
-#include "design/cell_formulas.hpp"
+#include "design/drop_downs.hpp"
 #include "design/keys.hpp"
-#include "design/names.hpp"
+#include "sheets/drop_downs.hpp"
+#include "tables/layout/drop_down_lists.hpp"
+#include "tables/layout/link_columns.hpp"
+#include "tables/layout/sheet_extras.hpp"
+#include "tables/layout/sheet_header.hpp"
 #include "tables/sheet_choice.hpp"
-#include "text/normal_form.hpp"
 
 namespace design {
 
@@ -17,7 +21,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kHeaderSearchRows = 100;
 constexpr std::size_t kPrivateColumnsMax = 64;  // of a collection
 
 /// Returns an action with a required text for each column, since the true one does not exist yet.
@@ -35,23 +38,6 @@ client::ArgumentFields make_provisional_fields(std::size_t columns) {
                                     {"type", "object"}})};
 }
 
-/// A title has fewer cells than the table below it, or is a line such as `Date:,2027-03-01`.
-std::size_t guess_header_index(const sheets::Rows& rows) {
-    std::vector<std::size_t> widths;
-    for (std::size_t index = 0; index < std::min(rows.size(), kHeaderSearchRows); ++index) {
-        const auto cells = rows[index].to_texts();
-        const auto width = std::ranges::count_if(
-            cells, [](const std::string& cell) { return !text::clean(cell).empty(); });
-        const bool is_remark =
-            width == 2 && cells[0].ends_with(':') && !cells.back().ends_with(':');
-        widths.push_back(is_remark ? 1 : static_cast<std::size_t>(width));
-    }
-    const auto widest = std::ranges::max(widths);
-    const auto found =
-        std::ranges::find_if(widths, [widest](auto one) { return one * 2 > widest; });
-    return found == widths.end() ? 0 : static_cast<std::size_t>(found - widths.begin());
-}
-
 template <class Enum>
 std::optional<Enum> parse_spelling(const char* option, const std::string& value,
                                    const auto& names) {
@@ -62,27 +48,49 @@ std::optional<Enum> parse_spelling(const char* option, const std::string& value,
     return static_cast<Enum>(found - names.begin());
 }
 
+/// Empty rows also part the groups of one table, so the rows after them stay records.  But they may
+/// be another table if they follow a total, or begin with a heading.
+void note_second_table(const sheets::Sheet& sheet, const std::vector<std::size_t>& body,
+                       SheetSurvey& survey) {
+    for (std::size_t at = 1; at < body.size() && survey.columns.size() > 1; ++at) {
+        const auto row = sheet.rows[body[at]];
+        if (sheet.rows[body[at] - 1].number() + 1 == row.number()) continue;
+        const auto cells = row.to_texts();
+        const bool is_heading = std::ranges::count(cells, "") + 1 == std::ssize(cells);
+        if (!is_heading && body[at - 1] + 1 == body[at]) continue;
+        survey.notes.push_back(
+            {row.number(),
+             {"second_table", "Another table may begin here. Its rows become "
+                              "records unless you move it to a sheet of its own."}});
+        return;
+    }
+}
+
 /// Finds the header and the rows of data, and returns the latter.
-std::vector<sheets::Row> survey_layout(const sheets::Sheet& sheet, int header_row,
-                                       SheetSurvey& survey) {
+std::vector<sheets::Row> survey_layout(sheets::Sheet& sheet, int header_row, SheetSurvey& survey) {
     const auto header = header_row == 0
-                            ? guess_header_index(sheet.rows)
+                            ? tables::guess_header_index(sheet.rows)
                             : tables::find_header(sheet.rows, make_provisional_fields(1),
                                                   {.header_row = header_row})
                                   .index;
     survey.header_row = sheet.rows[header].number();
-    auto names = sheet.rows[header].to_texts();
-    while (!names.empty() && text::clean(names.back()).empty()) names.pop_back();
+    tables::add_link_columns(sheet, header, [](const std::string&, std::size_t) { return true; });
+    survey.link_columns = sheet.link_columns;
+    const auto names = tables::list_column_names(sheet.rows[header]);
     tables::ImportChoices choices;
     for (const auto& name : names) {
         choices.maps.push_back(
             fmt::format("#{}=c{:03}", choices.maps.size() + 1, choices.maps.size()));
-        survey.columns.push_back({text::clean(name)});
+        survey.columns.push_back({name});
     }
     const tables::ImportColumns columns{make_provisional_fields(names.size()), sheet.rows, header,
                                         choices};
     const tables::SheetLayout layout{sheet, header, columns};
-    survey.notes = layout.notes();
+    using enum sheets::Extra;
+    survey.notes = tables::describe_extras(
+        sheet, survey.header_row, {comment, link, drawing, validation, conditional_format});
+    note_second_table(sheet, layout.body(), survey);
+    survey.notes.insert(survey.notes.end(), layout.notes().begin(), layout.notes().end());
     std::vector<sheets::Row> body;
     for (const auto index : layout.body()) {
         const auto row = sheet.rows[index];
@@ -117,27 +125,6 @@ bool is_about_workbook(const SheetSurvey& survey, const std::vector<sheets::Shee
 
 bool is_unreadable(const tables::Remark& remark) {
     return remark.code == "unreadable" || remark.code == "too_many_cells";
-}
-
-std::optional<ColumnFormula> survey_formula(std::span<const sheets::CellFormula> formulas,
-                                            std::size_t column, const SheetSurvey& survey,
-                                            std::span<const sheets::Row> body) {
-    const auto first = std::ranges::find_if(formulas, [&](const sheets::CellFormula& one) {
-        return std::ranges::binary_search(survey.row_numbers, one.row);
-    });
-    if (first == formulas.end()) return std::nullopt;
-    std::vector<std::string> headers;
-    headers.reserve(survey.columns.size());
-    for (const auto& one : survey.columns) headers.push_back(one.header);
-    ColumnFormula formula{make_label(first->text.substr(first->text.starts_with("of:=") ? 4 : 0)),
-                          parse_cell_formula(*first, headers)};
-    if (!formula.simple) return formula;
-    round_quotients(*formula.simple,
-                    std::max(survey.columns[column].decimals, kProposedDecimalsMin));
-    const auto other = std::ranges::find_if_not(
-        body, [&](sheets::Row row) { return gives_result(*formula.simple, row, column); });
-    if (other != body.end()) formula.other_row = other->number();
-    return formula;
 }
 
 class FileSurveyor {
@@ -220,9 +207,12 @@ class FileSurveyor {
         const auto& choices = choices_.of(survey.name);
         const auto spellings = parse_spellings(choices.date_order, choices.decimal_mark);
         auto chosen = tables::choose_sheet(bytes_, make_provisional_fields(1),
-                                           {.sheet = survey.name, .encoding = choices_.encoding});
+                                           {.sheet = survey.name,
+                                            .encoding = choices_.encoding,
+                                            .header_row = choices.header_row});
         survey.questions = std::move(chosen.questions);
-        const auto body = survey_layout(chosen.sheet, choices.header_row, survey);
+        const auto sheet = std::make_shared<sheets::Sheet>(std::move(chosen.sheet));
+        auto body = survey_layout(*sheet, choices.header_row, survey);
         survey.rows = body.size();
         const auto count = body.size() * survey.columns.size();
         if (body.size() > sheets::kRowsMax || cells_ + count > kSurveyedCellsMax)
@@ -236,17 +226,41 @@ class FileSurveyor {
             column = survey_column(std::move(column.header), cells, spellings);
             ++index;
         }
-        for (const auto& [index, formulas] : chosen.sheet.formulas) {
+        for (const auto& [index, formulas] : sheet->formulas)
+            for (const auto& formula : formulas)
+                if (index < survey.columns.size() &&
+                    std::ranges::binary_search(survey.row_numbers, formula.row))
+                    survey.columns[index].formulas.push_back(formula);
+        survey_drop_downs(*sheet, survey);
+        if (sheet->format == sheets::Format::csv ||
+            kept_bytes_ + sheet->rows.text_bytes() > kKeptTextBytesMax)
+            return;
+        kept_bytes_ += sheet->rows.text_bytes();
+        survey.cells = sheet;
+        survey.body = std::move(body);
+    }
+
+    void survey_drop_downs(const sheets::Sheet& sheet, SheetSurvey& survey) {
+        for (const auto& [index, lists] : sheet.drop_downs) {
             tick_();
-            if (index < survey.columns.size())
-                survey.columns[index].formula = survey_formula(formulas, index, survey, body);
+            const auto last = std::ranges::max(lists, {}, &sheets::DropDown::last_row).last_row;
+            if (index >= survey.columns.size() || std::cmp_less_equal(last, survey.header_row))
+                continue;
+            ColumnDropDown found{
+                tables::list_offered_values(drop_downs_, sheet, index, survey.header_row)};
+            for (const auto& list : lists)
+                if (auto cells = sheets::parse_reference(list.source))
+                    found.sources.push_back(std::move(*cells));
+            survey.columns[index].drop_down = std::move(found);
         }
     }
 
     std::string_view bytes_;
     const Choices& choices_;
     const std::function<void()>& tick_;
+    sheets::DropDownReader drop_downs_{bytes_};
     std::size_t cells_ = 0;
+    std::size_t kept_bytes_ = 0;
 };
 
 }  // namespace
@@ -259,7 +273,10 @@ int SheetSurvey::find_row(const std::function<bool(std::size_t)>& condition) con
 
 std::vector<SheetSurvey> survey_file(std::string_view bytes, const Choices& choices,
                                      const std::function<void()>& tick) {
-    return FileSurveyor{bytes, choices, tick}.run();
+    auto surveys = FileSurveyor{bytes, choices, tick}.run();
+    leave_out_list_sheets(surveys, choices);
+    plan_list_tables(surveys, choices);
+    return surveys;
 }
 
 Spellings parse_spellings(const std::string& date_order, const std::string& decimal_mark) {

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -17,6 +18,7 @@ namespace design {
 /// A wallet has at most 16 roles: one to write, and one to read each table.
 inline constexpr std::size_t kSheetsMax = 15;
 inline constexpr std::size_t kSurveyedCellsMax = 10'000'000;
+inline constexpr std::size_t kKeptTextBytesMax = 64 << 20;
 
 struct SheetSurvey {
     std::string name;  // empty for CSV
@@ -24,11 +26,16 @@ struct SheetSurvey {
     int header_row = 0;
     std::size_t rows = 0;  // of data, without those that have a note
     std::vector<ColumnSurvey> columns = {};
-    std::vector<tables::RowNote> notes = {};       // titles, totals and faulty rows
+    std::vector<tables::RowNote> notes = {};       // what is left behind, and faulty rows
     std::vector<tables::Question> questions = {};  // about the encoding
     std::vector<int> row_numbers = {};  // of the rows of data, as a spreadsheet program shows them
     std::optional<tables::RowNote> first_fault = {};  // it is among the notes
     std::optional<tables::Remark> why_left_out = {};  // if it cannot become a collection
+    std::size_t link_columns = 0;  // the last columns, which have the addresses of links
+    std::string list_of = {};      // the header of the drop-down, if its list has become this sheet
+    /// For the formulas of a workbook, as far as kKeptTextBytesMax allows.
+    std::shared_ptr<const sheets::Sheet> cells = {};
+    std::vector<sheets::Row> body = {};  // its rows of data
 
     /// Returns the number of the first row whose index satisfies the condition, or 0.
     [[nodiscard]] int find_row(const std::function<bool(std::size_t)>& condition) const;

@@ -62,7 +62,7 @@ bool has_codes(const ColumnSurvey& column) {
 
 std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& choices) {
     std::vector<std::size_t> usable;
-    for (std::size_t index = 0; index < sheet.columns.size(); ++index)
+    for (std::size_t index = 0; index + sheet.link_columns < sheet.columns.size(); ++index)
         if (may_be_key_part(sheet.columns[index]) && allows_key(choices.of(index)))
             usable.push_back(index);
     std::vector<std::vector<std::size_t>> candidates;
@@ -80,6 +80,7 @@ std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& 
 bool is_meant_as_key(const SheetSurvey& sheet, std::span<const std::size_t> key) {
     if (key.size() != 1) return false;
     const auto& column = sheet.columns[key[0]];
+    if (column.drop_down) return false;  // its values are meant to repeat
     const auto first = std::ranges::find_if(sheet.columns, &ColumnSurvey::filled);
     return has_identifiers(column) || (&column == std::to_address(first) &&
                                        (column.has_only_digits || !column.fits(Kind::date)));

@@ -55,10 +55,15 @@ std::string write_label(const std::string& name, const std::string& label) {
     return label == plain ? "" : " label " + base::quote_json(label);
 }
 
+std::string write_computed(const Member& member) {
+    const auto type = write_member_type({.kind = member.result, .decimals = member.decimals});
+    return fmt::format("{}{}{} = {}", member.is_derived ? "derived " : "", member.name,
+                       member.declares_result ? ": " + type : "", member.formula);
+}
+
 std::string write_member(const Member& member) {
     if (member.kind == Kind::computed)
-        return fmt::format("{} = {}{};", member.name, member.formula,
-                           write_label(member.name, member.label));
+        return write_computed(member) + write_label(member.name, member.label) + ';';
     const auto privacy = "private" + member.readers + ' ';
     return fmt::format("{}{}{}: {}{}{}{};", member.is_key ? "key " : "", member.name,
                        member.is_optional ? "?" : "", member.is_private ? privacy : "",

@@ -25,7 +25,11 @@ struct Member {
     bool is_for_owner = false;  // `ref(owner)`
     std::string readers = {};   // of a private member, such as `(owner, buyer)`
     std::string default_literal = {};
-    std::string formula = {};  // of a computed member
+    // Only a computed member has these.
+    std::string formula = {};
+    Kind result = Kind::integer;
+    bool declares_result = false;  // its formula alone would give it other decimals
+    bool is_derived = false;
 };
 
 /// Returns the type without `private`.
@@ -33,6 +37,8 @@ std::string write_member_type(const Member& member);
 /// Returns a value, which is spelt as in the ledger, as a literal of the type of the member.
 /// Throws tables::ImportError if it has another type.
 std::string write_literal(const Member& member, const std::string& value);
+/// Returns the declaration of a computed member up to the end of its formula.
+std::string write_computed(const Member& member);
 /// Returns the declaration with its `;`.
 std::string write_member(const Member& member);
 /// Returns ` label "…"`, or nothing if the name says the same.

@@ -10,11 +10,10 @@ namespace design {
 
 void rename_member(EditedCollection& edited, const Edit& edit);
 void add_member(EditedCollection& edited, const Edit& edit);
+/// Adds the present and former names of a member to `removed`.
+void declare_removed(EditedCollection& edited, const std::string& name);
 /// It also leaves the title and the columns of views, and takes its labels and `check exists`
 /// along.
 void remove_member(EditedCollection& edited, const std::string& name);
-void add_choices(EditedCollection& edited, const Member& member);
-/// It compiles the source, which tells the types of computed members.
-void set_formula(EditedCollection& edited, const Edit& edit, const std::string& source);
 
 }  // namespace design

@@ -51,11 +51,14 @@ class UseRenamer {
     void rename_in_rules(TokenRange collection) {
         for (const auto item : text_.list_items(collection)) {
             if (const auto name = find_member_name(text_, item)) {
-                if (renaming_.changes_programs) rename_in_member({name + 1, item.last});
+                const bool is_derived = text_.is(name - 1, "derived");
+                if (renaming_.changes_programs && !is_derived)
+                    rename_in_member({name + 1, item.last});
                 continue;
             }
             const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
-            if (word == item.first || (word != 0 && renaming_.changes_programs))
+            const bool follows = renaming_.changes_programs || text_.is(item.first, "read");
+            if (word == item.first || (word != 0 && follows))
                 rename_in_condition({word + 1, item.last},
                                     word != item.first && lang::is_caller_value(renaming_.from));
         }
@@ -187,21 +190,30 @@ class UseRenamer {
 std::size_t find_member_name(const SourceText& text, TokenRange item) {
     for (const char* sign : {":", "?", "="})
         if (text.is(item.first + 1, sign)) return item.first;
-    return text.is(item.first, "key") ? item.first + 1 : 0;
+    return text.is(item.first, "key") || text.is(item.first, "derived") ? item.first + 1 : 0;
 }
 
 TokenRange find_formula(const SourceText& text, TokenRange member) {
     const auto sign = text.find(member, "=");
     if (sign == 0) return {};
-    auto end = sign + 2;
+    auto end = text.find_partner(sign + 1) + 1;
     // A rule follows a value, and a member of the same name an operator.
     const auto follows_value = [&] {
         return text.at(end - 1).kind != lang::Token::Kind::symbol || text.is(end - 1, ")");
     };
     while (end < member.last &&
            !((text.is(end, "label") || text.is(end, "was")) && follows_value()))
-        ++end;
+        end = text.find_partner(end) + 1;
     return {sign + 1, end - 1};
+}
+
+TokenRange find_plain_type(const SourceText& text, TokenRange member) {
+    const auto end_of = [&](std::size_t word) {
+        return text.is(word + 1, "(") ? text.find_partner(word + 1) : word;
+    };
+    auto first = text.find(member, ":") + 1;
+    if (text.is(first, "private")) first = end_of(first) + 1;
+    return {first, end_of(first)};
 }
 
 std::size_t find_view_collection(const SourceText& text, TokenRange declaration) {

@@ -14,7 +14,7 @@ struct Renaming {
     std::string singular;
     std::string from;
     std::string to;
-    /// Otherwise rights, formulas, certificates, actions and functions keep the old name.
+    /// Otherwise writing rights, formulas, certificates, actions and functions keep the old name.
     bool changes_programs = true;
 };
 
@@ -23,12 +23,15 @@ std::size_t find_member_name(const SourceText& text, TokenRange item);
 
 /// Returns the formula in the declaration of a member.  `first` is 0 if it has none.
 TokenRange find_formula(const SourceText& text, TokenRange member);
+/// Returns the type of a simple member, without `private`.
+TokenRange find_plain_type(const SourceText& text, TokenRange member);
 /// Returns the name of the collection in the declaration of a view, or 0 for another declaration.
 std::size_t find_view_collection(const SourceText& text, TokenRange declaration);
 /// Returns the names of members in the declaration of a view.
 std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange view);
 
 /// Renames a member in checks, rights, formulas, views, certificates, actions, functions and tests.
+/// Derived columns need `rename_derived_input`.
 void rename_uses(SourceText& text, const Renaming& renaming);
 
 }  // namespace design

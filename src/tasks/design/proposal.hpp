@@ -3,10 +3,11 @@
 //
 // Without choices, each member gets a type that all its cells fit without a doubt
 // (tables/doubts.hpp), so the register takes every row and changes no value. The source becomes
-// public.  So it has no value of a private column, not even as a choice, and its limits are round
-// numbers.
+// public.  So its limits are round numbers, and a private column gets choices only with
+// `takes_drop_downs`.  A cell that its drop-down does not offer then does not fit.
 #pragma once
 #include <cstddef>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,10 +23,12 @@ namespace design {
 struct PossibleType {
     Kind kind = Kind::string;
     std::size_t misfits = 0;
-    std::size_t target = 0;  // of a ref: the index of its sheet
-    int row = 0;             // the number of the first misfit
+    std::size_t target = 0;                       // of a ref: the index of its sheet
+    int row = 0;                                  // the number of the first misfit
+    bool has_list_table = false;                  // the target is made of the drop-down
+    std::optional<std::size_t> name_column = {};  // of the target, if the cells are not its keys
 
-    /// Returns the name of the kind, or `ref:2` for a reference to the second sheet.
+    /// Returns the name of the kind, `table`, or `ref:2` for a reference to the second sheet.
     [[nodiscard]] std::string name() const;
 };
 
@@ -40,6 +43,7 @@ struct ProposedColumn {
     std::optional<tables::RowNote> doubt = {};
     /// If its cells have a formula: whether it is computed, or why it becomes values.
     std::optional<tables::Remark> formula = {};
+    bool names_rows = false;  // the import of another sheet finds the records by it
 };
 
 /// It has the same index and columns as its survey.
@@ -56,6 +60,8 @@ struct ProposedSheet {
     std::string sign_off = {};          // the name of its member, if one is chosen
     std::optional<Member> number = {};  // the running number, which is the key instead of columns
     bool is_owned = false;
+    std::vector<tables::RowNote> notes = {};  // what is left behind; the 21st counts the rest
+    std::string role = {};                    // that may write
 
     [[nodiscard]] bool has_private_members() const;
 };
@@ -69,7 +75,10 @@ struct Proposal {
     std::string source;
 };
 
-/// `choices` must read the file as they did for the surveys.  Throws tables::ImportError.
-Proposal propose(const std::vector<SheetSurvey>& surveys, const Choices& choices);
+/// `choices` must read the file as they did for the surveys.  `tick` is as for `survey_file`.
+/// Throws tables::ImportError.
+Proposal propose(
+    const std::vector<SheetSurvey>& surveys, const Choices& choices,
+    const std::function<void()>& tick = [] {});
 
 }  // namespace design

@@ -166,7 +166,7 @@ TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {
     EXPECT_EQ(declare("A", {"1 200", "-3"}), "a: private int;");
     EXPECT_EQ(declare("A", {"=1.25", "=0.125"}), "a: private decimal(3);");
     EXPECT_EQ(declare("A", {"45", "=1200.5"}), "a: private decimal(2);");
-    EXPECT_EQ(declare("A", {"=40 €", "=0 €"}), "a: private decimal(2);");
+    EXPECT_EQ(declare("A", {"=40 €", "=0 €"}), "a: private decimal(2) label \"A (€)\";");
     EXPECT_EQ(declare("A", {"1.5"}, {.decimals = 4}), "a: private decimal(4);");
     EXPECT_EQ(declare("A", {"=0.125"}, {.decimals = 1}), "a: private decimal(3);");
     EXPECT_EQ(declare("A", {"Ja", "nein", ""}), "a?: private bool;");
@@ -364,7 +364,8 @@ TEST(Proposal, finds_a_key_of_several_columns_or_none) {
     EXPECT_THAT(moved.key, ElementsAre(0));
     EXPECT_EQ(moved.missed_key, 1U);
     EXPECT_THAT(moved.key_faults, FieldsAre(1U, 4, 0));
-    EXPECT_THAT(moved.columns[2].missed_type, Optional(FieldsAre(Kind::date, 1U, 0U, 5)));
+    EXPECT_THAT(moved.columns[2].missed_type,
+                Optional(FieldsAre(Kind::date, 1U, 0U, 5, false, std::nullopt)));
 }
 
 TEST(Proposal, gives_a_running_number_unless_one_column_is_meant_as_the_key) {
@@ -432,6 +433,12 @@ TEST(Proposal, takes_a_text_up_to_its_limit_and_the_import_names_it) {
     const std::string longest(10'000, 'x');
     EXPECT_THAT(convert("Notes", {longest, "a", longest + 'x'}).value().values,
                 ElementsAre(longest, "a", testing::ContainsRegex("10,?000")));
+}
+
+TEST(Proposal, gives_a_sheet_its_own_writing_role) {
+    EXPECT_THAT(propose_for("Id\n1\n", {.other_sheets = {.role = "cashier"}}).source,
+                HasSubstr("create, update, delete by cashier;"));
+    EXPECT_THROW(propose_for("Id\n1\n", {.other_sheets = {.role = "a; }"}}), tables::ImportError);
 }
 
 TEST(Proposal, refuses_bad_files_and_choices) {

@@ -3,101 +3,213 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
+#include <vector>
+
+#include "design/cell_formulas.hpp"
+#include "design/formula.hpp"
+#include "design/formula_results.hpp"
+#include "design/names.hpp"
 
 namespace design {
 
 namespace {
 
+constexpr std::size_t kOpenFormulasMax = 64;  // of which each reads the next one
+
+tables::Remark keep_values(const char* code, const std::string& why,
+                           base::Json params = base::Json::object()) {
+    return {code, "becomes values, because " + why + '.', std::move(params)};
+}
+
+tables::Remark describe_hard_formula() {
+    return keep_values("formula_hard", "a register cannot compute it");
+}
+
+tables::Remark describe_taken_formula(const Member& member, const ResultDifferences& differences,
+                                      bool uses_today) {
+    auto remark = member.is_derived
+                      ? tables::Remark{"formula_derived", "is computed whenever it is read."}
+                      : tables::Remark{"formula_computed", "is computed at each change."};
+    if (uses_today) {
+        remark.message += " It depends on the day, so the results in the file were not compared.";
+        remark.params.set("today", 1);
+    }
+    if (differences.is_rounded) {
+        remark.message += fmt::format(" Its results are rounded to {} decimals.", member.decimals);
+        remark.params.set("decimals", static_cast<std::int64_t>(member.decimals));
+    }
+    if (differences.total > 0) {
+        const auto total = fmt::format("{:.{}f}", differences.total, member.decimals);
+        remark.message +=
+            fmt::format(" So their total differs by {} from that in the file.", total);
+        remark.params.set("total", total);
+    }
+    if (differences.count > 0) {
+        remark.message +=
+            fmt::format(" Cells that differ from it are ignored: {}, the first in row {}.",
+                        differences.count, differences.row);
+        remark.params.set("count", static_cast<std::int64_t>(differences.count));
+        remark.params.set("row", differences.row);
+    }
+    return remark;
+}
+
+/// Returns the decimals that the format of the results shows, if they have such a format.
+std::optional<std::size_t> find_format_decimals(const SheetSurvey& survey, std::size_t column) {
+    std::size_t most = 0;
+    for (const auto row : survey.body) {
+        const auto cell = row[column];
+        if (cell.type != sheets::CellType::number || cell.shown == cell.value) continue;
+        const auto& surveyed = survey.columns[column];
+        const auto shown =
+            tables::count_shown_decimals(cell.shown, read_cell_value(surveyed, cell));
+        const std::size_t percent_decimals = surveyed.counts_percent ? 2 : 4;
+        most = std::max({most, shown, cell.shown.contains('%') ? percent_decimals : 0});
+    }
+    if (most == 0 || most > contract::kDeclaredDecimalsMax) return std::nullopt;
+    return most;
+}
+
 class FormulaProposer {
   public:
-    FormulaProposer(const SheetSurvey& survey, const Choices& choices,
-                    std::vector<ProposedColumn>& columns)
-        : survey_{survey}, choices_{choices}, columns_{columns}, is_open_(columns.size()) {
-        for (const auto& column : columns) typed_.push_back(column.member);
-    }
+    FormulaProposer(std::span<const SheetSurvey> surveys, const Choices& choices,
+                    std::span<ProposedSheet> proposed, const std::function<void()>& tick)
+        : surveys_{surveys}, choices_{choices}, proposed_{proposed}, tick_{tick} {}
 
     /// A formula can read the result of another one, which is decided first.
-    void decide(std::size_t index) {
-        const auto& formula = survey_.columns[index].formula;
-        auto& column = columns_[index];
-        if (!formula || column.formula || column.is_left_out) return;
-        is_open_[index] = true;
-        column.formula = make_computed(index, *formula);
-        column.formula->params.set("formula", formula->text);
-        column.formula->params.set("label", column.member.label);
-        column.formula->column = index;
-        is_open_[index] = false;
+    void decide(ColumnPlace place) {
+        const auto& cells = surveys_[place.sheet].columns[place.column].formulas;
+        auto& column = find_column(place);
+        if (cells.empty() || column.formula || column.is_left_out) return;
+        tick_();
+        std::vector<TranslatedFormula> all;
+        all.reserve(cells.size());
+        for (const auto& cell : cells)
+            all.push_back(translate_cell_formula(cell, place, surveys_, proposed_)
+                              .value_or(TranslatedFormula{}));
+        const auto usual = std::ranges::max_element(all, {}, [&all](const TranslatedFormula& one) {
+            return std::ranges::count(all, one.text, &TranslatedFormula::text);
+        });
+        open_.insert(place);
+        auto remark =
+            decide_inputs(place, *usual) ? make_computed(place, *usual) : describe_hard_formula();
+        open_.erase(place);
+        const auto& written = cells[static_cast<std::size_t>(usual - all.begin())].text;
+        const auto shown = make_label(written.substr(written.starts_with("of:=") ? 4 : 0));
+        remark.message = fmt::format("The formula ={} {}", shown, remark.message);
+        remark.params.set("formula", shown);
+        remark.params.set("label", column.member.label);
+        remark.column = place.column;
+        column.formula = std::move(remark);
     }
 
   private:
-    tables::Remark make_computed(std::size_t index, const ColumnFormula& formula) {
-        const auto keep_values = [&](const char* code, const std::string& why) {
-            return tables::Remark{code, fmt::format("The formula ={} becomes values, because {}.",
-                                                    formula.text, why)};
-        };
-        auto too_hard = keep_values("formula_hard", "a register cannot compute it");
-        if (!formula.simple) return too_hard;
-        std::vector<std::string> hidden;
-        for (const auto input : list_inputs(*formula.simple)) {
-            if (is_open_[input]) return too_hard;
-            decide(input);
-            const auto& other = columns_[input];
-            if (other.member.is_private || other.is_left_out) hidden.push_back(other.member.label);
-        }
-        const auto written = write_formula(*formula.simple, typed_);
-        if (!written) return too_hard;
-        if (formula.other_row != 0) {
-            auto remark = keep_values("formula_differs",
-                                      fmt::format("row {} has another result", formula.other_row));
-            remark.params.set("row", formula.other_row);
-            return remark;
-        }
-        if (!choices_.has_protocol_3)
-            return keep_values("formula_protocol", "computing it needs protocol version 3");
-        if (!hidden.empty()) {
-            const auto inputs = fmt::format("{}", fmt::join(hidden, ", "));
-            auto remark = keep_values("formula_private", "these inputs are not public: " + inputs);
-            remark.params.set("inputs", inputs);
-            return remark;
-        }
-        auto& column = columns_[index];
-        const PossibleType type{Kind::computed};
-        const auto chosen = choices_.of(survey_.name).of(index);
-        if (!column.member.is_key) column.types.push_back(type);
-        if (column.member.is_key || chosen.is_public == false ||
-            (!chosen.type.empty() && chosen.type != type.name()))
-            return keep_values("formula_declined",
-                               "the column is a key, is private, or has a type");
-        column = {.member = {.name = column.member.name,
-                             .label = column.member.label,
-                             .kind = Kind::computed,
-                             .is_optional = true,
-                             .formula = written->source},
-                  .types = column.types,
-                  .type = type};
-        typed_[index].kind = written->kind;
-        typed_[index].decimals = written->decimals;
-        return {"formula_computed",
-                fmt::format("The register computes ={} at each change.", formula.text)};
+    [[nodiscard]] ProposedColumn& find_column(ColumnPlace place) const {
+        return proposed_[place.sheet].columns[place.column];
     }
 
-    const SheetSurvey& survey_;
+    /// Returns false if no register could have these inputs.  A table of names gives its numbers.
+    bool decide_inputs(ColumnPlace place, const TranslatedFormula& formula) {
+        if (formula.text.empty() || !surveys_[place.sheet].cells || open_.size() > kOpenFormulasMax)
+            return false;
+        return std::ranges::all_of(formula.inputs, [this](ColumnPlace input) {
+            if (open_.contains(input)) return false;
+            decide(input);
+            return surveys_[input.sheet].cells && !find_column(input).type.has_list_table;
+        });
+    }
+
+    /// The members have no labels, which a formula could mistake for the names of others.
+    [[nodiscard]] std::vector<FormulaTable> list_tables(const Member* replaced,
+                                                        const Member* by) const {
+        std::vector<FormulaTable> all;
+        for (const auto& sheet : proposed_) {
+            if (sheet.collection.empty()) continue;
+            auto& members = all.emplace_back(FormulaTable{sheet.collection, {}}).members;
+            for (const auto& column : sheet.columns)
+                if (const auto* member = &column.member == replaced ? by : &column.member;
+                    member != nullptr && !column.is_left_out)
+                    members.emplace_back(*member).label.clear();
+        }
+        return all;
+    }
+
+    /// Names the inputs for which the user can choose something else.
+    [[nodiscard]] tables::Remark explain_refusal(const TranslatedFormula& formula) const {
+        std::vector<std::string> labels;
+        for (const auto input : formula.inputs) {
+            const auto& column = find_column(input);
+            const bool could_be_typed =
+                std::ranges::any_of(column.types, [](const PossibleType& type) {
+                    return type.kind == Kind::decimal || type.kind == Kind::date;
+                });
+            if (column.is_left_out || (column.type.kind == Kind::string && could_be_typed))
+                labels.push_back(column.member.label);
+        }
+        if (labels.empty()) return describe_hard_formula();
+        const auto inputs = fmt::format("{}", fmt::join(labels, ", "));
+        return keep_values("formula_inputs", "these inputs are texts or are left out: " + inputs,
+                           base::Json::object({{"inputs", inputs}}));
+    }
+
+    tables::Remark make_computed(ColumnPlace place, const TranslatedFormula& formula) {
+        const auto& survey = surveys_[place.sheet];
+        const auto& collection = proposed_[place.sheet].collection;
+        auto& column = find_column(place);
+        auto member = design_formula(formula.text, {.name = column.member.name},
+                                     list_tables(&column.member, nullptr), collection,
+                                     find_format_decimals(survey, place.column));
+        if (!member) return explain_refusal(formula);
+        if (!choices_.has_protocol_3)
+            return keep_values("formula_protocol", "computing it needs protocol version 3");
+        const auto prepared = prepare_formulas(list_tables(&column.member, &*member));
+        const auto* derived = prepared.find(collection, member->name);
+        if (derived == nullptr) return describe_hard_formula();
+        const PossibleType type{Kind::computed};
+        const auto chosen = choices_.of(survey.name).of(place.column);
+        const bool is_wanted = chosen.type == type.name();
+        const bool has_other_wish = !chosen.type.empty() || column.type.kind == Kind::ref ||
+                                    chosen.is_public == member->is_private;
+        const bool is_key = column.member.is_key || column.names_rows;
+        if (!is_key) column.types.push_back(type);
+        if (is_key || (has_other_wish && !is_wanted))
+            return keep_values("formula_declined",
+                               "the column is a key, or has its own type or privacy");
+        const auto differences = compare_results(prepared, *derived, place, surveys_, proposed_);
+        if (!is_wanted && (differences.typed_row != 0 || differences.count * 2 >= survey.rows)) {
+            const int row = differences.typed_row != 0 ? differences.typed_row : differences.row;
+            return keep_values(
+                "formula_differs",
+                fmt::format("row {} has another result. The type computed would ignore it", row),
+                base::Json::object({{"row", row}}));
+        }
+        member->label = column.member.label;
+        column = {.member = std::move(*member), .types = column.types, .type = type};
+        return describe_taken_formula(column.member, differences, derived->uses_today);
+    }
+
+    std::span<const SheetSurvey> surveys_;
     const Choices& choices_;
-    std::vector<ProposedColumn>& columns_;
-    std::vector<Member> typed_;  // a computed one has the type of its result
-    std::vector<bool> is_open_;  // its inputs are being decided
+    std::span<ProposedSheet> proposed_;
+    const std::function<void()>& tick_;
+    std::set<ColumnPlace> open_;  // their inputs are being decided
 };
 
 }  // namespace
 
-void propose_formulas(const SheetSurvey& survey, const Choices& choices,
-                      std::vector<ProposedColumn>& columns) {
-    FormulaProposer proposer{survey, choices, columns};
-    for (std::size_t index = 0; index < columns.size(); ++index) proposer.decide(index);
+void propose_formulas(std::span<const SheetSurvey> surveys, const Choices& choices,
+                      std::span<ProposedSheet> proposed, const std::function<void()>& tick) {
+    FormulaProposer proposer{surveys, choices, proposed, tick};
+    for (std::size_t sheet = 0; sheet < proposed.size(); ++sheet)
+        for (std::size_t column = 0; column < proposed[sheet].columns.size(); ++column)
+            proposer.decide({sheet, column});
 }
 
 }  // namespace design

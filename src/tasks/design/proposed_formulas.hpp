@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <vector>
+#include <functional>
+#include <span>
 
 #include "design/proposal.hpp"
 
 namespace design {
 
-/// Makes a column computed if its formula is simple, gives every stored result, and reads only
-/// public columns.  Each column with a formula gets a remark that says what becomes of it.
-void propose_formulas(const SheetSurvey& survey, const Choices& choices,
-                      std::vector<ProposedColumn>& columns);
+/// Makes a column computed if a register has its formula, unless that would lose a typed value or
+/// change half of the results.  Each column with a formula gets a remark that says what becomes of
+/// it.  It calls `tick` for each of them.
+void propose_formulas(std::span<const SheetSurvey> surveys, const Choices& choices,
+                      std::span<ProposedSheet> proposed, const std::function<void()>& tick);
 
 }  // namespace design

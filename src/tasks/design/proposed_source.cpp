@@ -31,6 +31,9 @@ std::vector<std::string> list_title_members(const ProposedSheet& sheet) {
         if (!column.is_left_out && column.member.kind == Kind::string && !column.member.is_key)
             texts.push_back(&column.member);
     std::vector<std::string> names;
+    for (const auto& column : sheet.columns)
+        if (column.names_rows) names.push_back(column.member.name);
+    if (!names.empty()) return names;
     for (const auto* member : texts)
         if (std::ranges::count(kNames, member->name) > 0 && names.size() < kTitleNamesMax)
             names.push_back(member->name);
@@ -55,7 +58,8 @@ std::string write_collection_options(const ProposedSheet& sheet, const AuditChoi
         // Many records may have the same name, so the key comes first.
         std::string title = sheet.number ? " {" + sheet.number->name + '}' : "";
         for (const auto column : sheet.key) title += " {" + sheet.columns[column].member.name + '}';
-        for (const auto& name : names) title += " {" + name + '}';
+        for (const auto& name : names)
+            if (!title.contains('{' + name + '}')) title += " {" + name + '}';
         options.push_back(" title \"" + title.substr(1) + '"');
     }
     if (audit.keeps_history && audit.years == 0) options.emplace_back(" keep history");
@@ -67,7 +71,7 @@ std::string write_collection_options(const ProposedSheet& sheet, const AuditChoi
 
 std::string write_rights(const ProposedSheet& sheet, const Choices& choices) {
     const auto& audit = choices.audit;
-    auto text = fmt::format("    create, update, delete by {}{};\n", choices.role,
+    auto text = fmt::format("    create, update, delete by {}{};\n", sheet.role,
                             audit.needs_reasons ? " with reason" : "");
     if (audit.keeps_history && sheet.has_private_members())
         text += fmt::format("    erase by {}{};\n", audit.erase_role,

@@ -24,51 +24,65 @@ namespace {
     refuse("bad_condition", "The condition for " + comparison.member + " is incomplete.");
 }
 
-Member describe_compared(const EditedCollection& edited, const std::string& name) {
+/// A contract cannot read a private value.
+Member describe_checked(const EditedCollection& edited, const std::string& name) {
     auto member = edited.describe(name);
     if (member.is_private)
-        refuse("private_condition", "A source is public, so no condition can name the private "
-                                    "member " +
-                                        name + '.');
+        refuse("private_condition", "A check cannot use the private member " + name + '.');
     return member;
 }
 
+/// Whether this literal could tell something about a person.  A source is public permanently.
+bool may_be_secret(const EditedCollection& edited, const Member& member, const std::string& value) {
+    if (!member.is_private || member.kind == Kind::boolean) return false;
+    if (member.kind == Kind::integer || member.kind == Kind::decimal)
+        return value.find_first_not_of("0.") != std::string::npos;
+    // The declaration has the choices of a member, and the texts that a formula can give.
+    const auto [first, last] = edited.find_member(member.name);
+    for (auto index = first; index < last; ++index)
+        if (const auto& token = edited.text().at(index);
+            token.kind == lang::Token::Kind::text && token.text == value)
+            return false;
+    return std::ranges::count(member.choices, value) == 0;
+}
+
+/// Whether the comparison is a limit for a derived number, as in "the balance is at least 100".
+/// Two equal limits select one value, which can be that of a person.
+bool is_derived_limit(const Member& member, const Comparison& comparison,
+                      const std::vector<Comparison>& all) {
+    const auto is_limit = [&](const Comparison& one) {
+        return one.member == member.name && one.values.size() == 1 &&
+               std::ranges::count(std::array{"lt", "le", "gt", "ge"}, one.relation) > 0;
+    };
+    const auto is_equal_opposite = [&](const Comparison& one) {
+        return is_limit(one) &&
+               one.relation.starts_with('l') != comparison.relation.starts_with('l') &&
+               write_literal(member, one.values[0]) == write_literal(member, comparison.values[0]);
+    };
+    return member.is_derived && (member.kind == Kind::integer || member.kind == Kind::decimal) &&
+           is_limit(comparison) && std::ranges::none_of(all, is_equal_opposite);
+}
+
 std::string write_operand(const EditedCollection& edited, const Member& member,
-                          const Comparison& comparison) {
+                          const Comparison& comparison, const Edit& edit) {
     const auto& [name, relation, values, variable, days, other] = comparison;
-    if (!other.empty()) return describe_compared(edited, other).name;
+    if (!other.empty()) return describe_checked(edited, other).name;
     if (variable == "today" && days != 0)
         return fmt::format("today {} {} days", days < 0 ? '-' : '+', std::abs(days));
     if (variable == "today" || variable == "caller" || variable == "organisation") return variable;
     if (values.empty() || (values.size() > 1 && relation != "in")) refuse_comparison(comparison);
     auto literals = values;
-    for (auto& literal : literals) literal = write_literal(member, literal);
-    return relation == "in" ? fmt::format("[{}]", fmt::join(literals, ", ")) : literals[0];
-}
-
-std::string write_comparisons(const EditedCollection& edited, const Edit& edit) {
-    constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kSigns{{{"eq", "=="},
-                                                                                   {"ne", "!="},
-                                                                                   {"lt", "<"},
-                                                                                   {"le", "<="},
-                                                                                   {"gt", ">"},
-                                                                                   {"ge", ">="},
-                                                                                   {"in", "in"}}};
-    std::vector<std::string> terms;
-    for (const auto& one : edit.conditions) {
-        const auto member = describe_compared(edited, one.member);
-        const auto* sign =
-            std::ranges::find(kSigns, one.relation, &decltype(kSigns)::value_type::first);
-        if (one.relation == "empty" || one.relation == "not_empty")
-            terms.push_back(
-                fmt::format("{}exists({})", one.relation == "empty" ? "!" : "", member.name));
-        else if (sign != kSigns.end())
-            terms.push_back(fmt::format("{} {} {}", member.name, sign->second,
-                                        write_operand(edited, member, one)));
-        else
-            refuse_comparison(one);
+    for (auto& literal : literals) {
+        // A view can come from the filters of a list.  The user types the value of a right for it.
+        if (edit.verb == Edit::Verb::add_view && may_be_secret(edited, member, literal) &&
+            !is_derived_limit(member, comparison, edit.conditions))
+            refuse("private_literal", "A view of the register is public permanently, so it can "
+                                      "compare a private column only with a choice, yes or no, "
+                                      "zero or today, and a derived number also with a limit. Save "
+                                      "the view for yourself instead.");
+        literal = write_literal(member, literal);
     }
-    return fmt::format("{}", fmt::join(terms, " && "));
+    return relation == "in" ? fmt::format("[{}]", fmt::join(literals, ", ")) : literals[0];
 }
 
 std::string write_view_options(const EditedCollection& edited, const ViewChoices& view) {
@@ -97,6 +111,33 @@ void add_declaration(SourceText& text, std::initializer_list<std::string_view> a
 }
 
 }  // namespace
+
+std::string write_comparisons(const EditedCollection& edited, const Edit& edit) {
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kSigns{{{"eq", "=="},
+                                                                                   {"ne", "!="},
+                                                                                   {"lt", "<"},
+                                                                                   {"le", "<="},
+                                                                                   {"gt", ">"},
+                                                                                   {"ge", ">="},
+                                                                                   {"in", "in"}}};
+    std::vector<std::string> terms;
+    for (const auto& one : edit.conditions) {
+        const auto member = edit.verb != Edit::Verb::add_check
+                                ? edited.describe(one.member)
+                                : describe_checked(edited, one.member);
+        const auto* sign =
+            std::ranges::find(kSigns, one.relation, &decltype(kSigns)::value_type::first);
+        if (one.relation == "empty" || one.relation == "not_empty")
+            terms.push_back(
+                fmt::format("{}exists({})", one.relation == "empty" ? "!" : "", member.name));
+        else if (sign != kSigns.end())
+            terms.push_back(fmt::format("{} {} {}", member.name, sign->second,
+                                        write_operand(edited, member, one, edit)));
+        else
+            refuse_comparison(one);
+    }
+    return fmt::format("{}", fmt::join(terms, " && "));
+}
 
 void declare_check(EditedCollection& edited, const Edit& edit) {
     if (edit.conditions.empty()) refuse("bad_condition", "A check needs a condition.");
@@ -139,16 +180,10 @@ void delete_view(EditedCollection& edited, const std::string& name) {
     auto& text = edited.text();
     if (std::ranges::count(edited.file().views, name, &lang::View::name) == 0)
         refuse("no_view", "The source has no such view.");
-    const auto is_name = [&](std::size_t index) {
-        return text.at(index).kind == lang::Token::Kind::text && text.at(index).text == name;
-    };
-    for (const auto declaration : text.list_declarations()) {
-        if (text.is(declaration.first, "view") && is_name(declaration.first + 1))
+    for (const auto declaration : text.list_declarations())
+        if (text.is(declaration.first, "view") && text.at(declaration.first + 1).text == name)
             text.remove(declaration);
-        if (text.is(declaration.first, "labels"))
-            for (const auto item : text.list_items(declaration))
-                if (is_name(item.first)) text.remove(item);
-    }
+    edited.remove_translations(name);
 }
 
 void declare_collection(EditedCollection& model, const Edit& edit) {
@@ -181,14 +216,15 @@ void declare_collection(EditedCollection& model, const Edit& edit) {
         .label = require_label(edit.number_label), .kind = Kind::number, .is_key = true};
     sheet.number->name = members.add(sheet.number->label, sheet.singular);
 
-    Choices choices{.role = "admin"};
+    sheet.role = "admin";
+    Choices choices;
     const auto& declared = model.declared();
     choices.audit.keeps_history = declared.history.has_value();
     choices.audit.years = declared.history ? declared.history->years : 0;
     for (const auto& right : declared.rights) {
         if (right.roles.empty() || right.for_any_owner) continue;
         const auto roles = fmt::format("{}", fmt::join(right.roles, ", "));
-        if (right.verb == "create") choices.role = roles;
+        if (right.verb == "create") sheet.role = roles;
         if (right.verb == "erase") choices.audit.erase_role = roles;
         if (right.verb == "update") choices.audit.needs_reasons = right.needs_reason;
     }

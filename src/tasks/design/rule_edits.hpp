@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The edits of checks, sign-offs, views and collections.  All throw tables::ImportError.
-//
-// A source is public, so no condition can name a private member.
 #pragma once
 #include <string>
 
@@ -9,6 +7,9 @@
 #include "design/edited_collection.hpp"
 
 namespace design {
+
+/// Returns the conditions of a check, a view or a reading right as one expression.
+std::string write_comparisons(const EditedCollection& edited, const Edit& edit);
 
 void declare_check(EditedCollection& edited, const Edit& edit);
 void delete_check(EditedCollection& edited, const std::string& condition);

@@ -11,6 +11,7 @@
 #include "client/node.hpp"
 #include "design/corrections.hpp"
 #include "design/design_json.hpp"
+#include "design/formulas/formula_edits.hpp"
 #include "design/partition.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/reasons.hpp"
@@ -68,7 +69,7 @@ api::Response answer_proposal(const tables::TableCall& call) {
                                    "admins switch with `jotchain network params "
                                    "--protocol-version 3`.");
     const auto surveys = survey_file(body.substr(end + 1), choices, tick);
-    const auto proposal = propose(surveys, choices);
+    const auto proposal = propose(surveys, choices, tick);
     auto described = describe_proposal(surveys, proposal);
     Json::Array contracts;
     // With a refusal, the page would have no form in which the user can leave columns out.
@@ -168,12 +169,14 @@ api::Response answer_compiler(const tables::TableCall& call) {
     const auto json = base::parse_json(call.body).value_or(Json{});
     if (base::has_members(json, {"template"})) return answer_template(call, *json.find("template"));
     std::string source;
+    std::string language;
     std::vector<Edit> edits;
     client::RoleGrants grants;
     try {
-        if (!base::has_members(json, {"source"}, {"edits", "grants"}))
+        if (!base::has_members(json, {"source"}, {"edits", "grants", "language"}))
             return refuse_design_body("a DesignSource");
         source = client::text_of(json, "source");
+        if (json.find("language") != nullptr) language = client::text_of(json, "language");
         if (json.find("grants") != nullptr) grants = parse_grants(client::list_of(json, "grants"));
         if (json.find("edits") != nullptr)
             for (const Json& edit : client::list_of(json, "edits"))
@@ -190,6 +193,8 @@ api::Response answer_compiler(const tables::TableCall& call) {
         edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
     tick();
     auto compiled = compile_draft(call.node, next.source, tick);
+    if (compiled.find("draft") != nullptr)
+        compiled.set("formulas", describe_formulas(next.source, language));
     registers::set_sentences(compiled, "corrections", next.sentences);
     return api::json_response(Json::object({{"compiled", std::move(compiled)}}));
 }

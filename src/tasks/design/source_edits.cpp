@@ -5,11 +5,15 @@
 
 #include <algorithm>
 
+#include "design/choice_edits.hpp"
 #include "design/conversion.hpp"
 #include "design/edited_collection.hpp"
 #include "design/file_survey.hpp"
+#include "design/formulas/formula_edits.hpp"
 #include "design/member_edits.hpp"
+#include "design/rights/right_edits.hpp"
 #include "design/rule_edits.hpp"
+#include "design/text_length.hpp"
 #include "lang/compiler.hpp"
 
 namespace design {
@@ -24,7 +28,7 @@ std::string apply_edit(const std::string& source, const Edit& edit) {
         case remove: remove_member(edited, edit.member.name); break;
         case correct: break;
         case add_choice: add_choices(edited, edit.member); break;
-        case compute: set_formula(edited, edit, source); break;
+        case compute: set_formula(edited, edit); break;
         case convert: return begin_conversion(edited, edit);
         case add_check: declare_check(edited, edit); break;
         case remove_check: delete_check(edited, edit.value); break;
@@ -32,6 +36,14 @@ std::string apply_edit(const std::string& source, const Edit& edit) {
         case add_view: declare_view(edited, edit); break;
         case remove_view: delete_view(edited, edit.value); break;
         case add_collection: declare_collection(edited, edit); break;
+        case rename_choice: label_choice(edited, edit); break;
+        case retire_choice: withdraw_choice(edited, edit); break;
+        case set_length: lengthen_text(edited, edit); break;
+        case give_right: grant_right(edited, edit); break;
+        case take_right: withdraw_right(edited, edit); break;
+        case set_step: declare_step(edited, edit); break;
+        case remove_step: delete_step(edited, edit); break;
+        case set_first_state: make_first_choice(edited, edit); break;
     }
     return edited.text().finish();
 }
@@ -39,7 +51,7 @@ std::string apply_edit(const std::string& source, const Edit& edit) {
 std::string edit_source(std::string source, std::span<const Edit> edits) {
     if (edits.size() > kEditsMax)
         refuse("too_many_edits", fmt::format("One version can have {} changes.", kEditsMax));
-    // These compile the source.
+    // These check the whole source.
     if (std::ranges::count(edits, Edit::Verb::convert, &Edit::verb) > 1 ||
         std::ranges::count(edits, Edit::Verb::compute, &Edit::verb) > 8)
         refuse("too_many_edits", "One version can change one type and eight formulas.");

@@ -25,9 +25,17 @@ inline std::string escape_for_xml(const std::string& text) {
     return escaped;
 }
 
-/// A cell `=12.5` is a number.  `=12.5 €` has the format with that name.
+/// A cell `=12.5` is a number.  `=12.5 €` has the format with that name.  `B2+C2=>119` is a
+/// formula and its result.
 inline std::string write_test_cell(const std::string& cell) {
-    constexpr std::array kFormats{"", "€", "$", "kg", "g", "whole", "%", "code"};
+    constexpr std::array kFormats{"", "€", "$", "kg", "g", "whole", "%", "code", "day"};
+    if (const auto arrow = cell.find("=>"); arrow != std::string::npos) {
+        const auto result = cell.substr(arrow + 2);
+        auto xml = result.find_first_of("-0123456789") == 0
+                       ? write_test_cell('=' + result)
+                       : "<c t='str'><v>" + result + "</v></c>";
+        return xml.insert(xml.find("<v>"), "<f>" + escape_for_xml(cell.substr(0, arrow)) + "</f>");
+    }
     if (!cell.starts_with('='))
         return "<c t='inlineStr'><is><t>" + escape_for_xml(cell) + "</t></is></c>";
     const auto space = cell.find(' ');
@@ -35,6 +43,16 @@ inline std::string write_test_cell(const std::string& cell) {
     return fmt::format("<c s='{}'><v>{}</v></c>",
                        std::ranges::find(kFormats, format) - kFormats.begin(),
                        cell.substr(1, space - 1));
+}
+
+inline std::string write_kept_sheet(const Table& table) {
+    std::string xml;
+    for (const auto& row : table) {
+        xml += "<row>";
+        for (const auto& cell : row) xml += write_test_cell(cell);
+        xml += "</row>";
+    }
+    return "<sheetData>" + xml + "</sheetData>";
 }
 
 inline std::string make_workbook(const NamedTables& named) {
@@ -48,21 +66,15 @@ inline std::string make_workbook(const NamedTables& named) {
         <numFmt numFmtId='168' formatCode='"INV-"0000'/>
         </numFmts><cellXfs><xf numFmtId='0'/><xf numFmtId='164'/><xf numFmtId='165'/>
         <xf numFmtId='166'/><xf numFmtId='167'/><xf numFmtId='1'/>
-        <xf numFmtId='9'/><xf numFmtId='168'/></cellXfs></styleSheet>)");
+        <xf numFmtId='9'/><xf numFmtId='168'/><xf numFmtId='14'/></cellXfs></styleSheet>)");
     std::string links = "<Relationship Id='s' Type='x/styles' Target='styles.xml'/>";
     std::string list;
     for (const auto& [name, table] : named) {
         const auto id = files.size();
         links += fmt::format("<Relationship Id='{0}' Type='x/worksheet' Target='{0}.xml'/>", id);
         list += fmt::format("<sheet name='{}' r:id='{}'/>", escape_for_xml(name), id);
-        std::string rows;
-        for (const auto& row : table) {
-            rows += "<row>";
-            for (const auto& cell : row) rows += write_test_cell(cell);
-            rows += "</row>";
-        }
         files.emplace_back(fmt::format("{}.xml", id),
-                           "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
+                           "<worksheet>" + write_kept_sheet(table) + "</worksheet>");
     }
     files.emplace_back("_rels/book.xml.rels", "<Relationships>" + links + "</Relationships>");
     files.emplace_back("book.xml", "<workbook><sheets>" + list + "</sheets></workbook>");

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "client/files/file_arguments.hpp"
+#include "registers/types/kind.hpp"
 #include "tables/registers/row_sealer.hpp"
 #include "templates/catalog.hpp"
 #include "text/spellings.hpp"
@@ -69,6 +70,10 @@ void ColumnNames::add_field(const client::ArgumentField& field,
     for (const auto& label : field.about.labels) {
         add('=' + label, kPlainRank + 2, path);
         add(text::fold_name(label), kPlainRank + 1, path);
+        // The label `Weight (kg)` may have got its unit from the format of the column `Weight`.
+        if (const auto kind = registers::read_kind(field.schema);
+            kind == registers::Kind::integer || kind == registers::Kind::decimal)
+            add(text::fold_name(label.substr(0, label.rfind(" ("))), kTranslatedRank, path);
     }
     for (const auto& name : field.about.former_names)
         add(text::fold_name(name), kTranslatedRank, path);

@@ -9,7 +9,9 @@
 
 #include "client/files/file_arguments.hpp"
 #include "registers/columns.hpp"
+#include "registers/derived/listed_columns.hpp"
 #include "registers/types/value_type.hpp"
+#include "tables/layout/sheet_header.hpp"
 #include "tables/registers/row_sealer.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
@@ -52,13 +54,25 @@ bool includes_name_part(std::string_view name, std::string_view part) {
     return false;
 }
 
+bool names_derived_column(const registers::ActionDescription& action, const std::string& header) {
+    if (!action.takes_record() || !action.collection_entry().find("derived")) return false;
+    const auto listed = registers::ListedColumns::parse(action.collection_entry());
+    return std::ranges::any_of(listed.derived, [&](const std::string& column) {
+        auto names = action.describe_field(registers::kRecordArgument + ('.' + column)).labels;
+        names.push_back(column);
+        return std::ranges::count(names, text::fold_name(header), text::fold_name) > 0;
+    });
+}
+
 }  // namespace
 
 ImportColumns::ImportColumns(ArgumentFields fields, const sheets::Rows& rows,
                              std::size_t header_index, const ImportChoices& choices)
-    : fields_{std::move(fields)}, names_{fields_}, rows_{rows}, header_index_{header_index} {
-    for (const auto& name : rows[header_index].to_texts()) header_.push_back(text::clean(name));
-    while (!header_.empty() && header_.back().empty()) header_.pop_back();
+    : fields_{std::move(fields)},
+      names_{fields_},
+      rows_{rows},
+      header_index_{header_index},
+      header_{list_column_names(rows[header_index])} {
     paths_.resize(header_.size());
     for (const auto& map : choices.maps) apply_choice("map", map);
     for (const auto& join : choices.joins) apply_choice("join", join);
@@ -142,6 +156,10 @@ ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
     if (chosen_.contains(column)) return {};
     const auto& name = header_[column];
     auto meaning = names_.find(name);
+    // The derived column `Fee (gross)` is not the member `fee` with a hint.
+    if (!meaning.paths.empty() && meaning.rank <= ColumnNames::kPlainRank &&
+        names_derived_column(fields_.description(), name))
+        return {};
     if (!is_export()) return meaning;
     // An export from the middle of a change of type has the old member beside the new one.
     if (const auto present =

@@ -13,7 +13,9 @@ std::pair<const char*, const char*> name_doubt(Doubt doubt) {
             return {"other_unit",
                     "has another unit or currency than the rows above, and a number keeps none."};
         case Doubt::percent:
-            return {"percent", "is a percentage, and a number keeps 12.5% as 0.125."};
+            return {
+                "percent",
+                "is a percentage, and a number keeps 12.5% as 0.125, unless its label has (%)."};
         case Doubt::shown_code:
             return {"shown_code", "is shown with leading zeros, which a number does not keep."};
         case Doubt::last_zero:
@@ -27,6 +29,9 @@ std::pair<const char*, const char*> name_doubt(Doubt doubt) {
             return {"time_of_day", "has a time of day, which a date does not keep."};
         case Doubt::truth_word:
             return {"truth_word", "may be a code, and not the word for yes or no."};
+        case Doubt::range:
+            return {"may_be_range",
+                    "may be a range, and a time takes its end for an offset from UTC."};
     }
     std::unreachable();
 }

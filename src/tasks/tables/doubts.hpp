@@ -20,6 +20,7 @@ enum class Doubt : std::uint8_t {
     short_year,   // 13/05/45, or the version 1.2.10
     time_of_day,  // which a date lacks
     truth_word,   // the countries NO and SI
+    range,        // 14:30-05:00, which is read as a time with an offset
 };
 
 /// The message begins with `field`.

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/loose_json.hpp"
 #include "client/clock.hpp"
 #include "registers/types/value_type.hpp"
 #include "tables/registers/local_times.hpp"
@@ -42,6 +43,12 @@ bool has_date_value(const sheets::Cell& cell) {
     return cell.type == CellType::date && cell.value.size() >= 10;
 }
 
+bool has_percent_label(const client::ArgumentField& field) {
+    const auto has_sign = [](const std::string& label) { return label.contains(kPercentLabel); };
+    return std::ranges::any_of(field.about.labels, has_sign) ||
+           has_sign(base::loose::text_or_empty(field.schema, "title"));
+}
+
 }  // namespace
 
 FieldReader::FieldReader(const client::ArgumentField& field, const Settings& settings)
@@ -55,7 +62,7 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
               find_hinted_order(settings.header)}},
       zone_{settings.zone},
       proposed_zone_{settings.proposed_zone},
-      numbers_{settings.decimal_mark},
+      numbers_{settings.decimal_mark, has_percent_label(field)},
       has_exported_decimals_{settings.is_export && kind_ == Kind::decimal} {
     // Without a format, the name or the description of a field can say that it is a date.
     if (kind_ == Kind::string && field.is_date()) kind_ = Kind::date;
@@ -245,7 +252,17 @@ std::expected<std::string, Remark> FieldReader::read_time(const sheets::Cell& ce
     constexpr const char* kNoTime = "must be a day and a time, such as 2027-12-31 14:30.";
     const auto written = has_date_value(cell) ? std::string{cell.value} : clean;
     const auto found = split_local_time(written);
-    const auto time = found.value_or(LocalTime{written});
+    if (!found && found.error() != TimeFault::no_time) {
+        const bool is_range = found.error() == TimeFault::range;
+        auto fault =
+            refuse("not_a_time",
+                   is_range ? "looks like a range of times. Keep one time, or write an offset as "
+                              "in 14:30 UTC-05:00."
+                            : "has a fraction of a second, which a time does not keep. Remove it.");
+        fault.error().params.set("cause", is_range ? "range" : "fraction");
+        return fault;
+    }
+    const auto time = found.value_or(LocalTime{respell_time_of_day(written)});
     if (time.date.contains(':') || !dates_.read(time.date)) return refuse("not_a_time", kNoTime);
     const auto date = read_date({time.date, time.date, cell.type}, time.date, warnings);
     if (!date) return date;
@@ -260,6 +277,7 @@ std::expected<std::string, Remark> FieldReader::read_time(const sheets::Cell& ce
         warnings.push_back(make_remark(
             "repeated_time", "occurs twice, because the clocks were put back. The earlier "
                              "one is saved. For the later one, add its offset."));
+    if (time.may_be_range) warnings.push_back(describe_doubt(Doubt::range, field_.path, column_));
     if (!found)
         warnings.push_back(make_remark("no_time", "has no time of day, so midnight is saved."));
     const auto instant = contract::write_instant(instants.front());
@@ -293,7 +311,7 @@ std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& 
         return std::unexpected{make_remark(
             "not_a_whole_number", "must be a whole number, but the spreadsheet has made a date or "
                                   "a time of it. Format the column as numbers.")};
-    auto number = cell.type == CellType::number ? std::string{cell.value} : numbers_.read(clean);
+    auto number = numbers_.read_cell(cell, clean);
     if (!number && has_any_exponent(clean))
         return std::unexpected{make_remark("not_a_whole_number", kExponentAdvice)};
     if (!number || number->contains('.'))
@@ -309,8 +327,10 @@ std::expected<std::string, Remark> FieldReader::read_decimal(const sheets::Cell&
     const bool has_lost_digits =
         cell.type == CellType::number &&
         whole.size() > kSpreadsheetDigits + (whole.starts_with('-') ? 1 : 0);
-    if (cell.type != CellType::text && !has_lost_digits) return std::string{cell.value};
-    if (auto number = numbers_.read(clean); number && !has_lost_digits) return std::move(*number);
+    if (cell.type != CellType::text && cell.type != CellType::number)
+        return std::string{cell.value};
+    if (auto number = numbers_.read_cell(cell, clean); number && !has_lost_digits)
+        return std::move(*number);
     if (has_any_exponent(clean)) return std::unexpected{make_remark("exponent", kExponentAdvice)};
     return clean;
 }
@@ -380,6 +400,8 @@ std::string read_local_spelling(const client::ArgumentField& field, const std::s
     if (reader.finish_survey()) return text;
     std::vector<Remark> warnings;
     const auto read = reader.read(cell, warnings);
+    // The caller knows that the field is one time, and earlier releases took such an offset.
+    std::erase_if(warnings, [](const Remark& one) { return one.code == "may_be_range"; });
     return read && warnings.empty() ? *read : text;
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 #include <unordered_map>
 
+#include "api/access/role_advice.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
@@ -18,9 +19,11 @@
 #include "tables/batch.hpp"
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
+#include "tables/registers/named_references.hpp"
 #include "tables/registers/register_checker.hpp"
 #include "tables/registers/row_order.hpp"
 #include "tables/registers/running_numbers.hpp"
+#include "tables/registers/taken_numbers.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
 
@@ -34,15 +37,26 @@ namespace {
 /// Progress is reported after each part.  It needs several dry runs, so that they can overlap.
 constexpr std::size_t kRowsPerPart = 1'024;
 
-void check_import_role(const std::string& action, const Json& function, const Json& wallet) {
+/// Returns the roles of which the wallet needs one, or an empty text if it may call the action.
+std::string find_needed_roles(const Node& node, const std::string& action, const Json& wallet) {
     std::string needed;
-    for (const auto& role : texts_of(function, "roles")) {
-        if (std::ranges::count(texts_of(wallet, "roles"), role) > 0) return;
+    for (const auto& role : texts_of(node.get("/v1/functions/" + action), "roles")) {
+        if (std::ranges::count(texts_of(wallet, "roles"), role) > 0) return {};
         needed += (needed.empty() ? "" : " or ") + role;
     }
-    if (!needed.empty())
-        throw RefusedError{action + " needs the role " + needed +
-                           ". Ask an admin for it, or choose another wallet with --wallet."};
+    return needed;
+}
+
+/// Someone who may only correct records can import too.  The check then refuses the new rows.
+void check_import_role(const Node& node, const ArgumentFields& fields, const Json& wallet) {
+    const auto needed = find_needed_roles(node, fields.action(), wallet);
+    if (needed.empty()) return;
+    if (const auto& description = fields.description(); description.verb() == "create") {
+        const auto update = description.find_action(description.collection(), "update");
+        if (!update.empty() && find_needed_roles(node, update, wallet).empty()) return;
+    }
+    throw RefusedError{fields.action() + " needs the role " + needed + ". " + api::kWhoGivesRoles +
+                       ". You can choose another wallet with --wallet."};
 }
 
 /// Returns 0 unless the transaction is in the chain and was applied.
@@ -138,12 +152,13 @@ void Import::prepare_sealer() {
 
 void Import::check(jose::Signer& signer, const RowProgress& progress) {
     const auto wallet = request_own_wallet(node_, signer);
-    check_import_role(settings_.action, node_.get("/v1/functions/" + settings_.action), wallet);
+    check_import_role(node_, columns_.fields(), wallet);
     seq_ = wait_for_pending(node_, text_of(wallet, "id"), settings_.wait_seconds);
     check_rows(text_of(wallet, "id"), &signer, progress);
 }
 
 void Import::preview(const std::string& wallet, const RowProgress& progress) {
+    sealer_.expect_later_reason();  // the page asks for it after the preview
     check_rows(wallet, nullptr, progress);
 }
 
@@ -151,10 +166,11 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
                         const RowProgress& progress) {
     const auto function = node_.get("/v1/functions/" + settings_.action);
     const RunningNumbers numbers{columns_.fields()};
+    DryRunner runner{node_, wallet, signer, sealer_};
+    resolve_named_references(node_, runner, columns_, select_rows(is_valid_row));
     identify_rows(wallet, numbers);
 
     auto valid = select_rows(is_valid_row);
-    DryRunner runner{node_, wallet, signer, sealer_};
     if (columns_.fields().description().takes_record() && settings_.correction.empty()) {
         order_by_references(columns_.fields(), valid);
         numbers.put_unnumbered_last(valid);
@@ -196,6 +212,7 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     }
     refuse_duplicates(&ImportRow::record);
     refuse_outdated_rows(runner, signer == nullptr);
+    if (!settings_.allows_revert) refuse_taken_numbers(node_, columns_, valid);
     for (const auto& name : collections) warn_of_similar_keys(node_, name, valid);
 }
 

@@ -11,6 +11,8 @@
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
 #include "registers/schema.hpp"
+#include "tables/layout/link_columns.hpp"
+#include "tables/layout/sheet_extras.hpp"
 #include "tables/registers/row_sealer.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
@@ -78,6 +80,22 @@ void choose_time_zone(const ImportChoices& choices, FieldReader::Settings& setti
                            Json::object({{"option", "time-zone"}, {"value", choices.time_zone}})}};
 }
 
+/// The addresses of links become columns only if the action or the user has a use for them.
+sheets::Sheet add_wanted_links(sheets::Sheet sheet, const client::ArgumentFields& fields,
+                               const ImportChoices& choices) {
+    if (sheet.links.empty()) return sheet;
+    const ColumnNames names{fields};
+    add_link_columns(sheet, find_header(sheet.rows, fields, choices).index,
+                     [&](const std::string& name, std::size_t column) {
+                         return names.find(name).rank >= ColumnNames::kPlainRank ||
+                                std::ranges::any_of(choices.maps, [&](const std::string& map) {
+                                    return map.starts_with(name + '=') ||
+                                           map.starts_with(fmt::format("#{}=", column + 1));
+                                });
+                     });
+    return sheet;
+}
+
 constexpr std::int64_t kSeparateWarningsMax = 3;
 
 /// Nobody reads a warning that stands in many rows.  If it is about the look of a whole column,
@@ -85,7 +103,8 @@ constexpr std::int64_t kSeparateWarningsMax = 3;
 void merge_frequent_warnings(std::vector<ImportRow>& rows) {
     constexpr std::array kColumnCodes{"became_date", "decimal_id",  "guessed_century", "last_zero",
                                       "lost_zeros",  "placeholder", "time_of_day",     "time_zone",
-                                      "percent",     "shown_code",  "unlikely_date",   "no_time"};
+                                      "percent",     "shown_code",  "unlikely_date",   "no_time",
+                                      "may_be_range"};
     std::map<std::pair<std::string, std::optional<std::size_t>>, std::int64_t> counts;
     for (const auto& row : rows)
         for (const auto& warning : row.warnings)
@@ -113,7 +132,7 @@ ImportFile::ImportFile(std::string_view bytes, const client::ArgumentFields& fie
 
 ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
                        ImportChoices choices, const client::Clock& clock)
-    : sheet_{std::move(chosen.sheet)},
+    : sheet_{add_wanted_links(std::move(chosen.sheet), fields, choices)},
       choices_{std::move(choices)},
       header_index_{find_header(sheet_.rows, fields, choices_).index},
       columns_{fields, sheet_.rows, header_index_, choices_},
@@ -125,7 +144,10 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
               columns_),
           fields.description()},
       questions_{std::move(chosen.questions)},
-      notes_{layout_.notes()} {
+      notes_{
+          describe_extras(sheet_, header_row(),
+                          {sheets::Extra::comment, sheets::Extra::link, sheets::Extra::drawing})} {
+    notes_.insert(notes_.end(), layout_.notes().begin(), layout_.notes().end());
     if (size() > sheets::kRowsMax)
         throw ImportError{
             {"too_many_rows",

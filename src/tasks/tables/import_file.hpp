@@ -55,7 +55,7 @@ class ImportFile {
     [[nodiscard]] int header_row() const { return sheet_.rows[header_index_].number(); }
     [[nodiscard]] const std::vector<std::string>& header() const { return columns_.header(); }
     [[nodiscard]] const ImportColumns& columns() const { return columns_; }
-    /// Says which rows were left out because they are no data.
+    /// Says what is left behind, such as comments and the rows that are no data.
     [[nodiscard]] const std::vector<RowNote>& notes() const { return notes_; }
     /// Returns the number of rows of data.
     [[nodiscard]] std::size_t size() const { return layout_.body().size(); }

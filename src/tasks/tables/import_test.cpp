@@ -167,6 +167,69 @@ TEST_F(UsualTable, says_once_what_it_waits_for_if_the_disk_fills_after_the_last_
     EXPECT_THAT(notes, ElementsAre(HasSubstr("The disk of the node is full.")));
 }
 
+TEST_F(UsualTable, exports_its_empty_columns) {
+    import_people("id,section,name\nP0001,rowing,Ida\n");
+    EXPECT_THAT(clerk.export_table("people"), HasSubstr(",town,"));
+    EXPECT_THAT(import_people(clerk.export_table("people")), ElementsAre(unchanged));
+}
+
+TEST(CorrectedFirstImport, keeps_the_record_that_has_got_the_number_of_a_faulty_row) {
+    test_node::TestNode node{{.source = R"(contract club version 1;
+collection outings keep history {
+    key no: number; km: private int; create, update by clerk; erase by admin;
+}
+collection trips { key no: number "T-{00}"; km: int; create, update by clerk; })",
+                              .users = {{"alice", {"clerk", "reads_outings"}}}}};
+    const auto& clerk = node.user("alice");
+    clerk.import_table("outings", "no,km\n1,10\n2,3O\n");
+    clerk.submit(R"([{"action":"create_outing","record":{"km":77}},
+                     {"action":"create_trip","record":{"km":77}}])");
+    EXPECT_EQ(clerk.import_table("outings", "no,km\n1,11\n2,30\n").at(1).fault.value().code,
+              "number_taken");
+    EXPECT_THAT(clerk.export_table("outings", {"km"}), EndsWith("km\n11\n77\n"));
+    const auto import_row = [&](const char* action, const char* file) {
+        return clerk.import_table(action, file).at(0).status;
+    };
+    EXPECT_EQ(import_row("outings", "no,km\n2,30\n"), RowStatus::faulty);
+    EXPECT_EQ(import_row("outings", "no,km,revision\n2,78,1\n"), RowStatus::corrected);
+    EXPECT_EQ(import_row("update_outing", "no,km\n2,79\n"), RowStatus::corrected);
+    EXPECT_EQ(import_row("trips", "no,km\nT-01,78\n"), RowStatus::corrected);
+    EXPECT_EQ(import_row("trips", "no,km\nT-01,10\nT-02,20\n"), RowStatus::faulty);
+    clerk.submit(R"([{"action":"create_outing","record":{"km":88}}])");
+    EXPECT_EQ(import_row("outings", "no,km\n3,89\n"), RowStatus::corrected);
+    EXPECT_EQ(import_row("outings", "no,km\n3,90\n1,11\n2,79\n"), RowStatus::corrected);
+}
+
+TEST(ImportedReference, can_have_the_private_name_of_a_numbered_record) {
+    test_node::TestNode node{
+        {.source = R"(contract office version 1;
+collection officers { key no: number; name: private string(1..99); create by clerk; }
+collection cases { key id: string(1..9); officer: ref officers; create by clerk; })",
+         .users = {{"alice", {"clerk", "reads_officers"}}, {"bob", {"clerk"}}}}};
+    const auto& clerk = node.user("alice");
+    clerk.import_table("officers", "no,name\n1,Ann Lee\n2,Bo Berg\n3,Ann Lee\n");
+    const auto rows = clerk.import_table("cases", "id,officer\nA,Bo Berg\nB,3\nC,Ann Lee\nD,Cy\n");
+    EXPECT_THAT(clerk.export_table("cases", {"officer"}), EndsWith("officer\n2\n3\n"));
+    EXPECT_EQ(rows.at(2).fault.value().code, "unknown_name");
+    EXPECT_EQ(rows.at(3).fault.value().code, "unknown_name");
+    EXPECT_TRUE(node.user("bob").import_table("cases", "id,officer\nE,Bo Berg\n").at(0).fault);
+}
+
+TEST(ImportedReference, can_have_a_member_of_the_title_unless_it_is_a_key) {
+    test_node::TestNode node{{.source = R"(contract school version 1;
+collection pupils title "{id} {child}" {
+    key id: string(1..9); child: private string(1..99); create by clerk;
+}
+collection fees { key id: string(1..9); pupil: ref pupils; create by clerk; })",
+                              .users = {{"alice", {"clerk", "reads_pupils"}}}}};
+    const auto& clerk = node.user("alice");
+    clerk.import_table("pupils", "id,child\nP1,Ann Lee\nP2,Bo Berg\nP3,Ann Lee\nP4,P3\n");
+    const auto rows = clerk.import_table("fees", "id,pupil\nA,Bo Berg\nB,P3\nC,Ann Lee\nD,Cy\n");
+    EXPECT_THAT(clerk.export_table("fees", {"pupil"}), EndsWith("pupil\nP2\nP3\n"));
+    EXPECT_EQ(rows.at(2).fault.value().code, "unknown_name");
+    EXPECT_EQ(rows.at(3).status, RowStatus::faulty);
+}
+
 TEST(InterruptedImport, learns_from_its_journal_what_the_records_do_not_show) {
     test_node::TestNode node{{.users = {{"dave", {"clerk"}}}}};  // he cannot read what he writes
     const auto& clerk = node.user("dave");

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "tables/registers/local_times.hpp"
 #include "templates/catalog.hpp"
 #include "text/spellings.hpp"
 
@@ -46,10 +47,12 @@ bool remove_time_of_day(std::string& cell, DateParts& parts) {
         colon == 0 ? std::string::npos : cell.find_last_not_of(kDateDigits, colon - 1);
     if (last == std::string::npos || colon - last > 3) return false;
     const auto time = cell.substr(last + 1);
+    const auto split = split_local_time(cell);
+    const bool is_range = !split && split.error() == TimeFault::range;
     cell.resize(cell[last] == 'T' ? last : last + 1);
     auto letters = text::fold_name(time);
     std::erase_if(letters, [](char c) { return kDateDigits.contains(c); });
-    const auto zone = time.find_first_of("+-ZzUG");
+    const auto zone = is_range ? std::string::npos : time.find_first_of("+-ZzUG");
     parts.is_instant =
         zone != std::string::npos && letters != "uhr" && time.find_first_of("123456789") < zone;
     const bool is_midnight = time.starts_with("12:00") && letters == "am" &&
@@ -91,7 +94,7 @@ bool may_be_era(std::string_view word, std::string_view rest, const DateParts& p
 std::optional<DateParts> split_date(std::string_view written) {
     if (written.size() > kDateBytesMax || written.starts_with('-')) return std::nullopt;
     DateParts parts;
-    auto cell = text::to_ascii_numerals(written);
+    auto cell = respell_time_of_day(written);
     if (!remove_time_of_day(cell, parts)) return std::nullopt;
     for (std::size_t at = 0; at < cell.size();) {
         const bool is_number = kDateDigits.contains(cell[at]);

@@ -7,6 +7,7 @@
 #include <iterator>
 #include <utility>
 
+#include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
@@ -105,10 +106,43 @@ bool is_greater(std::string_view digits, std::string_view other) {
     return std::pair{digits.size(), digits} > std::pair{other.size(), other};
 }
 
+std::string remove_percent_sign(std::string_view cell) {
+    return text::clean(cell.substr(0, cell.size() - 1));
+}
+
+/// Whether the digits of a cell, without their sign and unit, are so near to a number.
+bool shows_about(const sheets::Cell& cell, double number, double distance) {
+    const auto shown = text::to_ascii_numerals(cell.shown);
+    const auto first = std::min(shown.find_first_of(kNumberDigits), shown.size());
+    const auto figure = shown.substr(first, shown.find_last_of(kNumberDigits) + 1 - first);
+    const auto is_near = [&](DecimalMark mark) {
+        const auto read = read_local_number(figure, mark);
+        return read && std::abs(std::strtod(read->c_str(), nullptr) - std::abs(number)) <= distance;
+    };
+    return is_near(DecimalMark::point) || is_near(DecimalMark::comma);
+}
+
 }  // namespace
 
+bool is_percentage(const sheets::Cell& cell) {
+    if (!cell.shown.contains('%')) return false;
+    // The format 0"%" only appends the sign.
+    if (cell.type == sheets::CellType::number)
+        return shows_about(cell, std::strtod(std::string{cell.value}.c_str(), nullptr) * 100,
+                           0.501);
+    const auto clean = text::clean(cell.shown);
+    if (cell.type != sheets::CellType::text || !clean.ends_with('%')) return false;
+    const auto figure = remove_percent_sign(clean);
+    return keep_digits(figure).size() <= kSpreadsheetDigits &&
+           (read_local_number(figure, DecimalMark::point) ||
+            read_local_number(figure, DecimalMark::comma));
+}
+
 void NumberColumn::add(const sheets::Cell& cell, std::string_view clean) {
-    if (cell.type == sheets::CellType::text) return add_text(clean);
+    const bool is_percent = is_percentage(cell);
+    has_percentage_ = has_percentage_ || is_percent;
+    if (cell.type == sheets::CellType::text)
+        return add_text(is_percent ? remove_percent_sign(clean) : std::string{clean});
     if (cell.type != sheets::CellType::number) return;
     if (unit_.empty()) unit_ = find_unit(clean);
     const auto decimals = count_shown_decimals(clean, cell.value);
@@ -172,11 +206,24 @@ std::optional<std::string> NumberColumn::read(std::string_view cell) const {
     return with_point;
 }
 
+std::optional<std::string> NumberColumn::read_cell(const sheets::Cell& cell,
+                                                   std::string_view clean) const {
+    const bool is_text = cell.type != sheets::CellType::number;
+    if (!is_percentage(cell)) return is_text ? read(clean) : std::string{cell.value};
+    auto number = is_text ? read(remove_percent_sign(clean)) : std::string{cell.value};
+    if (!number || is_text == counts_percent_) return number;
+    return sheets::Decimal::parse(*number + (is_text ? "e-2" : "e2"))
+        .transform(&sheets::Decimal::to_plain);
+}
+
 std::optional<Doubt> NumberColumn::find_doubt(const sheets::Cell& cell,
                                               std::string_view clean) const {
     const bool is_text = cell.type == sheets::CellType::text;
     const auto unit = is_text ? "" : find_unit(clean);
-    if (unit.contains('%')) return Doubt::percent;
+    if (unit.contains('%') || is_percentage(cell))
+        return counts_percent_ ? std::nullopt : std::optional{Doubt::percent};
+    if (counts_percent_ && has_percentage_ && read_cell(cell, clean) != "0")
+        return Doubt::other_unit;
     if (!unit.empty() && unit != unit_) return Doubt::other_unit;
     if (cell.type == sheets::CellType::number && has_leading_zero(clean)) return Doubt::shown_code;
     if (is_text && has_three_digits_ && !has_thousands_ && clean.size() > 3 &&
@@ -214,16 +261,8 @@ std::string write_exact_text(const sheets::Cell& cell) {
     // A format can also scale the number, as in `12%` or `1.2 k`.  Its unit would then be wrong.
     const auto unit = find_unit(cell.shown);
     const auto whole = std::string{cell.value.substr(0, cell.value.find('.'))};
-    const auto shown = text::to_ascii_numerals(cell.shown);
-    const auto first = std::min(shown.find_first_of(kNumberDigits), shown.size());
-    const auto figure = shown.substr(first, shown.find_last_of(kNumberDigits) + 1 - first);
-    const auto is_near = [&](DecimalMark mark) {
-        const auto read = read_local_number(figure, mark);
-        return read && std::abs(std::strtod(read->c_str(), nullptr) -
-                                std::abs(std::strtod(whole.c_str(), nullptr))) <= 1;
-    };
     const bool keeps_unit = !unit.empty() && !unit.contains('%') &&
-                            (is_near(DecimalMark::point) || is_near(DecimalMark::comma));
+                            shows_about(cell, std::strtod(whole.c_str(), nullptr), 1);
     return std::string{cell.value} + (keeps_unit ? ' ' + unit : "");
 }
 

@@ -21,11 +21,17 @@ inline constexpr std::array<std::string_view, 2> kDecimalMarkNames{"point", "com
 /// True for 007, and false for 0.7.
 bool has_leading_zero(std::string_view cell);
 
+/// A column with this in its label counts in percent: it keeps 12.5% as 12.5, and not as 0.125.
+inline constexpr const char* kPercentLabel = "(%)";
+/// True for the text `12.5%`, and for 0.125 if it is shown so.
+bool is_percentage(const sheets::Cell& cell);
+
 /// The numbers of one column.  `add` must see all its texts before the other functions are called.
 /// A number such as 1.200 is read with the decimal mark that the other numbers show.
 class NumberColumn {
   public:
-    explicit NumberColumn(std::optional<DecimalMark> chosen) : chosen_{chosen} {}
+    explicit NumberColumn(std::optional<DecimalMark> chosen, bool counts_percent = false)
+        : chosen_{chosen}, counts_percent_{counts_percent} {}
 
     /// `clean` is the text of the cell without the spaces at its ends.
     void add(const sheets::Cell& cell, std::string_view clean);
@@ -33,6 +39,9 @@ class NumberColumn {
     [[nodiscard]] std::vector<Question::Choice> list_choices() const;
     /// Returns the number as JSON has it, such as -1200 or 1.2, or nothing if the text is none.
     [[nodiscard]] std::optional<std::string> read(std::string_view cell) const;
+    /// Also reads the numbers of a workbook, and percentages.
+    [[nodiscard]] std::optional<std::string> read_cell(const sheets::Cell& cell,
+                                                       std::string_view clean) const;
     [[nodiscard]] std::optional<Doubt> find_doubt(const sheets::Cell& cell,
                                                   std::string_view clean) const;
 
@@ -42,6 +51,8 @@ class NumberColumn {
     [[nodiscard]] bool may_be_list(std::string_view cell) const;
 
     std::optional<DecimalMark> chosen_;
+    bool counts_percent_;
+    bool has_percentage_ = false;
     std::array<bool, 2> is_needed_{};  // by mark: a number can be read only with it
     std::vector<std::string> ambiguous_;
     std::string unit_;  // the first that a format shows

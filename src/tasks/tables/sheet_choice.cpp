@@ -2,9 +2,13 @@
 #include "tables/sheet_choice.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <optional>
+#include <utility>
 
 #include "tables/exports/report.hpp"
+#include "tables/layout/drop_down_lists.hpp"
+#include "tables/layout/sheet_header.hpp"
 #include "tables/sheet_layout.hpp"
 
 namespace tables {
@@ -14,6 +18,16 @@ using base::Json;
 namespace {
 
 constexpr std::ptrdiff_t kComparedSheetsMax = 5;  // the file is read once for each
+
+std::expected<sheets::Sheet, sheets::Refusal> read_with_one_header(
+    std::string_view bytes, const sheets::ReadOptions& options, int header_row) try {
+    if (auto list = read_list_sheet(bytes, options.sheet, header_row)) return std::move(*list);
+    auto sheet = sheets::read_sheet(bytes, options);
+    if (sheet) join_header_rows(sheet->rows, header_row);
+    return sheet;
+} catch (const sheets::Refusal& refusal) {
+    return std::unexpected{refusal};
+}
 
 Question ask_for_encoding(const sheets::Sheet& sheet) {
     const bool is_western = sheet.encoding_certainty == sheets::Certainty::western;
@@ -36,7 +50,7 @@ bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fi
     const auto all = sheet.sheets;
     if (std::ranges::count(all, false, &sheets::SheetChoice::is_hidden) > kComparedSheetsMax)
         return false;
-    choices.header_row = 0;
+    const int header_row = std::exchange(choices.header_row, 0);
     const auto fits = [&](const sheets::Sheet& one) {
         return find_header(one.rows, fields, choices).is_complete;
     };
@@ -44,7 +58,7 @@ bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fi
     const auto first = sheet.name;
     for (const auto& other : all) {
         if (other.is_hidden || other.name == first) continue;
-        auto read = sheets::read_sheet(bytes, {.sheet = other.name});
+        auto read = read_with_one_header(bytes, {.sheet = other.name}, header_row);
         if (!read || (is_found && fits(*read))) return false;
         if (is_found || !fits(*read)) continue;
         sheet = std::move(*read);
@@ -64,7 +78,8 @@ bool is_report(const sheets::Sheet& sheet) {
 
 ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& fields,
                          const ImportChoices& choices) {
-    auto read = sheets::read_sheet(bytes, {.encoding = choices.encoding, .sheet = choices.sheet});
+    auto read = read_with_one_header(bytes, {.encoding = choices.encoding, .sheet = choices.sheet},
+                                     choices.header_row);
     if (!read)
         throw ImportError{
             {"unreadable", read.error().message, Json::object({{"reason", read.error().code}})}};

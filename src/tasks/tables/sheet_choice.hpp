@@ -17,7 +17,7 @@ struct ChosenSheet {
 };
 
 /// Of several sheets, it proposes the only one that has columns for all required fields.
-/// Throws ImportError.
+/// A header of two rows becomes one row.  Throws ImportError.
 ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& fields,
                          const ImportChoices& choices);
 

@@ -5,10 +5,12 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdint>
 #include <set>
 
 #include "client/files/file_arguments.hpp"
 #include "tables/cell_checks.hpp"
+#include "tables/layout/sheet_header.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -18,12 +20,13 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kTitleRowsMax = 100;
+constexpr std::size_t kSampledRowsMax = 200;
 
 /// Returns the cells that are not blank.
-std::vector<std::string> list_filled_cells(sheets::Row row) {
+std::vector<std::string> list_filled_cells(sheets::Row row,
+                                           std::size_t width = sheets::kColumnsMax) {
     std::vector<std::string> cells;
-    for (std::size_t column = 0; column < std::min(row.size(), sheets::kColumnsMax); ++column)
+    for (std::size_t column = 0; column < std::min(row.size(), width); ++column)
         if (auto cell = text::clean(row[column].shown); !cell.empty())
             cells.push_back(std::move(cell));
     return cells;
@@ -51,12 +54,16 @@ std::set<std::string> list_named_fields(sheets::Row row, const ColumnNames& name
     return paths;
 }
 
-bool is_total_label(std::string_view cell) {
-    constexpr std::array kWords{"total",  "totals",  "subtotal", "grandtotal",    "sum",
-                                "count",  "average", "summe",    "gesamt",        "insgesamt",
-                                "anzahl", "totale",  "totaal",   "razem",         "итого",
-                                "всего",  "合計",    "合计",     "gesamtergebnis"};
-    return std::ranges::count(kWords, text::fold_name(cell)) > 0;
+bool has_entered_cell(sheets::Row row, std::size_t width) {
+    for (std::size_t column = 0; column < std::min(row.size(), width); ++column)
+        if (row[column].is_entered()) return true;
+    return false;
+}
+
+/// An id alone, or a row with another separator, is none.
+bool looks_like_sentence(std::string_view cell) {
+    return std::ranges::count(cell, ' ') > 1 &&
+           cell.find_first_of(",;\t") == std::string_view::npos;
 }
 
 /// Returns true for `* Part time` and `Source: registry`.
@@ -121,8 +128,18 @@ SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
     for (const auto& field : columns.fields().fields())
         if (const auto own = columns.columns_of(field.path); field.is_required && !own.empty())
             required_columns_.push_back(own[0]);
+    find_legend();
+    find_usual_columns();
+    TotalRows totals{width_};
     for (std::size_t index = 0; index < sheet.rows.size(); ++index)
-        if (index != header_index) classify(index);
+        if (index != header_index) classify(index, totals);
+    if (!idle_rows_.empty())
+        notes_.push_back(
+            {idle_rows_[0],
+             {"formula_rows",
+              fmt::format("Rows that have only formulas are left out: {} from here on.",
+                          idle_rows_.size()),
+              Json::object({{"count", static_cast<std::int64_t>(idle_rows_.size())}})}});
     remove_footnotes();
     find_footnotes_with_separators();
     allow_trailing_separators();
@@ -136,31 +153,86 @@ SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
     std::ranges::stable_sort(notes_, {}, &RowNote::row);
 }
 
-void SheetLayout::classify(std::size_t index) {
+/// A legend has no names in the header, and an empty column parts it from the table.
+void SheetLayout::find_legend() {
+    const auto gap = columns_.header().size();
+    std::optional<std::pair<int, std::size_t>> first;
+    for (auto index = header_index_; index < sheet_.rows.size(); ++index) {
+        const auto row = sheet_.rows[index];
+        if (!text::clean(row[gap].shown).empty()) return;
+        if (sheet_.format == sheets::Format::csv && row.size() > cells_max_) return;
+        for (auto column = gap; !first && column < std::min(row.size(), width_); ++column)
+            if (!text::clean(row[column].shown).empty()) first = {row.number(), column};
+    }
+    if (!first) return;
+    width_ = gap;
+    const auto cell = sheets::write_address(static_cast<std::uint64_t>(first->first),
+                                            first->second - sheet_.link_columns);
+    notes_.push_back(
+        {first->first,
+         {"beside_table", "The cells beside the table, from " + cell + " on, are left out.",
+          Json::object({{"cell", cell}})}});
+}
+
+void SheetLayout::find_usual_columns() {
+    std::vector<sheets::Row> sample;
+    for (auto index = header_index_ + 1;
+         index < std::min(sheet_.rows.size(), header_index_ + kSampledRowsMax); ++index)
+        if (const auto row = sheet_.rows[index];
+            list_filled_cells(row, width_).size() > 1 && has_entered_cell(row, width_))
+            sample.push_back(row);
+    for (std::size_t column = 0; column < columns_.header().size(); ++column) {
+        const auto* field = columns_.fields().find(columns_.paths()[column]);
+        if (field != nullptr && field->about.is_number) continue;  // a new record has none
+        const auto is_filled = [column](sheets::Row row) { return !row[column].shown.empty(); };
+        if (std::ranges::count_if(sample, is_filled) * 2 >= std::ssize(sample))
+            usual_columns_.push_back(column);
+    }
+}
+
+void SheetLayout::classify(std::size_t index, TotalRows& totals) {
     const auto row = sheet_.rows[index];
-    const auto cells = list_filled_cells(row);
+    const auto cells = list_filled_cells(row, width_);
     if (cells.empty()) return;
     if (index < header_index_) return skip(row, "title_row", "is above the names of the columns");
     if (repeats_header(row))
         return skip(row, "repeated_header", "repeats the names of the columns");
+    const bool has_gap = lacks_usual_cell(row);
     const bool repeats_title =
-        header_index_ > 0 && lacks_required_cell(row) && cells == list_filled_cells(sheet_.rows[0]);
-    const bool has_hints = body_.empty() && (cells.size() > 1 || lacks_required_cell(row)) &&
+        header_index_ > 0 && has_gap && cells == list_filled_cells(sheet_.rows[0], width_);
+    const bool has_hints = body_.empty() && (cells.size() > 1 || has_gap) &&
                            std::ranges::all_of(cells, is_column_hint);
     if (repeats_title || has_hints || std::ranges::all_of(cells, is_ruler_cell))
         return skip(row, "title_row", "belongs to a heading");
-    const auto is_figure = [](const std::string& cell) {
-        return std::string_view{"0123456789-"}.contains(cell[0]);
-    };
-    if (std::all_of(cells.begin() + 1, cells.end(), is_figure)) {
-        const bool is_total = is_total_label(cells[0]);
-        if (lacks_required_cell(row) &&
-            (is_total || is_total_label(cells[0].substr(0, cells[0].find_first_of(" :")))))
-            return skip(row, "footer_row", "is a total");
-        if (is_total) summary_rows_.insert(row.number());
-    }
+    const auto verdict = totals.classify(row, cells, has_gap);
+    const bool is_doubtful = verdict == TotalRows::Verdict::doubtful;
+    if (verdict != TotalRows::Verdict::total && has_only_idle_formulas(row))
+        return idle_rows_.push_back(row.number());
+    if (verdict == TotalRows::Verdict::total || (is_doubtful && lacks_required_cell(row)))
+        return skip(row, "footer_row", "is a total");
+    if (is_doubtful) summary_rows_.insert(row.number());
     if (other_header_row_ == 0 && is_other_header(cells)) other_header_row_ = row.number();
     body_.push_back(index);
+}
+
+/// Formulas were filled down if they give nothing, or if the row is blank wherever the last record
+/// has an entered value.  Other rows of formulas are records, as in a plan of repayments.
+bool SheetLayout::has_only_idle_formulas(sheets::Row row) const {
+    if (has_entered_cell(row, width_)) return false;
+    bool has_result = false;
+    bool lacks_inputs = !body_.empty() && has_entered_cell(sheet_.rows[body_.back()], width_);
+    for (std::size_t column = 0; column < std::min(row.size(), width_); ++column) {
+        const auto cell = row[column];
+        if (cell.shown.empty()) continue;
+        has_result = has_result || (cell.value != "0" && cell.type != sheets::CellType::error);
+        lacks_inputs = lacks_inputs && !sheet_.rows[body_.back()][column].is_entered();
+    }
+    return !has_result || lacks_inputs;
+}
+
+bool SheetLayout::lacks_usual_cell(sheets::Row row) const {
+    return std::ranges::any_of(usual_columns_,
+                               [row](std::size_t column) { return row[column].shown.empty(); });
 }
 
 bool SheetLayout::repeats_header(sheets::Row row) const {
@@ -199,21 +271,26 @@ bool SheetLayout::lacks_required_cell(sheets::Row row) const {
 
 void SheetLayout::remove_footnotes() {
     auto first = body_.size();  // of the rows at the end that have one cell
-    while (first > 0 && lacks_required_cell(sheet_.rows[body_[first - 1]]) &&
-           list_filled_cells(sheet_.rows[body_[first - 1]]).size() == 1)
+    while (first > 0 && lacks_usual_cell(sheet_.rows[body_[first - 1]]) &&
+           list_filled_cells(sheet_.rows[body_[first - 1]], width_).size() == 1)
         --first;
     if (first == 0) return;
     auto kept = first;
     for (auto at = first; at < body_.size(); ++at) {
         const auto row = sheet_.rows[body_[at]];
         const auto cell = text::clean(row[0].shown);
-        // An id alone, or a row with another separator, is a faulty row.
-        const bool is_sentence =
-            std::ranges::count(cell, ' ') > 1 && cell.find_first_of(",;\t") == std::string::npos;
-        if (is_sentence || begins_like_remark(cell))
+        const auto above = sheet_.rows[body_[kept - 1]];
+        const bool continues_table = above.number() + 1 == row.number() &&
+                                     looks_like_sentence(above[0].shown) &&
+                                     !summary_rows_.contains(above.number());
+        const bool is_footnote =
+            begins_like_remark(cell) || (looks_like_sentence(cell) && !continues_table);
+        if (is_footnote && lacks_required_cell(row)) {
             skip(row, "footer_row", "is a footnote");
-        else
-            body_[kept++] = body_[at];
+            continue;
+        }
+        if (is_footnote) summary_rows_.insert(row.number());
+        body_[kept++] = body_[at];
     }
     body_.resize(kept);
 }
@@ -272,7 +349,7 @@ std::optional<Remark> SheetLayout::find_fault(sheets::Row row) const {
     const auto named = columns_.header().size();
     const bool is_csv = sheet_.format == sheets::Format::csv;
     bool has_surplus = is_csv && row.size() > cells_max_;
-    for (auto column = named; column < row.size() && !has_surplus; ++column)
+    for (auto column = named; column < std::min(row.size(), width_) && !has_surplus; ++column)
         has_surplus = !text::clean(row[column].shown).empty();
     if (has_surplus)
         return Remark{

@@ -3,6 +3,9 @@
 //
 // A row is skipped only if it cannot be a row of data, and each skipped row gets a note.  A row
 // that may be data, but cannot be trusted, becomes faulty.
+//
+// The cells alone decide whether a title, a total or a footnote is left out, so that a proposal and
+// its import have the same records.  The fields only decide whether it is skipped or faulty.
 #pragma once
 #include <cstddef>
 #include <optional>
@@ -12,6 +15,7 @@
 
 #include "sheets/sheet.hpp"
 #include "tables/columns.hpp"
+#include "tables/layout/total_rows.hpp"
 
 namespace tables {
 
@@ -46,7 +50,11 @@ class SheetLayout {
     [[nodiscard]] bool may_hide_rows(sheets::Row row, std::size_t column) const;
 
   private:
-    void classify(std::size_t index);
+    void find_legend();
+    void find_usual_columns();
+    void classify(std::size_t index, TotalRows& totals);
+    [[nodiscard]] bool has_only_idle_formulas(sheets::Row row) const;
+    [[nodiscard]] bool lacks_usual_cell(sheets::Row row) const;
     [[nodiscard]] bool repeats_header(sheets::Row row) const;
     [[nodiscard]] bool is_other_header(std::vector<std::string> cells) const;
     [[nodiscard]] bool lacks_required_cell(sheets::Row row) const;
@@ -58,6 +66,9 @@ class SheetLayout {
     const sheets::Sheet& sheet_;
     std::size_t header_index_;
     const ImportColumns& columns_;
+    std::size_t width_ = sheets::kColumnsMax;  // of the table, without a legend
+    std::vector<std::size_t> usual_columns_;   // most rows fill them
+    std::vector<int> idle_rows_;               // see `has_only_idle_formulas`
     std::vector<std::size_t> used_columns_;
     std::vector<std::size_t> required_columns_;    // the first one of each required field
     std::size_t cells_max_;                        // in a row, with the empty ones at its end

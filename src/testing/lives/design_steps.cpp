@@ -48,15 +48,18 @@ bool run_add(const Step& step) {
     return true;
 }
 
-bool run_rename(const Step& step) {
+void rename_column(const Step& step, const Column& column) {
     auto& [model, story, product] = step.world;
-    const auto column = choose_column(step, [](const Column&) { return true; });
-    if (!column) return false;
     const auto name = fmt::format("renamed{}", step.number);
-    story.push_back(fmt::format("the admin renames {} to {}", column->name, name));
-    product.edit({.verb = Verb::rename, .member = {.name = column->name, .label = name}});
-    model.rename_column(column->id, name);
-    return true;
+    story.push_back(fmt::format("the admin renames {} to {}", column.name, name));
+    product.edit({.verb = Verb::rename, .member = {.name = column.name, .label = name}});
+    model.rename_column(column.id, name);
+}
+
+bool run_rename(const Step& step) {
+    const auto column = choose_column(step, [](const Column&) { return true; });
+    if (column) rename_column(step, *column);
+    return column.has_value();
 }
 
 bool run_remove(const Step& step) {
@@ -134,6 +137,43 @@ bool run_add_sign_off(const Step& step) {
     return true;
 }
 
+/// No record may notice these edits, and no other value may become valid.
+bool run_edit_choice(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column = choose_column(
+        step, [](const Column& one) { return one.is_private && one.type == Type::choice; });
+    if (!column) return false;
+    const bool retires = step.dice.chance("retires", 50);
+    story.push_back(
+        fmt::format("the admin {} a choice of {}", retires ? "retires" : "renames", column->name));
+    product.edit({.verb = retires ? Verb::retire_choice : Verb::rename_choice,
+                  .member = {.name = column->name, .label = fmt::format("good{}", step.number)},
+                  .value = "passed"});
+    for (const auto& record : model.list_records(model.today))
+        check_answer(step.world, "a misspelt choice", Expected::refused,
+                     product.update(draw_act_with_reason(step, record), {{column->id, "pased"}}));
+    return true;
+}
+
+/// checks/views.cpp says which records it must have.
+bool run_add_view(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column = choose_column(step, [](const Column& one) {
+        return one.is_private && !one.has_view && !one.is_computed();
+    });
+    if (!column) return false;
+    design::Comparison condition{column->name, "not_empty"};
+    if (column->type == Type::choice) condition = {column->name, "eq", {"passed"}};
+    if (column->type == Type::date) condition = {column->name, "lt", {}, "today", kViewDays};
+    if (column->is_number()) condition = {column->name, "gt", {"0"}};
+    story.push_back("the admin adds a view of " + column->name);
+    product.edit(
+        {.verb = Verb::add_view, .value = column->id, .conditions = {condition}, .view = {true}});
+    model.declared.column(column->id).has_view = true;
+    model.declared.column(column->id).is_pinned = true;
+    return true;
+}
+
 std::optional<Column> draw_next_type(const Step& step, Column column) {
     column.default_value.clear();
     if (!column.is_private && step.world.model.declared.has_private &&
@@ -183,6 +223,16 @@ bool run_convert(const Step& step) {
 
 }  // namespace
 
+void rename_and_watch_visits(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto& column = model.declared.column("visit");
+    rename_column(step, column);
+    const design::Comparison condition{column.name, "ge", {}, "today"};
+    story.push_back("the admin adds a view of " + column.name);
+    product.edit(
+        {.verb = Verb::add_view, .value = "watched", .conditions = {condition}, .view = {true}});
+}
+
 std::vector<StepKind> list_design_steps() {
     return {{"add a column", 3, run_add},
             {"rename a column", 3, run_rename},
@@ -190,6 +240,8 @@ std::vector<StepKind> list_design_steps() {
             {"change a default", 2, run_change_default},
             {"set a formula", 2, run_set_formula},
             {"add a check", 1, run_add_check},
+            {"edit a choice", 2, run_edit_choice},
+            {"add a view", 2, run_add_view},
             {"add a sign-off", 1, run_add_sign_off},
             {"change a type", 4, run_convert}};
 }

@@ -4,10 +4,13 @@
 #include <fmt/format.h>
 
 #include <exception>
+#include <functional>
 
 #include "lives/checks/checks.hpp"
 #include "lives/steps.hpp"
 #include "lives/world.hpp"
+#include "lives/worlds/comparison.hpp"
+#include "lives/worlds/twin_values.hpp"
 
 namespace lives {
 
@@ -22,10 +25,13 @@ const StepKind& draw_step_kind(const Dice& dice, const std::vector<StepKind>& ki
     return *kind;
 }
 
-void run_steps(World& world, const Plan& plan, Outcome& outcome) {
+void run_steps(World& world, const Plan& plan, Outcome& outcome, bool checks) {
     const Dice dice{plan.seed};
     auto kinds = list_record_steps();
     for (const auto& kind : list_design_steps()) kinds.push_back(kind);
+    if (!checks)
+        std::erase_if(kinds,
+                      [](const StepKind& kind) { return kind.name == std::string{"audit"}; });
     // Each life has its favourite steps.  Long chains of a few kinds would otherwise be rare.
     for (auto& kind : kinds)
         if (dice.about("favourite").chance(kind.name, 25)) kind.weight *= 4;
@@ -36,11 +42,26 @@ void run_steps(World& world, const Plan& plan, Outcome& outcome) {
         const auto& kind = number == 0 ? kinds.front() : draw_step_kind(step_dice, kinds);
         if (!kind.run({world, step_dice, number})) continue;
         ++outcome.applied[kind.name];
-        check_node(world);
+        if (checks) check_node(world);
     }
-    check_statement(world, {.day = world.model.today});
-    correct_and_delete_all({world, dice.about("end"), kStepsPerLife});
-    check_node(world);
+}
+
+Step make_last_step(World& world, const Plan& plan) {
+    return {world, Dice{plan.seed}.about("end"), kStepsPerLife};
+}
+
+Outcome catch_failure(const Register& declared, const std::function<void(Outcome&)>& run) {
+    Outcome outcome;
+    outcome.source = write_source(declared);
+    outcome.features = declared.features;
+    try {
+        run(outcome);
+    } catch (const BrokenPromise& broken) {
+        outcome.failure = {broken.kind, broken.what()};
+    } catch (const std::exception& error) {
+        outcome.failure = {fmt::format("an error ({:.16}...)", error.what()), error.what()};
+    }
+    return outcome;
 }
 
 }  // namespace
@@ -55,18 +76,39 @@ std::string Outcome::tell() const {
 
 Outcome run_life(const Plan& plan) {
     const auto declared = draw_register(Dice{plan.seed}.about("register"), plan.omitted_features);
-    Outcome outcome;
-    outcome.source = write_source(declared);
-    outcome.features = declared.features;
-    try {
+    return catch_failure(declared, [&](Outcome& outcome) {
         World world{.model = {declared}, .story = outcome.story};
-        run_steps(world, plan, outcome);
-    } catch (const BrokenPromise& broken) {
-        outcome.failure = {broken.kind, broken.what()};
-    } catch (const std::exception& error) {
-        outcome.failure = {fmt::format("an error ({:.16}...)", error.what()), error.what()};
-    }
-    return outcome;
+        run_steps(world, plan, outcome, true);
+        check_statement(world, {.day = world.model.today});
+        correct_and_delete_all(make_last_step(world, plan));
+        check_node(world);
+    });
+}
+
+Outcome run_two_worlds(const Plan& plan) {
+    const auto declared = draw_register(
+        Dice{plan.seed}.about("register"), plan.omitted_features,
+        {"private", "history", "reference", "derived", "cashier", "read rights", "extras"});
+    if (!declared.has_extras) return {};  // the shrinker has omitted them
+    const auto live = [&](World& world, Outcome& outcome) {
+        run_steps(world, plan, outcome, false);
+        add_district_records(make_last_step(world, plan));
+        rename_and_watch_visits(make_last_step(world, plan));
+    };
+    return catch_failure(declared, [&](Outcome& outcome) {
+        World first{.model = {declared}, .story = outcome.story};
+        live(first, outcome);
+        check_partial_reader(first);
+        Outcome repeated;
+        TwinValues twins{first.model};
+        World second{.model = {declared},
+                     .story = repeated.story,
+                     .product = Product{second.model.declared, twins.make_disguise(second.model)}};
+        live(second, repeated);
+        if (repeated.story != outcome.story)
+            throw BrokenPromise{"a hidden value changes a refusal", repeated.tell()};
+        outcome.applied["compare two answers"] = compare_worlds(first, second, twins.hidden());
+    });
 }
 
 }  // namespace lives

@@ -38,5 +38,8 @@ struct Outcome {
 };
 
 Outcome run_life(const Plan& plan);
+/// Runs the life in two worlds, which differ only in values that a partial reader may not read.
+/// Every endpoint must give this reader the same answers in both.
+Outcome run_two_worlds(const Plan& plan);
 
 }  // namespace lives

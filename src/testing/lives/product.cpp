@@ -25,6 +25,7 @@ test_node::Register describe_network(const Register& declared) {
         for (const auto& user : list_staff(organisation)) {
             wanted.users[user] = {"clerk", "reviewer", "officer", "reads_items"};
             if (declared.has_certificate) wanted.users[user].insert("reads_items_certificates");
+            if (declared.has_extras) wanted.users[user].insert("reads_tools");
             if (declared.is_owned) wanted.organisations[organisation].push_back(user);
         }
     };
@@ -33,6 +34,11 @@ test_node::Register describe_network(const Register& declared) {
         add_staff("beta");
     }
     add_staff("alpha");
+    wanted.users[kPartialUser] = {"cashier", "inspector", "trainee"};
+    wanted.users[kJudge] = {"judge"};
+    if (declared.is_owned)
+        for (const char* user : {kPartialUser, kJudge})
+            wanted.organisations["alpha"].emplace_back(user);
     return wanted;
 }
 
@@ -86,19 +92,31 @@ design::Member describe_member(const Column& column) {
                           .label = column.name,
                           .kind = find_kind(column.type),
                           .is_private = column.is_private};
-    if (column.type == Type::choice) member.choices = {"passed", "failed"};
+    if (column.type == Type::choice) member.choices = column.choices;
     return member;
 }
 
-Product::Product(const Register& declared)
-    : declared_{declared}, node_{describe_network(declared)} {
-    if (declared.has_tools)
-        node_.user("alice").submit(R"([{"action":"create_tool","record":{"id":"T1","serial":"1"}},
-            {"action":"create_tool","record":{"id":"T2","serial":"2"}}])");
+Product::Product(const Register& declared, Disguise disguise)
+    : declared_{declared}, disguise_{std::move(disguise)}, node_{describe_network(declared)} {
+    if (declared.has_tools) create_tools();
     if (declared.has_certificate)
         require_accepted(submit({declared.is_owned ? "alice" : "founder", "alpha", ""},
                                 "set_item_site",
                                 Json::object({{"name", "Site"}, {"url", "https://site.invalid"}})));
+}
+
+void Product::create_tools() const {
+    auto first = Json::object({{"id", "T1"}, {"serial", "1"}});
+    auto second = Json::object({{"id", "T2"}, {"serial", "2"}});
+    if (declared_.has_extras) {
+        first.set("maker", "51234");
+        first.set("site", "North");
+        second.set("maker", write_value("T2", {.id = "maker", .is_private = true}, "81234"));
+        second.set("site", write_value("T2", {.id = "site", .is_private = true}, "84321"));
+    }
+    for (const Json& record : {first, second})
+        require_accepted(
+            submit({"alice", "alpha", ""}, "create_tool", Json::object({{"record", record}})));
 }
 
 std::int64_t Product::request_height() const {
@@ -114,7 +132,8 @@ void Product::wait(int days) { node_.clock().sleep_for(std::chrono::days{days});
 Refusal Product::create(const Act& act, const Values& values) const {
     auto record = Json::object();
     if (!declared_.is_numbered) record.set("id", act.key);
-    set_values(record, values);
+    set_values(record, act.key, values);
+    if (declared_.has_extras) record.set("scan", make_scan(act.key));
     return submit(act, "create_item", Json::object({{"record", record}}));
 }
 
@@ -125,7 +144,7 @@ Refusal Product::update(const Act& act, const Values& changes, const std::string
         if (const Json* value = old.find(column.name);
             value != nullptr && !column.is_private && !column.is_computed())
             record.set(column.name, *value);
-    set_values(record, changes);
+    set_values(record, act.key, changes);
     if (!replaced.empty()) record.set(replaced, Json::Array{});
     return submit(
         act, "update_item",
@@ -138,7 +157,7 @@ Refusal Product::import_row(const Act& act, const Values& values) const {
     for (const auto& column : declared_.list_columns()) {
         if (!values.contains(column.id) || column.is_computed()) continue;
         header += ',' + column.name;
-        row += ',' + values.at(column.id);
+        row += ',' + write_value(act.key, column, values.at(column.id));
     }
     const auto csv = header + '\n' + row + '\n';
     const auto& user = node_.user(act.user);
@@ -149,7 +168,7 @@ Refusal Product::import_row(const Act& act, const Values& values) const {
                                         .prints_warning = false,
                                         .restores_erased = true,
                                         .allows_revert = true};
-        if (!act.reason.empty()) settings.reason = act.reason;
+        if (!act.reason.empty()) settings.reason = write_reason(act);
         tables::Import task{user.node, settings, file, {}};
         task.check(user.key, {});
         if (!task.rows().at(0).is_unsaved()) throw client::RefusedError{task.rows().at(0).note};
@@ -210,7 +229,9 @@ std::string Product::begin_conversion(const Column& next) const {
 }
 
 Refusal Product::submit(const Act& act, const std::string& action, Json arguments) const {
-    if (!act.reason.empty()) arguments.set("reason", act.reason);
+    // The reason for an erasure is public.
+    if (!act.reason.empty())
+        arguments.set("reason", action == "erase_item" ? act.reason : write_reason(act));
     // The only node takes no values that its own organisation cannot read.
     const bool has_values =
         arguments.find("record") != nullptr || (!act.reason.empty() && action != "erase_item");
@@ -226,13 +247,32 @@ Json Product::request_record(const std::string& collection, const std::string& k
     return client::member_of(client::list_of(page, "records").at(0), "value");
 }
 
-void Product::set_values(Json& record, const Values& values) const {
+std::string Product::write_value(const std::string& key, const Column& column,
+                                 const std::string& text) const {
+    return disguise_ && column.is_private && !text.empty() ? disguise_(key, column, text) : text;
+}
+
+std::string Product::write_reason(const Act& act) const {
+    return write_value(act.key, {.id = "", .is_private = declared_.has_private}, act.reason);
+}
+
+/// All members can get the encrypted bytes of a file, so only its value needs a test.
+Json Product::make_scan(const std::string& key) const {
+    const auto name = write_value(key, {.id = "scan", .is_private = true}, "91234");
+    const auto secret = Json::object({{"key", name + std::string(38, 'A')},
+                                      {"name", name + ".pdf"},
+                                      {"sha256", name + std::string(59, 'a')},
+                                      {"type", "application/pdf"}});
+    return Json::object({{"@file", std::string(64, 'a')}, {"secret", secret}, {"size", 9}});
+}
+
+void Product::set_values(Json& record, const std::string& key, const Values& values) const {
     for (const auto& [id, text] : values) {
         const auto& column = declared_.column(id);
         if (text.empty() && !column.is_private)
             record.erase(column.name);
         else
-            record.set(column.name, encode_value(column.type, text));
+            record.set(column.name, encode_value(column.type, write_value(key, column, text)));
     }
 }
 

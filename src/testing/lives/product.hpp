@@ -2,6 +2,7 @@
 // Does to a real node what the users of the register do.  readings.hpp has what they see.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,10 +21,20 @@ using Refusal = std::optional<std::string>;
 /// do all records of a table that is not owned.
 std::vector<std::string> list_staff(const std::string& organisation);
 
+/// This user of `alpha` is a cashier, a trainee and an inspector, and lacks `reads_items`.
+inline constexpr const char* kPartialUser = "frank";
+/// This one may only take steps, and reads no private value.
+inline constexpr const char* kJudge = "grace";
+
+/// Returns the text that the node gets for a private value of the record with this key.  The column
+/// of a reason has no id.
+using Disguise = std::function<std::string(const std::string& key, const Column& column,
+                                           const std::string& text)>;
+
 class Product {
   public:
     /// `declared` must outlive it.  It tells the present names and types of the columns.
-    explicit Product(const Register& declared);
+    explicit Product(const Register& declared, Disguise disguise = {});
 
     /// Returns the admin, who may read all values.
     [[nodiscard]] const test_node::User& admin() const { return node_.user("founder"); }
@@ -58,9 +69,15 @@ class Product {
     Refusal submit(const Act& act, const std::string& action, base::Json arguments) const;
     [[nodiscard]] base::Json request_record(const std::string& collection,
                                             const std::string& key) const;
-    void set_values(base::Json& record, const Values& values) const;
+    void set_values(base::Json& record, const std::string& key, const Values& values) const;
+    [[nodiscard]] std::string write_value(const std::string& key, const Column& column,
+                                          const std::string& text) const;
+    [[nodiscard]] std::string write_reason(const Act& act) const;
+    [[nodiscard]] base::Json make_scan(const std::string& key) const;
+    void create_tools() const;
 
     const Register& declared_;
+    Disguise disguise_;
     test_node::TestNode node_;
 };
 

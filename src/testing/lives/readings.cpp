@@ -10,6 +10,7 @@
 #include "client/changes/change_log.hpp"
 #include "client/client.hpp"
 #include "client/records.hpp"
+#include "contract/formats.hpp"
 #include "os/whole_file.hpp"
 #include "registers/period.hpp"
 #include "sheets/sheet.hpp"
@@ -101,9 +102,10 @@ Table decode_report(const Product& product, Table table, const Json& report) {
 
 Table read_list(const Product& product, const Register& declared, int today) {
     Table table{"the list", today};
+    const auto day = contract::parse_date(write_day(today));
     auto reader = open_items(product);
-    reader.read({.with_sign_offs = true}, [&](const client::ListedRecord& record) {
-        auto& row = table.rows[record.key] = decode_row(record.value);
+    reader.read({.today = day, .with_sign_offs = true}, [&](const client::ListedRecord& record) {
+        auto& row = table.rows[record.key] = decode_row(record.join_derived());
         for (const auto& [name, shown] : loose::members_or_none(record.sign_offs))
             row.sign_offs[name] = {client::text_of(shown, "name"),
                                    loose::list_texts(shown, "uncovered")};
@@ -111,7 +113,8 @@ Table read_list(const Product& product, const Register& declared, int today) {
     std::string numbers;
     for (const auto& column : declared.list_columns())
         if (column.is_number()) numbers += (numbers.empty() ? "&of=" : ",") + column.name;
-    const auto totals = reader.read_totals({}, numbers);
+    if (declared.has_derived) numbers += ",third";
+    const auto totals = reader.read_totals({.today = day}, numbers);
     for (const auto& [name, total] : loose::members_or_none(totals, "members"))
         table.totals[name] = {decode_value(client::member_of(total, "sum")),
                               client::number_of(total, "lacking") > 0 ||
@@ -119,8 +122,8 @@ Table read_list(const Product& product, const Register& declared, int today) {
     return table;
 }
 
-Table read_export(const Product& product, int day, bool is_earlier) {
-    const auto& node = product.admin().node;
+Table read_export(const Product& product, int day, bool is_earlier, const std::string& user) {
+    const auto& node = product.node().user(user).node;
     tables::ExportSelection selection;
     selection.collection = "items";
     if (is_earlier) selection.at = client::request_as_of(node, "items", write_day(day), {});

@@ -67,7 +67,8 @@ struct Statement {
 };
 
 Table read_list(const Product& product, const Register& declared, int today);
-Table read_export(const Product& product, int day, bool is_earlier);
+Table read_export(const Product& product, int day, bool is_earlier,
+                  const std::string& user = "founder");
 /// Returns those of all keys that the model knows.
 std::map<std::string, History> read_histories(const Product& product, const Model& model);
 /// Throws if the statement does not verify.

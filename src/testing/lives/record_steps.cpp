@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/json.hpp"
@@ -56,7 +57,7 @@ Values draw_changes(const Step& step, const Version& record, bool may_clear) {
     const auto& model = step.world.model;
     Values changes;
     for (const auto& column : model.declared.list_columns()) {
-        if (column.is_computed() || column.type == Type::organisation) continue;
+        if (column.is_computed() || column.has_steps || column.type == Type::organisation) continue;
         const auto dice = step.dice.about(column.id);
         const auto old = record.cell(column.id).show();
         const bool is_valid =
@@ -79,18 +80,18 @@ void tell(const Step& step, const Act& act, const std::string& deed, const Value
     step.world.story.push_back(line);
 }
 
-bool add_record(const Step& step, bool is_import) {
-    auto& [model, story, product] = step.world;
-    const bool is_of_beta = model.declared.is_owned && step.dice.chance("beta", 30);
-    const std::string organisation = is_of_beta ? "beta" : "alpha";
-    auto record =
-        model.find(model.declared.is_numbered ? model.find_next_number(organisation)
-                                              : fmt::format("R{}", step.dice.between("key", 1, 4)));
+Version find_new_record(const Model& model, const std::string& organisation, int number) {
+    auto record = model.find(model.declared.is_numbered ? model.find_next_number(organisation)
+                                                        : fmt::format("R{}", number));
     if (record.owner.empty()) record.owner = organisation;
-    if (record.exists || model.list_records(model.today).size() >= kRecordsMax) return false;
-    if (is_import && record.owner != "alpha") return false;
-    Values values;
+    return record;
+}
+
+/// Draws the values that are not given.
+void create_record(const Step& step, const Version& record, bool is_import, Values values = {}) {
+    auto& [model, story, product] = step.world;
     for (const auto& column : model.declared.list_columns()) {
+        if (values.contains(column.id)) continue;
         const bool is_needed = (column.is_required && column.default_value.empty()) ||
                                !model.passes_check(column, column.default_value);
         if (column.type == Type::organisation)
@@ -104,6 +105,16 @@ bool add_record(const Step& step, bool is_import) {
     check_answer(step.world, "a new record", Expected::accepted,
                  is_import ? product.import_row(act, values) : product.create(act, values));
     model.write(act, values);
+}
+
+bool add_record(const Step& step, bool is_import) {
+    const auto& model = step.world.model;
+    const bool is_of_beta = model.declared.is_owned && step.dice.chance("beta", 30);
+    const auto record =
+        find_new_record(model, is_of_beta ? "beta" : "alpha", step.dice.between("key", 1, 4));
+    if (record.exists || model.list_records(model.today).size() >= kRecordsMax) return false;
+    if (is_import && record.owner != "alpha") return false;
+    create_record(step, record, is_import);
     return true;
 }
 
@@ -176,6 +187,50 @@ bool run_repeat(const Step& step) {
     check_answer(step.world, "a repeated value", Expected::accepted, product.update(act, values));
     model.write(act, {});
     return true;
+}
+
+bool change_as(const Step& step, const Act& act, const Values& changes) {
+    auto& [model, story, product] = step.world;
+    tell(step, act, "changes", changes);
+    if (!check_answer(step.world, "a change under a partial right",
+                      expect_partial_change(model, act, changes), product.update(act, changes)))
+        return false;
+    model.write(act, changes);
+    return true;
+}
+
+std::optional<Version> draw_own_record(const Step& step) {
+    return draw_record(step, [](const Version& one) { return one.exists && one.owner == "alpha"; });
+}
+
+bool run_pay(const Step& step) {
+    const auto& declared = step.world.model.declared;
+    const auto record = draw_own_record(step);
+    if (!record || std::ranges::none_of(declared.columns, &Column::is_for_cashier)) return false;
+    auto act = draw_act_with_reason(step, *record);
+    act.user = kPartialUser;
+    auto changes = draw_changes(step, *record, true);
+    if (!step.dice.chance("oversteps", 30))
+        std::erase_if(changes,
+                      [&](const auto& one) { return !declared.column(one.first).is_for_cashier; });
+    changes["paid"] = step.world.model.make_unique_number() + ".50";
+    return change_as(step, act, changes);
+}
+
+bool run_take_step(const Step& step) {
+    auto& model = step.world.model;
+    const auto record = draw_own_record(step);
+    if (!record || std::ranges::none_of(model.declared.columns, &Column::has_steps)) return false;
+    auto act = draw_act_with_reason(step, *record);
+    if (step.dice.chance("is judge", 80)) act.user = kJudge;
+    if (step.dice.chance("explains", 50)) act.reason = model.make_unique_number();
+    auto stages = model.declared.column("stage").choices;
+    std::erase(stages, record->cell("stage").text);
+    auto changes = step.dice.chance("oversteps", 15) ? draw_changes(step, *record, true) : Values{};
+    changes["stage"] = step.dice.pick("stage", stages);
+    if (step.dice.chance("is declared", 70))
+        changes["stage"] = record->cell("stage").text == "granted" ? "suspended" : "granted";
+    return change_as(step, act, changes);
 }
 
 bool run_delete(const Step& step) {
@@ -343,6 +398,8 @@ std::vector<StepKind> list_record_steps() {
             {"update", 10, run_update},
             {"import", 4, run_import},
             {"repeat values", 4, run_repeat},
+            {"pay", 10, run_pay},
+            {"take a step", 10, run_take_step},
             {"delete", 2, run_delete},
             {"give a blank reason", 1, run_blank_reason},
             {"sign", 16, run_sign},
@@ -363,6 +420,25 @@ Act draw_act_with_reason(const Step& step, const Version& record) {
     if (step.world.model.declared.needs_reasons || step.dice.chance("reason", 30))
         act.reason = step.world.model.make_unique_number();
     return act;
+}
+
+void add_district_records(const Step& step) {
+    auto& model = step.world.model;
+    int number = 4;
+    // The second record enters the district of the inspector, and the third leaves it.
+    for (const auto& [first, last] : {std::pair{"passed", "passed"},
+                                      {"failed", "passed"},
+                                      {"passed", "absent"},
+                                      {"failed", "failed"}}) {
+        const auto record = find_new_record(model, "alpha", ++number);
+        const Step own{step.world, step.dice.about(record.key), step.number};
+        Values values{{"district", first}};
+        if (model.declared.has_tools) values["tool"] = number % 2 == 0 ? "T1" : "T2";
+        create_record(own, record, false, values);
+        auto act = draw_act(own, record);
+        act.reason = model.make_unique_number();
+        change_as(own, act, {{"district", last}, {"person", model.make_unique_number()}});
+    }
 }
 
 void correct_and_delete_all(const Step& step) {

@@ -25,8 +25,37 @@ void add_pinned_columns(Register& drawn) {
     if (drawn.has_tools) add({.id = "tool", .type = Type::reference, .is_required = true});
     if (drawn.readers == Readers::owner_and_buyer)
         add({.id = "buyer", .type = Type::organisation, .is_required = true});
+    if (drawn.has_derived)
+        add({.id = "price", .type = Type::decimal, .is_private = drawn.has_private});
     if (drawn.has_move)
         for (const char* id : {"phone", "spare"}) add({.id = id, .is_private = true});
+}
+
+void add_cashier_columns(Register& drawn) {
+    drawn.columns.push_back({.id = "receipt", .is_pinned = true, .is_for_cashier = true});
+    drawn.columns.push_back({.id = "paid",
+                             .type = Type::decimal,
+                             .is_private = drawn.has_private,
+                             .is_pinned = true,
+                             .is_for_cashier = true});
+}
+
+/// Without a trainee, lists leave out the rows of other districts.
+void add_read_rights(const Dice& dice, bool has_trainee, Register& drawn) {
+    drawn.has_read_rights = true;
+    drawn.columns.push_back({.id = "district",
+                             .type = Type::choice,
+                             .is_private = dice.chance("private district", 75),
+                             .is_pinned = true,
+                             .choices = {"passed", "failed", "absent"}});
+    for (auto& column : drawn.columns) {
+        if (!column.is_private) continue;
+        if (column.id == "person" || dice.about("inspector").chance(column.id, 25))
+            column.opening = Opening::inspector;
+        else if (has_trainee && dice.about("trainee").chance(column.id, 40))
+            column.opening = Opening::trainee;
+        if (column.opening != Opening::none) column.is_pinned = true;
+    }
 }
 
 }  // namespace
@@ -45,10 +74,13 @@ const Column& Register::column(const std::string& id) const {
     return *std::ranges::find(columns, id, &Column::id);
 }
 
-Register draw_register(const Dice& dice, const std::set<std::string>& omitted) {
+Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
+                       const std::set<std::string>& needed) {
     Register drawn;
     const auto has = [&](const std::string& feature, int percent) {
-        if (omitted.contains(feature) || !dice.chance(feature, percent)) return false;
+        if (omitted.contains(feature) ||
+            (!needed.contains(feature) && !dice.chance(feature, percent)))
+            return false;
         drawn.features.push_back(feature);
         return true;
     };
@@ -71,7 +103,10 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted) {
         drawn.has_certificate = has("certificate", 25);
     }
     drawn.has_tools = has("reference", drawn.has_certificate ? 80 : 20);
+    drawn.has_derived = has("derived", drawn.has_tools ? 90 : 40);
     add_pinned_columns(drawn);
+    if (drawn.has_private && has("status", 50))
+        drawn.columns.push_back({.id = "status", .type = Type::choice, .is_private = true});
     if (has("due", 50))
         drawn.columns.push_back({.id = "due", .type = Type::date, .is_checked = has("check", 50)});
     if (has("amount", 70)) {
@@ -85,6 +120,26 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted) {
     for (char letter = 'a'; letter <= 'l'; ++letter)
         if (const auto id = fmt::format("col{}", letter); has(id, percent))
             drawn.columns.push_back(draw_column(dice.about(id), id, drawn.has_private));
+    if (has("cashier", 55)) add_cashier_columns(drawn);
+    if (has("steps", 55))
+        drawn.columns.push_back({.id = "stage",
+                                 .type = Type::choice,
+                                 .is_required = true,
+                                 .is_pinned = true,
+                                 .choices = {"applied", "granted", "suspended"},
+                                 .has_steps = true});
+    if (drawn.has_private && has("read rights", 40)) {
+        add_read_rights(dice, has("trainee", 60), drawn);
+        drawn.opens_whole_rows = has("whole rows", 40);
+    }
+    drawn.has_extras = drawn.has_read_rights && has("extras", 0);
+    if (drawn.has_extras)
+        drawn.columns.push_back({.id = "visit",
+                                 .type = Type::date,
+                                 .is_private = true,
+                                 .is_required = true,
+                                 .is_pinned = true,
+                                 .opening = Opening::inspector});
     return drawn;
 }
 
@@ -110,7 +165,9 @@ std::string draw_value(const Dice& dice, const Column& column, int day) {
         case Type::string:
         case Type::text:
         case Type::integer: return std::to_string(number);
-        case Type::choice: return is_even ? "passed" : "failed";
+        case Type::choice:
+            return column.choices.at(
+                column.has_steps ? 0 : static_cast<std::size_t>(number) % column.choices.size());
         case Type::decimal: return fmt::format("{}.25", number);
         case Type::date: return write_day(day + number % 15);
         case Type::time: return write_day(number) + "T09:30:00Z";

@@ -27,6 +27,9 @@ enum class Type : std::uint8_t {
 inline constexpr int kCheckedMax = 500;
 inline constexpr int kForeverDays = 1'000'000;
 
+/// Which `read` right names a column.  That of an inspector holds where `district` is "passed".
+enum class Opening : std::uint8_t { none, trainee, inspector };
+
 /// A column as its users think of it: it stays the same when its name or its type changes.
 struct Column {
     std::string id;  // its first name
@@ -41,6 +44,12 @@ struct Column {
     int factor = 0;
     std::string name = id;
     std::vector<std::string> former_names = {};
+    bool has_view = false;  // it calls for attention, and its name is the id of the column
+    std::vector<std::string> choices = {"passed", "failed"};
+    Opening opening = Opening::none;
+    bool is_for_cashier = false;
+    bool has_steps =
+        false;  // they lead from each choice to the next, and only the last needs a reason
 
     [[nodiscard]] bool is_computed() const { return !input.empty(); }
     [[nodiscard]] bool is_number() const { return type == Type::integer || type == Type::decimal; }
@@ -68,6 +77,12 @@ struct Register {
     bool has_move = false;  // an action moves the value of `phone` to `spare`
     bool has_certificate = false;
     bool has_labels = false;
+    bool has_derived = false;  // from `price` and `result`; checks/derived.cpp has their meaning
+    bool has_read_rights = false;
+    bool opens_whole_rows = false;  // the right of the inspector names no columns
+    /// Items have a private file, and tools a private title.  The model knows neither, so only the
+    /// test of two worlds asks for them.
+    bool has_extras = false;
     /// The names of all that was drawn.  The shrinker omits one after the other.
     std::vector<std::string> features;
 
@@ -77,7 +92,9 @@ struct Register {
     [[nodiscard]] const Column& column(const std::string& id) const;
 };
 
-Register draw_register(const Dice& dice, const std::set<std::string>& omitted);
+/// It has the features in `needed` whatever the dice say.
+Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
+                       const std::set<std::string>& needed = {});
 Column draw_column(const Dice& dice, const std::string& id, bool may_be_private);
 /// Returns a value as the ledger spells it, which passes a check on this day.  A string has only
 /// digits, so that it can become a number.

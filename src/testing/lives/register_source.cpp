@@ -1,14 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "lives/register.hpp"
 
 namespace lives {
 
 namespace {
+
+constexpr const char* kDerivedOfTools =
+    "    derived earned: decimal(2) = sum(items.price by tool where result != \"failed\");\n";
+
+constexpr const char* kExtrasOfTools = R"(    maker: private string(1..40);
+    site: private string(1..40);
+    read maker by inspector if site == "North";
+)";
+
+constexpr const char* kSteps = R"(    step stage from "applied" to "granted" by judge{};
+    step stage from "granted" to "suspended" by judge with reason label "Suspend";
+    create with any stage by clerk;
+)";
 
 const char* write_privacy(Readers readers) {
     switch (readers) {
@@ -31,6 +46,30 @@ std::string write_column(const Register& declared, const Column& column) {
     return text + ";\n";
 }
 
+std::string write_partial_rights(const Register& declared) {
+    const char* reason = declared.needs_reasons ? " with reason" : "";
+    std::string text;
+    std::vector<std::string> of_cashier;
+    std::vector<std::string> of_trainee;
+    std::vector<std::string> of_inspector;
+    if (declared.has_extras) of_inspector.emplace_back("scan");
+    for (const auto& column : declared.columns) {
+        if (column.has_steps) text += fmt::format(kSteps, reason);
+        if (column.is_for_cashier) of_cashier.push_back(column.name);
+        if (column.opening == Opening::trainee) of_trainee.push_back(column.name);
+        if (column.opening == Opening::inspector) of_inspector.push_back(column.name);
+    }
+    if (!of_cashier.empty())
+        text += fmt::format("    update {} by cashier{};\n", fmt::join(of_cashier, ", "), reason);
+    if (!of_trainee.empty())
+        text += fmt::format("    read {} by trainee;\n", fmt::join(of_trainee, ", "));
+    if (declared.opens_whole_rows) of_inspector.clear();
+    if (declared.has_read_rights)
+        text += fmt::format("    read {} by inspector if district == \"passed\";\n",
+                            fmt::join(of_inspector, ", "));
+    return text;
+}
+
 std::string write_items(const Register& declared) {
     std::string text = "collection items singular item";
     if (declared.is_owned) text += ", owned";
@@ -39,6 +78,13 @@ std::string write_items(const Register& declared) {
     text += fmt::format(" {{\n    key id: {};\n",
                         declared.is_numbered ? R"(number "N{0000}")" : "string(1..20)");
     for (const auto& column : declared.columns) text += write_column(declared, column);
+    if (declared.has_extras)
+        text += fmt::format("    scan?: {}file(1 MB);\n", write_privacy(declared.readers));
+    if (declared.has_derived)
+        text += fmt::format("    derived third: decimal(2) = price / 3 + (today - {});\n",
+                            write_day(0));
+    if (declared.has_derived && declared.has_tools)
+        text += "    derived rest: decimal(2) = tool.earned - price;\n";
     text += fmt::format("    create by clerk;\n    update, delete by clerk{};\n",
                         declared.needs_reasons ? " with reason" : "");
     if (declared.declares_erase) text += "    erase by officer;\n";
@@ -46,7 +92,7 @@ std::string write_items(const Register& declared) {
         text += fmt::format("    sign {0} \"{0}\" by reviewer{1}{2};\n", sign_off.name,
                             sign_off.excludes_authors ? ", not author" : "",
                             sign_off.locks ? ", locks" : "");
-    return text + "}\n";
+    return text + write_partial_rights(declared) + "}\n";
 }
 
 }  // namespace
@@ -55,7 +101,8 @@ std::string write_type(const Column& column) {
     switch (column.type) {
         case Type::string: return "string(1..40)";
         case Type::text: return "text(1..200)";
-        case Type::choice: return R"(string("passed", "failed"))";
+        case Type::choice:
+            return fmt::format(R"(string("{}"))", fmt::join(column.choices, R"(", ")"));
         case Type::integer: return "int";
         case Type::decimal: return "decimal(2)";
         case Type::date: return "date";
@@ -76,10 +123,13 @@ std::string write_literal(Type type, const std::string& value) {
 std::string write_source(const Register& declared) {
     auto text = "contract life version 1;\n" + write_items(declared);
     if (declared.has_tools)
-        text += "collection tools {\n"
-                "    key id: string(1..20);\n"
-                "    serial: string(1..40);\n"
-                "    create, update by clerk;\n}\n";
+        text += fmt::format("collection tools{} {{\n"
+                            "    key id: string(1..20);\n"
+                            "    serial: string(1..40);\n"
+                            "{}{}    create, update by clerk;\n}}\n",
+                            declared.has_extras ? R"( title "{maker}")" : "",
+                            declared.has_derived ? kDerivedOfTools : "",
+                            declared.has_extras ? kExtrasOfTools : "");
     if (declared.is_owned)
         text += fmt::format(
             "action hand_over(id: ref items, to: organisation) by clerk gas 650_000 {{\n"

@@ -29,6 +29,10 @@ std::vector<StepKind> list_design_steps();
 
 /// Returns an act of someone who may change the record.  It has a reason if it needs one.
 Act draw_act_with_reason(const Step& step, const Version& record);
+/// Adds records in both districts, and corrects some, whatever the life has left.
+void add_district_records(const Step& step);
+/// Renames the column `visit`, and adds a view of the visits that are still to come.
+void rename_and_watch_visits(const Step& step);
 /// Ends a life by showing that no record is stuck.
 void correct_and_delete_all(const Step& step);
 

@@ -2,16 +2,22 @@
 #include "test_node/local_api.hpp"
 
 #include <gtest/gtest.h>
+#include <sys/socket.h>
 
+#include <array>
 #include <chrono>
 #include <functional>
 #include <future>
 #include <mutex>
 #include <stdexcept>
+#include <thread>
 #include <utility>
 
 #include "api/records/transaction_wait.hpp"
+#include "http/detached_connection.hpp"
 #include "http/http_server.hpp"
+#include "http/http_tls.hpp"
+#include "os/file.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
 #include "tests/keys/test_keys.hpp"
@@ -30,10 +36,24 @@ http::Respond respond_to(std::promise<http::Reply> promise) {
     };
 }
 
+api::Response read_stream(const http::Reply& reply) {
+    constexpr std::size_t kPieceBytes = 64 << 10;
+    std::array<int, 2> ends{};
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
+        os::throw_errno("Cannot create a pair of sockets");
+    const os::File own_end{ends[0]};
+    reply.take_over()(std::make_unique<http::DetachedConnection>(ends[1], nullptr));
+    auto response = *reply;
+    while (os::read_some(own_end, kPieceBytes, response.body))
+        if (response.type == "text/event-stream" && response.body.contains("\n\n")) break;
+    return response;
+}
+
 }  // namespace
 
 LocalApi::LocalApi(const std::string& home, const chain::Chain& first_blocks, jose::Signer& key)
-    : host_{first_blocks, key, std::bind_front(&LocalApi::publish, this)} {
+    : acceptances_{std::make_shared<node::AcceptanceFile>(home, log_)},
+      host_{first_blocks, key, std::bind_front(&LocalApi::publish, this)} {
     auto info = std::make_shared<api::NodeInfo>();
     info->alone = true;
     info->started = host_.now();
@@ -59,12 +79,26 @@ LocalApi::~LocalApi() {
 }
 
 void LocalApi::publish(std::shared_ptr<const engine::View> next) {
+    next = node::add_acceptances(*next, acceptances_);
     if (lists_) lists_->follow(next);
     view_.set(std::move(next));
     if (dispatcher_) dispatcher_->update_waits();
 }
 
-api::Response LocalApi::answer(api::Request request) {
+/// A client would wait for the read model on the clock of the test.  The load of the machine would
+/// then change the times and the heights of blocks.
+api::Response LocalApi::answer(const api::Request& request) {
+    constexpr int kAttemptsMax = 60;
+    for (int attempt = 1;; ++attempt) {
+        auto response = answer_once(request);
+        if (response.status != 503 || !response.body.contains("read model") ||
+            attempt == kAttemptsMax)
+            return response;
+        std::this_thread::sleep_for(kWaitStep);
+    }
+}
+
+api::Response LocalApi::answer_once(api::Request request) {
     const auto wait = api::parse_wait(request).value_or(std::nullopt);
     const auto deadline = host_.steady_now() + std::chrono::seconds{wait ? wait->seconds : 0};
     const auto sleep_until = [&](const auto& is_over) {
@@ -83,8 +117,9 @@ api::Response LocalApi::answer(api::Request request) {
         sleep_until(
             [&] { return future.wait_for(std::chrono::seconds{0}) == std::future_status::ready; });
     auto reply = future.get();
-    if (reply.take_over() || reply.streamed().read_next)
-        throw std::logic_error{"The node of a unit test cannot stream a response."};
+    if (reply.take_over()) return read_stream(reply);
+    if (reply.streamed().read_next)
+        throw std::logic_error{"The node of a unit test cannot send a file."};
     reply.finish();
     return *reply;
 }

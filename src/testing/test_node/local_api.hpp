@@ -8,6 +8,7 @@
 #include "base/latest.hpp"
 #include "chain/chain.hpp"
 #include "log/logger.hpp"
+#include "node/serving/acceptance_file.hpp"
 #include "node/serving/dispatcher.hpp"
 #include "node/serving/metrics.hpp"
 #include "read_model/read_model.hpp"
@@ -26,20 +27,22 @@ class LocalApi {
     LocalApi(const std::string& home, const chain::Chain& first_blocks, jose::Signer& key);
     ~LocalApi();
 
-    /// Advances the clock while the request waits.  Throws std::logic_error for a streamed
-    /// response.
-    api::Response answer(api::Request request);
+    /// Advances the clock while the request waits.  A streamed response is returned whole, but a
+    /// stream of events ends after the first one.
+    api::Response answer(const api::Request& request);
     [[nodiscard]] client::Clock& clock() { return host_; }
     [[nodiscard]] std::shared_ptr<const engine::View> view() const { return view_.get(); }
 
   private:
     void publish(std::shared_ptr<const engine::View> next);
+    api::Response answer_once(api::Request request);
     void dispatch(api::Request request, const http::Respond& respond);
 
     logging::Logger log_{logging::Logger::Style::silent};
     node::ServiceManager manager_;
     node::Heartbeat heartbeat_{manager_};
     node::Metrics metrics_;
+    std::shared_ptr<node::AcceptanceFile> acceptances_;
     base::Latest<engine::View> view_;
     base::Latest<api::NodeInfo> info_;
     // These two need the first view of the host.

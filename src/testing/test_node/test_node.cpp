@@ -76,11 +76,10 @@ class LossyTransport final : public client::Transport {
         if (!body.bearer.empty()) request.authorization = "Bearer " + std::string{body.bearer};
         const auto planned =
             std::ranges::find(losses_, request.route.endpoint, &PlannedLoss::first);
-        if (planned == losses_.end())
-            return node::to_client_reply(server_.answer(std::move(request)));
+        if (planned == losses_.end()) return node::to_client_reply(server_.answer(request));
         if (planned->second == Loss::answer) {
             // The test means the request that follows the login.
-            if (auto response = server_.answer(std::move(request)); response.status == 401)
+            if (auto response = server_.answer(request); response.status == 401)
                 return node::to_client_reply(std::move(response));
         }
         losses_.erase(planned);

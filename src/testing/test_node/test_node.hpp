@@ -22,8 +22,8 @@ enum class Loss : std::uint8_t { request, answer };
 ///     node.user("carol").node.get("/v1/records/people");
 ///
 /// The engine, the logins, the handlers, the read model and the private store are the real ones.
-/// There are no sockets, peers, restarts, attached files or streamed responses.  Salts and ids are
-/// random.  Only one thread may use it.
+/// There are no ports, peers, restarts or bytes of attached files.  Salts and ids are random.
+/// Only one thread may use it.
 class TestNode {
   public:
     /// Throws client::RefusedError if the source cannot be registered.

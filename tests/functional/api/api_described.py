@@ -81,6 +81,7 @@ node.get("/v1/state/wallets")
 (node.home / "ping.jot").write_text('contract ping version 1; action ping() { emit("Ping", {}); }')
 node.cli("contract", "register", node.home / "ping.jot")
 node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "reads_students")
+assert post("/v1/rights/acceptances", {"contract": "ping", "version": 1, "accepted": True}, node.api_key())["by"]
 register_papers(node)
 scan = upload(node, b"a scan")
 attach(node, "first", scans=[scan])
@@ -91,6 +92,15 @@ fetch_torrent(f"{node.api}/v1/files/{scan['@file']}/torrent")
 assert post("/v1/keys", {"texts": ["s001"]})["keys"][0]["key"] == "S001"
 value = {"key": "S001", "digest": "x", "height": 3}
 assert post("/v1/disclosures", {"collection": "students", "values": [value]}, node.api_key())["items"]
+for listed in ("records/students", "private/students", "totals/students", "totals/students/private", "keys/students",
+               "keys/students/private"):
+    assert call(node, f"/v1/{listed}", node.api_key(), {"query": "key=S001"})[0] == 200, listed
+assert call(node, "/v1/reads", node.api_key())[1]["reads"]
+reader = alice.log_in(node)
+post("/v1/own-views", {"id": "a", "collection": "students", "name": "Named", "base": "", "query": "",
+                       "filters": [{"member": "name", "op": "empty", "values": [False]}]}, reader)
+assert call(node, "/v1/own-views", reader)[1]["views"]
+assert not post("/v1/own-views/remove", {"id": "a"}, reader)["views"]
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "script": "main.js", "action": "add_course", "document": "OPERATIONS.md", "request": "x",

@@ -15,8 +15,8 @@ register_all(node, alice)
 corrections = []
 
 
-def correct_before_the_second_page(path, _, forward):
-    if "after=" in path and corrections:
+def correct_before_the_second_page(path, body, forward):
+    if "after=" in f"{path} {body}" and corrections:  # JavaScript posts its query.
         correct(node, alice, corrections.pop())
     return forward()
 

@@ -79,7 +79,8 @@ write_blocks(miner, chain).start("--vote-without-history", "--peer", f"127.0.0.1
 for node in miner, reader:
     check_stopped(node)
 
-upgrade(miner, "--peer", f"127.0.0.1:{reader.port}")
+# The miner can reach the last block before its first vote, and then still has no history.
+upgrade(miner, "--vote-without-history", "--peer", f"127.0.0.1:{reader.port}")
 assert "final after" in miner.cli("submit", "--final", ACTION)
 assert miner.get("/v1/network")["protocol_version"] == 4
 wait_for("the reader to hear of the new blocks", lambda: reader.status()["best_peer_height"] > LAST or

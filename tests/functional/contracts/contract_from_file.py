@@ -26,7 +26,7 @@ def propose(*options: str, answer: str = "", code: int = 0, file: pathlib.Path =
 
 assert "--date-order dmy: 03/04/2027 = 2027-04-03" in propose("--yes", code=2)
 ANSWERS = ("--date-order", "dmy", *SHEETS)
-for given, message in [((*ANSWERS, "--sheet", "Read me"),
+for given, message in [((*ANSWERS, "--sheet", "Read me", "--protocol-version", "2"),
                         "it has no key. The column note is not the key, because row 3 repeats row 2."),
                        ((*ANSWERS, "--type", "fee=decimal(1)"), "fee needs 2 to 9 decimals."),
                        ((*ANSWERS, "--sheet", "Other"), "has no sheet Other"),
@@ -34,6 +34,7 @@ for given, message in [((*ANSWERS, "--sheet", "Read me"),
                        ((*ANSWERS, "--public", "Owner"), "Several columns are called Owner"),
                        ((*ANSWERS, "--type", "maker=int"), "can be one of: string, text."),
                        ((*ANSWERS, "--key", "id", "--private", "id"), "id cannot be private"),
+                       ((*ANSWERS, "--writer", "tools"), "needs COLLECTION=ROLE"),
                        ((*ANSWERS, "--locks"), "need --sign MEANING"),
                        (ANSWERS, "In a script, pass --yes.")]:
     assert message in propose(*given, code=2), given
@@ -53,22 +54,42 @@ for expected in ("the collection rooms.", "rent: private decimal(3);", "the cell
                  "The column id is not the key, because row 3 has no valid value."):
     assert expected in shown, shown
 CSV.write_text("Guest,Came\nAnn,2027-03-01 13:45\nAnn,2027-03-01 13:45\n")
-assert "Pass --protocol-version 3 for a running number" in propose("--yes", file=CSV, code=2)
-shown = propose("visits", "--protocol-version", "3", "--yes", file=CSV)
+assert "Pass --protocol-version 3 for a running number" in propose("--protocol-version", "2", file=CSV, code=2)
+shown = propose("visits", "--yes", file=CSV)
 assert "PUBLIC  key no: number" in shown and "came: private time;" in shown, shown
+DESK = write_xlsx(FOLDER / "desk.xlsx", {"Rooms": ["Id;Floor", "R1;2"], "Calls": ["Who;Why", "Ann;Key", "Ann;Key"]})
+shown = propose("--public", "Why", "--writer", "calls=porter", "--yes", file=DESK)
+assert "--give clerk,porter," in shown and "delete by porter;" in (FOLDER / "desk.jot").read_text(), shown
+assert "the collection calls." in shown and "needs protocol version 3" in shown, shown
 CSV.write_text("ID,Name,\n1,Hall,x\n2,Shed,x\n")
 assert "Every row of rooms is faulty, so nothing was written. Row 2: " in propose("--yes", file=CSV, code=2)
 CSV.write_text("".join(",".join(f"{row}{column}" for column in range(66)) + "\n" for row in "ab"))
 assert "64 can be private" in propose("--yes", file=CSV, code=1)
 
 node = create_network("tools", 1, template="none")[0].start("--alone", "--log-level", "trace")
-register, roles, *imports = [shlex.split(line)[1:] for line in printed.splitlines() if line.startswith("  jotchain ")]
-node.cli(*register[:-1], FOLDER / register[-1])
-node.cli(*("founder" if word == "WALLET" else word for word in roles))
-assert ["--map" in command for command in imports] == [False, True], imports
-for command in imports:
-    node.cli(*command, "--yes")
+
+
+def follow(output: str) -> list[list[str]]:
+    """Runs the commands that a proposal has printed, and returns those that import."""
+    register, roles, *imports = [shlex.split(one)[1:] for one in output.splitlines() if one.startswith("  jotchain ")]
+    node.cli(*register[:-1], FOLDER / register[-1])
+    node.cli(*("founder" if word == "WALLET" else word for word in roles))
+    for command in imports:
+        node.cli(*command, "--yes")
+    return imports
+
+
+assert ["--map" in command for command in follow(printed)] == [False, True]
 assert node.get("/v1/state/tools/T1")["maker"] == "Kern" and node.get("/v1/state/loans/L2")["tool"] == "T2"
+
+CASES = write_xlsx(FOLDER / "cases.xlsx", {"Cases": ["Id;State;Officer", "C1;open;Berg"]},
+                   {"Cases!B2:B9": "open,closed", "Cases!C2:C9": "Lee,Berg"})
+shown = propose("scripted", "--protocol-version", "3", answer="y\n", file=CASES)
+assert "pass --drop-downs" in shown and "closed" not in (FOLDER / "scripted.jot").read_text(), shown
+shown = propose("--protocol-version", "3", "--drop-downs", answer="y\n", file=CASES)
+assert "cases.state: open, closed" in shown and "Berg" not in (FOLDER / "cases.jot").read_text(), shown
+follow(shown)
+assert node.get("/v1/state/cases/C1")["officer"] == "2"
 
 key = node.api_key()
 choices = {"title": WORKBOOK.stem, "history": False, "sheets": [

@@ -54,6 +54,17 @@ assert fails(ApiError, give_himself, "assessor").code == "needs_approval"
 assert node.get("/v1/organisations/alpha")["roles"] == ["clerk"] and node.get("/v1/network")["contract_notices"] == []
 node.cli("contract", "verify", "lab")
 
+# The same holds for the role of a `read` right, which one admin could give until then.
+give_himself("trainee")
+(FOLDER / "desk.jot").write_text("""contract desk version 1;
+collection cases { key id: int; name: private string; create, update by clerk; read name by trainee, intern; }""")
+proposal = node.cli("contract", "register", FOLDER / "desk.jot")
+assert f"also those that exist already. These wallets have it already: carol ({carol.id})." in proposal, proposal
+assert "trainee or intern may read name" in proposal and "all organisations" not in proposal, proposal
+approve()
+assert fails(ApiError, give_himself, "intern").code == "needs_approval"
+node.cli("contract", "verify", "desk")
+
 # Protocol version 2 needs a guard.  That needs an organisation, so it comes with the first one.
 old = Node("old").create_network("old", "--protocol-version", 2, founder="founder", template="none").start("--alone")
 old.cli("contract", "register", FOLDER / "lab.jot")

@@ -68,14 +68,20 @@ class GridPage(Explorer):
         self.enter_grid()
         if row == NEW_ROW:
             self.press("Ctrl+End")
+        self.move_to(f"the cell {column!r} of {row!r}", find_cell(row, column))
 
+    def go_to_heading(self, column: str) -> None:
+        self.enter_grid()
+        self.move_to(column, f"[...document.querySelectorAll('th')].find((e) => e.ariaLabel === {json.dumps(column)})")
+
+    def move_to(self, what: str, cell: str) -> None:
         def approach() -> bool:
-            target, (line, at) = self.run(f"{POSITION}({find_cell(row, column)})"), self.position()
+            target, (line, at) = self.run(f"{POSITION}({cell})"), self.position()
             if target:
                 self.press(*["ArrowDown" if target[0] > line else "ArrowUp"] * abs(target[0] - line))
                 self.press(*["ArrowRight" if target[1] > at else "ArrowLeft"] * abs(target[1] - at))
-            return self.run(f"document.activeElement === {find_cell(row, column)}")
-        self.wait_until(f"the cell {column!r} of {row!r}", approach)
+            return self.run(f"document.activeElement === {cell}")
+        self.wait_until(what, approach)
 
     def enter(self, text: str) -> None:
         """Replaces the value of the active cell, and leaves its field open.  A reference waits for its matches."""

@@ -1,9 +1,10 @@
-"""Uses *New register* and *Change the register* as an admin does, in English or in German.
+"""Uses *New register*, *Change the register* and the menus of columns as an admin does, in English or in German.
 
-The functions need only `click`, `fill` and `see` of the page, so a `KeyboardPage` does the same without a mouse."""
+A `KeyboardPage` does the same without a mouse."""
 import pathlib
 from collections.abc import Mapping, Sequence
 
+from browser.keyboard import KeyboardPage
 from browser.office import Page
 
 GERMAN = {
@@ -17,6 +18,8 @@ GERMAN = {
     "Propose the change": "Änderung vorschlagen",
     "The register is changed.": "Das Register ist geändert.",
     "Change the type": "Typ ändern",
+    "Options": "Optionen",
+    "Close": "Schließen",
     "New type": "Neuer Typ",
     "Choices": "Auswahl, ein Wert",
     "New value": "Neuer Wert",
@@ -50,9 +53,25 @@ def apply_changes(page: Page) -> None:
     page.see(say(page, "The register is changed."))
 
 
+def choose_in_heading(page: Page, column: str, item: str) -> None:
+    """Chooses an item in the menu of a column."""
+    if isinstance(page, KeyboardPage):
+        page.go_to_heading(column)
+        page.press("Alt+ArrowDown")
+    else:
+        page.click(f"{say(page, 'Options')}: {column}")
+    page.see(item, ":popover-open")
+    page.click(item)
+
+
+def apply_in_dialog(page: Page) -> None:
+    page.click(say(page, "Apply the change"))
+    page.wait("the end of the dialog", "!document.querySelector('dialog')")
+
+
 def choose_type(page: Page, column: str, new_type: str, choices: Sequence[str] = ()) -> None:
-    """Begins on the page *Change the register*.  Without `choices`, a choice gets the most frequent values."""
-    page.click(f"{say(page, 'Change the type')}: {column}")
+    """Begins on the table.  Without `choices`, a choice gets the most frequent values."""
+    choose_in_heading(page, column, say(page, "Change the type"))
     page.fill(say(page, "New type"), new_type)
     if choices:
         page.fill(say(page, "Choices"), "\n".join(choices))
@@ -70,3 +89,4 @@ def confirm_type(page: Page, *, needs_approval: bool = False) -> None:
     page.click(say(page, "Propose the change" if needs_approval else "Change the type"))
     if not needs_approval:
         page.see(say(page, "The type is changed."))
+        page.click(say(page, "Close"))

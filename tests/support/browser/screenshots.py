@@ -66,7 +66,7 @@ details = {"student": f"students/{student}", "course": f"courses/{course}", "gra
            "record": f"records/nfts/{token['key']}", "function": "functions/register_student",
            "approval": f"approvals/{change}", "block": f"network/block/{token['height']}",
            "certificate": page.issue_certificate(student)[1:]}
-page.see("All changes are final", ".me")
+page.see("All changes are saved", ".me")
 page.expect(".toast p", [])
 for name, address in details.items():
     take(address, name)

@@ -56,11 +56,11 @@ def restore_with_sheet(node, backup):
     return restored
 
 
-def wait_until_readable(node):
+def wait_until_readable(node, collection="members"):
     def is_readable():
         status = node.status()
         private = status.get("private", {})
-        return (private.get("is_current") and "members" in private["reads"]
+        return (private.get("is_current") and collection in private["reads"]
                 and status.get("read_model", {}).get("height") == status["height"])
     wait_for("the private values", is_readable)
     return node

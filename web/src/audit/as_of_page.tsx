@@ -10,6 +10,7 @@ import {MemberFacts} from "../records/member_facts";
 import {Printout, readPrintedRows} from "../records/printout";
 import {ExportButtons, PrintButton} from "../records/record_table";
 import {SignOffs} from "../records/sign_offs";
+import {withDerived} from "../registers/derived";
 import {type Member, listMembers} from "../registers/members";
 import {makeTitle, showKey} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
@@ -24,8 +25,8 @@ import {formatNumber, labelOf} from "../texts/format";
 import {isExistingDay} from "../texts/locale_spelling";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
 import {Table} from "../ui/table";
+import {HiddenNote} from "../widgets/hidden_note";
 import {Loaded} from "../widgets/loaded";
-import {HiddenNote} from "../widgets/values";
 
 const PAGE_SIZE = 50;
 
@@ -76,7 +77,7 @@ function EarlierList({found}: {found: Found}): VNode {
   const query = useQuery(
     [],
     async (signal) => {
-      const {rows, hasMore} = await readFirstRows(collection, count, {at, signal});
+      const {rows, hasMore} = await readFirstRows(collection, count, {at, today: day, signal});
       return {rows: await addTitles(members, rows, signal, at), hasMore};
     },
     [count],
@@ -85,7 +86,7 @@ function EarlierList({found}: {found: Found}): VNode {
     linkOf: (id) => linkToDay(day, {collection, id}),
   });
   async function printAll(): Promise<void> {
-    const rows = await readPrintedRows(collection, {at});
+    const rows = await readPrintedRows(collection, {at, today: day});
     const titled = await addTitles(members, rows, new AbortController().signal, at);
     setPrintout(<Printout rows={titled} columns={columns} />);
   }
@@ -106,9 +107,12 @@ function EarlierList({found}: {found: Found}): VNode {
                 <div class="exports">
                   <ExportButtons
                     run={async (format) =>
-                      (await import("../records/export")).exportRecords(collection, {at}, format, {
-                        file,
-                      })
+                      (await import("../records/export")).exportRecords(
+                        collection,
+                        {at, today: day},
+                        format,
+                        {file},
+                      )
                     }
                   />
                   <PrintButton run={printAll} />
@@ -133,7 +137,7 @@ function EarlierList({found}: {found: Found}): VNode {
 function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
   const {collection, at, members} = found;
   const query = useQuery([], async (signal) => {
-    const row = await readRecord(collection, id, {at, signal});
+    const row = await readRecord(collection, id, {at, today: found.day, signal});
     return row && (await addTitles(members, [row], signal, at))[0];
   });
   return (
@@ -146,7 +150,7 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
               <Empty icon="table" title={t.audit.noRecord} />
             </>
           );
-        const {value, titles, sign_offs: signatures, emptied} = row;
+        const {value, titles, sign_offs: signatures, emptied, derived} = row;
         const record = {
           collection,
           key: id,
@@ -157,7 +161,9 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
           <>
             <Head found={found} title={record.title} />
             <section>
-              <MemberFacts {...{collection, members, value, titles, signatures, emptied}} />
+              <MemberFacts
+                {...{collection, members, value, titles, signatures, emptied, derived}}
+              />
             </section>
             <SignOffs {...{record, members, value, titles, signatures}} offers={[]} />
           </>
@@ -183,7 +189,7 @@ function EarlierDay({day, collection, id}: Subject): VNode {
         at: height,
         time: as_of!.time,
         offset: as_of!.utc_offset,
-        members: listMembers(collection, listed),
+        members: withDerived(collection, listMembers(collection, listed)),
       };
     },
     [utc_offset],

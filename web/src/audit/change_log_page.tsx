@@ -4,7 +4,8 @@ import type {ChangeLogOptions, LoggedChange, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {Reasons, nameActions} from "../records/authorship";
-import {nameZone} from "../records/days";
+import {labelColumns} from "../records/column_labels";
+import {nameZone, toZone} from "../records/days";
 import {DifferenceInWords} from "../records/differences";
 import {type ExportFormat, downloadExport} from "../records/export";
 import {PRINTED_ROWS_MAX, Printout} from "../records/printout";
@@ -29,12 +30,10 @@ import {
   RIGHTS,
   isOfProtocol,
   kindOf,
-  labelErased,
   listDifferences,
   nameSubject,
   readLog,
   readLogTitles,
-  toZone,
 } from "./logged_changes";
 
 const PAGE_SIZE = 50;
@@ -82,7 +81,7 @@ function Differences({change, log}: CellProps): VNode {
     created: t.records.added,
     deleted: t.records.deletedRecord,
     changed: differences.length === 0 && t.records.savedAgain,
-    erased: t.audit.erasedEarlier(formatList(labelErased(change))),
+    erased: t.audit.erasedEarlier(formatList(labelColumns(change.collection, change.erased))),
   }[kind];
   return (
     <ul>

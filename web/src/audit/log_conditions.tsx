@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The fields that select the changes of the log.
+// The fields that select the entries of the change log and of the log of reads.
 import type {ChangeLogOptions} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
@@ -18,23 +18,27 @@ type Choice = [value: string, label: string];
 
 const DAYS = ["from", "until"] as const;
 const SELECTS = ["what", "person", "organisation", "action"] as const;
-type Texts = Record<(typeof DAYS)[number] | (typeof SELECTS)[number], string>;
+type Select = (typeof SELECTS)[number];
+type Texts = Record<(typeof DAYS)[number] | Select, string>;
 
 const sortChoices = (choices: Choice[]): Choice[] =>
   choices.toSorted(([, a], [, b]) => compareTexts(a, b));
 
 /** `what` has the names of collections, with spaces between them. */
-function listChoices({what}: Texts): Record<(typeof SELECTS)[number], Choice[]> {
+function listChoices({what}: Texts, hasProtocol: boolean): Record<Select, Choice[]> {
   const wallets = [...members.value.values()];
   const isTwice = (name: string): boolean => wallets.filter((one) => one.name === name).length > 1;
   const lists = new Set([...collections.value, ...listDescriptions().map(({name}) => name)]);
+  const protocol: Choice[] = [
+    [RIGHTS.join(" "), t.audit.rights],
+    [CONTRACTS.join(" "), t.audit.contracts],
+  ];
   return {
     what: [
       ...sortChoices(
         [...lists].filter((name) => !isHiddenCollection(name)).map((name) => [name, labelOf(name)]),
       ),
-      [RIGHTS.join(" "), t.audit.rights],
-      [CONTRACTS.join(" "), t.audit.contracts],
+      ...(hasProtocol ? protocol : []),
     ],
     person: sortChoices(
       wallets.map(({id, name}) => [id, isTwice(name) ? `${name} (${id.slice(0, 8)})` : name]),
@@ -48,8 +52,14 @@ function listChoices({what}: Texts): Record<(typeof SELECTS)[number], Choice[]> 
   };
 }
 
-/** `options` is missing while a day is not valid, because a longer list would pass for the period. */
-export function useLogConditions(collection: string): {options?: ChangeLogOptions; fields: VNode} {
+/**
+ * `options` is missing while a day is not valid, because a longer list would pass for the period.
+ * `only` names the fields of a log that has nothing about rights and contracts.
+ */
+export function useLogConditions(
+  collection: string,
+  only?: Select[],
+): {options?: ChangeLogOptions; fields: VNode} {
   const [texts, setTexts] = useState<Texts>({
     from: "",
     until: "",
@@ -64,10 +74,11 @@ export function useLogConditions(collection: string): {options?: ChangeLogOption
     texts[name].trim() ? readDay(texts[name], t.audit[name]) : {day: undefined, fault: ""},
   );
   const days = {from, until};
-  const choices = listChoices(texts);
+  const choices = listChoices(texts, !only);
+  const selects = only ?? SELECTS;
   const chosen = [
     ...DAYS.map((name) => [name, formatDate(days[name].day ?? "")] as const),
-    ...SELECTS.map(
+    ...selects.map(
       (name) =>
         [name, choices[name].find(([value]) => value === texts[name])?.[1] ?? texts[name]] as const,
     ),
@@ -83,22 +94,24 @@ export function useLogConditions(collection: string): {options?: ChangeLogOption
             onChange={(text) => change(name, text)}
           />
         ))}
-        {SELECTS.filter((name) => choices[name].length > 0).map((name) => (
-          <Field key={name} label={t.audit[name]}>
-            {(control) => (
-              <select
-                {...control}
-                value={texts[name]}
-                onChange={(event) => change(name, event.currentTarget.value)}
-              >
-                <option value="">{t.audit.all}</option>
-                {choices[name].map(([value, label]) => (
-                  <option value={value}>{showDirections(label)}</option>
-                ))}
-              </select>
-            )}
-          </Field>
-        ))}
+        {selects
+          .filter((name) => choices[name].length > 0)
+          .map((name) => (
+            <Field key={name} label={t.audit[name]}>
+              {(control) => (
+                <select
+                  {...control}
+                  value={texts[name]}
+                  onChange={(event) => change(name, event.currentTarget.value)}
+                >
+                  <option value="">{t.audit.all}</option>
+                  {choices[name].map(([value, label]) => (
+                    <option value={value}>{showDirections(label)}</option>
+                  ))}
+                </select>
+              )}
+            </Field>
+          ))}
         <ZoneField />
       </div>
       <p class="printed">

@@ -4,9 +4,8 @@ import {verify} from "jotchain/errors";
 import type {ChangeLogOptions, LoggedChange} from "jotchain/types";
 import {type Difference, findDifferences, isContent} from "../records/differences";
 import {compareVersions} from "../records/history";
-import {columnOf, joinColumns} from "../registers/columns";
-import {findMember, listMembers, toCurrentForm} from "../registers/members";
-import {scopeOfCollection} from "../registers/scope";
+import {joinColumns} from "../registers/columns";
+import {listMembers, toCurrentForm} from "../registers/members";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
@@ -113,14 +112,3 @@ export function listDifferences(change: LoggedChange): Difference[] {
   const [from, to] = [before, after].map((value) => joinColumns(collection, value));
   return findDifferences(from, to, listMembers(collection)).filter(isContent);
 }
-
-/** An erasure also names the former names of its members. */
-export function labelErased({collection, erased = []}: LoggedChange): string[] {
-  return [...new Set(erased.map((name) => columnOf(collection, name)))].map(
-    (name) =>
-      findMember(listMembers(collection), scopeOfCollection(collection), [name || "value"]).label,
-  );
-}
-
-/** Returns a date whose fields in UTC are those of this time in the zone. */
-export const toZone = (time: number, offset: number): Date => new Date((time + 60 * offset) * 1000);

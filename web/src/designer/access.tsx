@@ -10,16 +10,33 @@ import {isManager, me, members, organisations, status} from "../state/network";
 import {t} from "../texts";
 import {type Compiled, type Grant, checkGrants} from "./requests";
 
-/** A list is empty if the register needs no such role. */
-export type Roles = {write: string[]; read: string[]; sign?: string[]; erase?: string[]};
+/** A list is empty if the register needs no such role.  `hold` has new roles with rights. */
+export type Roles = {
+  write: string[];
+  read: string[];
+  sign?: string[];
+  erase?: string[];
+  hold?: string[];
+};
 /** The user's ticks, by the right and the id of the party. */
 export type Ticks = Record<string, boolean>;
 
-type Right = keyof Roles;
+/** A column of the form.  Each writing role has its own. */
+type Right = {kind: keyof Roles; id: string; title: string; roles: string[]};
 type Party = {id: string; name: string; hint: string; roles: string[]; isOrganisation?: boolean};
 
-const listRights = (roles: Roles): Right[] =>
-  (["write", "sign", "erase", "read"] as const).filter((right) => roles[right]?.length);
+const listRights = (all: Roles): Right[] =>
+  (["write", "hold", "sign", "erase", "read"] as const).flatMap((kind): Right[] => {
+    const [roles = [], title] = [all[kind], t.designer.rights[kind]];
+    if (kind === "write" && roles.length > 1)
+      return roles.map((role) => ({
+        kind,
+        id: `write ${role}`,
+        title: `${title} (${role})`,
+        roles: [role],
+      }));
+    return roles.length > 0 ? [{kind, id: kind, title, roles}] : [];
+  });
 
 function listParties(): Party[] {
   const describe = (id: string): string =>
@@ -42,23 +59,30 @@ function listParties(): Party[] {
   ];
 }
 
-const hasAll = (party: Party, roles: string[] = []): boolean =>
-  roles.length > 0 && roles.every((role) => party.roles.includes(role));
+const hasAll = (party: Party, roles: string[]): boolean =>
+  roles.every((role) => party.roles.includes(role));
 
 /**
- * Without a tick, the user writes, organisations write and sign, and nobody erases.  Writers and
- * signers read, and so does this node.
+ * Without a tick, the user writes, organisations write and sign, and nobody erases.  Those who
+ * write all tables read, and so do signers and this node.  The user's organisation gets a new role.
  */
 function gets(party: Party, right: Right, roles: Roles, ticks: Ticks): boolean {
-  const has = (other: Right): boolean => gets(party, other, roles, ticks);
+  const hasEach = (kind: keyof Roles): boolean =>
+    listRights(roles)
+      .filter((one) => one.kind === kind)
+      .every((one) => gets(party, one, roles, ticks));
+  const isUsualWriter = !!party.isOrganisation || party.id === me.value?.id;
   const usual = {
-    write: () => !!party.isOrganisation || party.id === me.value?.id,
+    write: () => isUsualWriter,
+    hold: () => party.id === (me.value?.organisation ?? status.value.organisation),
     sign: () => !!party.isOrganisation,
     erase: () => false,
     read: () =>
-      party.id === status.value.wallet || has("write") || (!!roles.sign?.length && has("sign")),
+      party.id === status.value.wallet ||
+      (roles.write.length > 0 ? hasEach("write") : isUsualWriter) ||
+      (!!roles.sign?.length && hasEach("sign")),
   };
-  return hasAll(party, roles[right]) || (ticks[`${right} ${party.id}`] ?? usual[right]());
+  return hasAll(party, right.roles) || (ticks[`${right.id} ${party.id}`] ?? usual[right.kind]());
 }
 
 const listNewRoles = (party: Party, roles: Roles, ticks: Ticks): string[] =>
@@ -66,11 +90,16 @@ const listNewRoles = (party: Party, roles: Roles, ticks: Ticks): string[] =>
     ...new Set(
       listRights(roles)
         .filter((right) => gets(party, right, roles, ticks))
-        .flatMap((right) => roles[right]!),
+        .flatMap((right) => right.roles),
     ),
   ]
     .filter((role) => !party.roles.includes(role))
     .toSorted();
+
+export const nameReceivers = (role: string, roles: Roles, ticks: Ticks): string[] =>
+  listParties()
+    .filter((party) => listNewRoles(party, roles, ticks).includes(role))
+    .map(({name}) => name);
 
 /** A tick in a form must not make anybody an admin. */
 export const listGivenRole = (role?: string): string[] => (role && role !== "admin" ? [role] : []);
@@ -140,17 +169,18 @@ type Props = {roles: Roles; ticks: Ticks; onChange: (ticks: Ticks) => void; chil
 
 export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
   const rights = listRights(roles);
+  const isNewRole = !!roles.hold?.length;
   return (
     <section>
       <h2>{t.designer.access}</h2>
-      <p class="under">{t.designer.everyoneReads}</p>
+      {!isNewRole && <p class="under">{t.designer.everyoneReads}</p>}
       {children}
       <table class="grid access">
         <thead>
           <tr>
             <th>{t.designer.who}</th>
             {rights.map((right) => (
-              <th>{t.designer.rights[right]}</th>
+              <th>{right.title}</th>
             ))}
           </tr>
         </thead>
@@ -164,11 +194,11 @@ export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
                 <td>
                   <input
                     type="checkbox"
-                    aria-label={`${t.designer.rights[right]}: ${party.name}`}
+                    aria-label={`${right.title}: ${party.name}`}
                     checked={gets(party, right, roles, ticks)}
-                    disabled={hasAll(party, roles[right])}
+                    disabled={hasAll(party, right.roles)}
                     onChange={({currentTarget}) =>
-                      onChange({...ticks, [`${right} ${party.id}`]: currentTarget.checked})
+                      onChange({...ticks, [`${right.id} ${party.id}`]: currentTarget.checked})
                     }
                   />
                 </td>
@@ -177,7 +207,9 @@ export function Access({roles, ticks, onChange, children}: Props): JSX.Element {
           ))}
         </tbody>
       </table>
-      {organisations.value.size > 0 && <p class="under after">{t.designer.managersGive}</p>}
+      {organisations.value.size > 0 && (
+        <p class="under after">{isNewRole ? t.designer.staffLater : t.designer.managersGive}</p>
+      )}
     </section>
   );
 }

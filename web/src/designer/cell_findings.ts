@@ -69,8 +69,10 @@ export async function findMisfits(request: Request): Promise<Findings> {
   const {member, label, schema, texts, spellings, signal} = request;
   const target = targetOf(schema);
   if (target) return matchRecords(target, texts, signal);
+  // Under such a label, the import keeps 12.5% as 12.5.
+  const titled = label.includes("(%)") ? {...schema, title: "(%)"} : schema;
   const {questions, remarks} = await checkCells(
-    {member, schema, cells: texts, ...spellings},
+    {member, schema: titled, cells: texts, ...spellings},
     signal,
   );
   const words = t.designer.conversion;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page #design/CONTRACT.  The node edits the registered source, so a developer's text stays.
 import {apiPath} from "jotchain/transport";
-import type {CodedText, Contract} from "jotchain/types";
+import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useEffect, useRef, useState} from "preact/hooks";
 import {
@@ -16,75 +16,16 @@ import {listParts, sortTables} from "../state/registers";
 import {type PageProps, linkTo, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
-import {joinTexts} from "../texts/coded_text";
-import "../texts/en_organisations";
 import {labelOf} from "../texts/format";
-import {NodeText} from "../texts/node_text";
 import {Button, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
-import {
-  Access,
-  type Roles,
-  type Ticks,
-  listGivenRole,
-  planGrants,
-  listNewReadingRoles,
-} from "./access";
-import {Approval, OwnGrants, useOpenChange} from "./approval";
+import {Approval, useOpenChange} from "./approval";
 import {CollectionForm, type Edits, NewCollections} from "./collection_form";
-import {ConversionPage} from "./conversion_page";
 import {isCompleteEdit} from "./edit_forms";
-import {Recomputation} from "./recompute";
-import {register} from "./registration";
-import {type Compiled, type Edit, compile, useAnswer} from "./requests";
+import {Applied, type Sent, useNextVersion} from "./next_version";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
 
-type Sent = {change: string; sourceId: string; roles: Roles};
 type Props = {contract: Contract; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
-
-/** The other edits name columns as they are called now. */
-const rankEdit = ({verb}: Edit): number => Number(verb === "rename" || verb === "remove");
-
-/** Such changes only follow from those of the columns. */
-const isAboutProgram = ({code}: CodedText): boolean => code.startsWith("program.");
-
-/** The user thinks of columns and lists, so their sentences come first. */
-const rankSentence = ({code}: CodedText): number => Number(code.startsWith("action."));
-
-const toItem = (sentence: CodedText): JSX.Element => (
-  <li>
-    <NodeText text={sentence} />
-  </li>
-);
-
-function Differences({compiled}: {compiled?: Compiled}): JSX.Element {
-  const {coded_sentences: sentences = [], coded_new_readers: readers = []} = compiled?.draft ?? {};
-  const programs = sentences.filter(isAboutProgram);
-  return (
-    <section>
-      <h2>{t.designer.differences}</h2>
-      <ul class="sentences" aria-live="polite">
-        {compiled?.coded_corrections?.map(toItem)}
-        {sentences
-          .filter((one) => !isAboutProgram(one))
-          .toSorted((a, b) => rankSentence(a) - rankSentence(b))
-          .map(toItem)}
-      </ul>
-      {readers.length > 0 && (
-        <Note kind="warn" title={t.contracts.warnings.contract_readers}>
-          <NodeText text={joinTexts(readers)} />
-        </Note>
-      )}
-      <p class="under after">{t.designer.recordsStay}</p>
-      {programs.length > 0 && (
-        <details>
-          <summary>{t.designer.programs}</summary>
-          <ul class="sentences">{programs.map(toItem)}</ul>
-        </details>
-      )}
-    </section>
-  );
-}
 
 const cannotSkipNumbers = ({collections, functions}: Contract): boolean =>
   Object.keys(collections).some(
@@ -114,31 +55,13 @@ function OtherTables({contract}: {contract: string}): JSX.Element | null {
 
 function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const [entered, setEntered] = useState<Edits>(new Map());
-  const [ticks, setTicks] = useState<Ticks>({});
-  const edits = [...entered.values()].toSorted((a, b) => rankEdit(a) - rankEdit(b));
+  const edits = [...entered.values()];
   useLeaveWarning(edits.length > 0 && t.designer.leave);
   // The first generation of the compiler is not named.  A new version corrects its faults.
   const isOld = hasFaults || !namesCompiler(contract) || cannotSkipNumbers(contract);
   const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
-  const isComplete = sent.length > 0 && edits.every(isCompleteEdit);
-  const answer = useAnswer(edits, async (signal) => ({
-    compiled: isComplete ? await compile(source, sent, signal) : undefined,
-  }));
-  const compiled = answer.data?.compiled;
-  const roles = {
-    write: [],
-    read: listNewReadingRoles(compiled),
-    sign: edits.flatMap(({sign}) => listGivenRole(sign?.role)),
-  };
+  const next = useNextVersion(source, edits.every(isCompleteEdit) ? sent : []);
   const names = listTables([contract]);
-  async function submit(version: Compiled): Promise<void> {
-    const change = await register(
-      version,
-      await planGrants(version, roles, ticks),
-      titleChange(contract.name),
-    );
-    onSent({change, sourceId: version.draft!.contract.source, roles});
-  }
   if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared} />;
   const shared = {edits: entered, onChange: setEntered};
   return (
@@ -148,20 +71,18 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
           {t.designer.correctOld}
         </Note>
       )}
+      <p class="under">{t.column.inMenus}</p>
       {names.map((name) => (
         <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
       ))}
       <NewCollections collection={describeCollection(names[0])} {...shared} />
-      {roles.read.length + roles.sign.length > 0 && (
-        <Access roles={roles} ticks={ticks} onChange={setTicks} />
-      )}
-      <Differences compiled={compiled} />
+      {next.summary}
       <Submit
         name={contract.name}
-        compiled={compiled}
-        error={answer.error}
-        onSubmit={submit}
-        isReady={!answer.isLoading}
+        compiled={next.compiled}
+        error={next.error}
+        onSubmit={async () => onSent(await next.send())}
+        isReady={!next.isLoading}
         labels={[t.designer.apply, t.designer.proposeChange]}
         advice={t.designer.cannotChange}
       />
@@ -189,22 +110,8 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
         {query.data && <SourceButton files={[query.data]} />}
       </Heading>
       <div role="status" ref={status} tabIndex={-1}>
-        {isApplied && (
-          <>
-            <Note kind="good" title={t.designer.changed} />
-            <OwnGrants roles={sent.roles} />
-          </>
-        )}
+        {isApplied && <Applied contract={contract} sent={sent} />}
         {waiting && <Approval id={waiting} />}
-        {Object.keys(contract.collections)
-          .filter((name) => describeCollection(name).computed.size)
-          .map((name) => (
-            <Recomputation
-              key={`${name} ${contract.version}`}
-              collection={name}
-              startsAtOnce={isApplied}
-            />
-          ))}
       </div>
       <OtherTables contract={contract.name} />
       {!waiting && (
@@ -224,18 +131,9 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
   );
 }
 
-export function ChangeRegisterPage({args: [name, collection, member]}: PageProps): JSX.Element {
+export function ChangeRegisterPage({args: [name]}: PageProps): JSX.Element {
   const contract = contracts.value.find((one) => one.name === name && !one.retired);
   if (!contract) return <NotFound />;
-  if (member)
-    return (
-      <ConversionPage
-        key={`${collection}.${member}`}
-        contract={contract}
-        collection={collection}
-        member={member}
-      />
-    );
   const obstacle = findObstacle();
   return obstacle ? (
     <>

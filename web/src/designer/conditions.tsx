@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The conditions of a new check or view.  They are in the source, so they name public columns.
+// The conditions of a check, a view or a reading right.  They are in the source, which is public.
 import type {JSX} from "preact";
 import {labelChoice} from "../registers/scope";
 import {textsOf} from "../state/descriptions";
@@ -12,6 +12,9 @@ import type {Condition} from "./requests";
 type Props = {
   columns: TypedColumn[];
   isCheck: boolean;
+  advice?: string;
+  /** The column of a new condition. */
+  proposed?: TypedColumn;
   value: Condition[];
   onChange: (conditions: Condition[]) => void;
 };
@@ -31,14 +34,23 @@ export const isCompleteCondition = (one: Condition): boolean =>
   isAboutPresence(one) || !!(one.variable || one.other || one.values?.[0]);
 
 function listRelations(column: TypedColumn): Condition["op"][] {
-  if (["", "ref", "time"].includes(column.kind)) return ["not_empty", "empty"];
+  const isSecretText = column.isPrivate && ["string", "text"].includes(column.kind);
+  if (isSecretText || ["", "ref", "time"].includes(column.kind)) return ["not_empty", "empty"];
   return isNumeric(column) || column.kind === "date"
     ? ["le", "lt", "ge", "gt", "eq", "ne", "not_empty", "empty"]
     : ["eq", "ne", "not_empty", "empty"];
 }
 
 function startCondition(column: TypedColumn): Condition {
+  if (column.isPrivate && isNumeric(column)) return {member: column.name, op: "gt", values: ["0"]};
   return {member: column.name, op: listRelations(column)[0], variable: VARIABLES[column.kind]};
+}
+
+/** Returns nothing if the user can enter any value. */
+function listValues(column: TypedColumn): Option[] | undefined {
+  const {schema, scope, path, isPrivate} = column;
+  if (isPrivate && isNumeric(column) && !column.isDerived) return [["0", "0"]];
+  return schema.enum && textsOf(schema.enum).map((one) => [one, labelChoice(scope, path, one)]);
 }
 
 export const startConditions = (columns: TypedColumn[]): Condition[] =>
@@ -50,7 +62,14 @@ export const startConditions = (columns: TypedColumn[]): Condition[] =>
 function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX.Element {
   const {member, op, variable, other} = condition;
   const words = t.designer.condition;
-  const column = columns.find(({name}) => name === member)!;
+  const column = columns.find(({name}) => name === member);
+  // Only a source can have such a condition.
+  if (!column || op === "in")
+    return (
+      <p class="field">
+        {column?.label ?? member} {words.relations[op]} {condition.values?.join(", ")}
+      </p>
+    );
   const own = VARIABLES[column.kind];
   const names: Record<string, string> = words.variables;
   const comparable = columns.filter(
@@ -60,16 +79,10 @@ function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX
       (one.kind === column.kind || (isNumeric(one) && isNumeric(column))),
   );
   const operands: Option[] = [
-    ...(own && own !== "today" ? [] : [["", words.aValue] as Option]),
+    ...(own && (own !== "today" || column.isPrivate) ? [] : [["", words.aValue] as Option]),
     ...(own ? [[own, names[own]] as Option] : []),
     ...comparable.map(({name, label}): Option => [`.${name}`, label]),
   ];
-  const choices =
-    column.schema.enum &&
-    textsOf(column.schema.enum).map((one): Option => [
-      one,
-      labelChoice(column.scope, column.path, one),
-    ]);
   const compares = !isAboutPresence(condition);
   return (
     <>
@@ -112,7 +125,7 @@ function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX
         <ValueField
           label={words.value}
           kind={column.kind}
-          choices={choices}
+          choices={listValues(column)}
           value={condition.values?.[0]}
           onChange={(text) => onChange({...condition, values: [text]})}
         />
@@ -121,8 +134,15 @@ function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX
   );
 }
 
-export function Conditions({columns, isCheck, value, onChange}: Props): JSX.Element {
-  const open = columns.filter(({isPrivate}) => !isPrivate);
+export function Conditions({
+  columns,
+  isCheck,
+  advice,
+  proposed,
+  value,
+  onChange,
+}: Props): JSX.Element {
+  const open = columns.filter(({isPrivate}) => !isPrivate || !isCheck);
   const words = t.designer.condition;
   return (
     <>
@@ -143,10 +163,13 @@ export function Conditions({columns, isCheck, value, onChange}: Props): JSX.Elem
         </div>
       ))}
       <p class="row">
-        <Button icon="plus" onClick={() => onChange([...value, ...startConditions(open)])}>
+        <Button
+          icon="plus"
+          onClick={() => onChange([...value, ...startConditions(proposed ? [proposed] : open)])}
+        >
           {words.add}
         </Button>
-        <small class="under">{words.onlyPublic}</small>
+        <small class="under">{advice ?? (isCheck ? words.onlyPublic : words.noSecrets)}</small>
       </p>
     </>
   );

@@ -62,13 +62,14 @@ export function SelectField(props: Control<string> & {options: Option[]}): JSX.E
 }
 
 export function ChoicesField({
+  label = t.designer.choices,
   value = [],
   onChange,
-}: Omit<Control<string[]>, "label">): JSX.Element {
+}: Omit<Control<string[]>, "label"> & {label?: string}): JSX.Element {
   const id = useId();
   return (
     <div class="field">
-      <label for={id}>{t.designer.choices}</label>
+      <label for={id}>{label}</label>
       <textarea
         id={id}
         dir="auto"

@@ -12,7 +12,7 @@ import {cleanText, compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import {Access, type Roles, type Ticks, planGrants, listNewReadingRoles} from "./access";
 import {type TypedColumn, hasRule, listNextTypes, nameType} from "./columns";
-import {ChoicesField, DecimalsField, SelectField, Tick} from "./controls";
+import {ChoicesField, DecimalsField, type Option, SelectField, Tick} from "./controls";
 import type {Conversion} from "./conversion";
 import {type Survey, excludesAuthors} from "./conversion_survey";
 import {Misfits, useCheck} from "./misfits";
@@ -22,10 +22,14 @@ import {Submit, titleChange} from "./submit";
 
 const PROPOSED_CHOICES_MAX = 20;
 
+/** The user has already chosen this part of the change. */
+export type Preset = Pick<Edit, "characters" | "public"> & {type: string};
+
 type Props = {
   contract: Contract;
   conversion: Conversion;
   survey: Survey;
+  preset?: Preset;
   onSent: (change: string, roles: Roles) => void;
 };
 
@@ -52,7 +56,7 @@ function startEdit({collection, column}: Conversion, chosen: string, {texts}: Su
     target,
     label: words.oldLabel(column.label),
     value: words.isRequired(column.label),
-    public: type === "ref" || (!column.isPrivate && !keepsType),
+    public: type === "ref" || (keepsType ? column.isPrivate : !column.isPrivate),
     ...(type === "decimal" && {decimals: Math.min(Math.max(column.decimals + 1, 2), 9)}),
     ...(type === "choice" && !keepsType && {choices: proposeChoices(texts)}),
   };
@@ -80,11 +84,10 @@ function listConsequences(
   ].filter((text) => typeof text === "string");
 }
 
-export function ConversionStart({contract, conversion, survey, onSent}: Props): JSX.Element {
+function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edit}): JSX.Element {
   const {column} = conversion;
   const collection = describeCollection(conversion.collection);
-  const types = listNextTypes(collection, column);
-  const [edit, setEdit] = useState(() => startEdit(conversion, types[0], survey));
+  const [edit, setEdit] = useState(first);
   const [ticks, setTicks] = useState<Ticks>({});
   const [confirmed, setConfirmed] = useState("");
   useLeaveWarning(conversion.corrections.value.size > 0 && t.designer.leave);
@@ -121,28 +124,15 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
   return (
     <>
       <section>
-        <div class="row">
-          <SelectField
-            label={words.newType}
-            value={edit.target ? `ref:${edit.target}` : edit.type}
-            options={types.map((type) => [
-              type,
-              type === column.kind && type !== "decimal"
-                ? words.onlyPrivate(nameType(type))
-                : nameType(type),
-            ])}
-            onChange={(type) => setEdit(startEdit(conversion, type, survey))}
+        {edit.type === "decimal" && (
+          <DecimalsField
+            value={edit.decimals}
+            min={Math.max(column.decimals + Number(column.isPrivate), 1)}
+            onChange={(decimals) =>
+              change({decimals, ...(decimals === column.decimals && {public: false})})
+            }
           />
-          {edit.type === "decimal" && (
-            <DecimalsField
-              value={edit.decimals}
-              min={Math.max(column.decimals + Number(column.isPrivate), 1)}
-              onChange={(decimals) =>
-                change({decimals, ...(decimals === column.decimals && {public: false})})
-              }
-            />
-          )}
-        </div>
+        )}
         {edit.choices && (
           <ChoicesField value={edit.choices} onChange={(choices) => change({choices})} />
         )}
@@ -178,6 +168,7 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
       </section>
       <Submit
         name={contract.name}
+        files={[]}
         compiled={answer.data}
         error={answer.error}
         onSubmit={submit}
@@ -185,6 +176,35 @@ export function ConversionStart({contract, conversion, survey, onSent}: Props): 
         labels={[words.begin, t.designer.proposeChange]}
         advice={t.designer.cannotChange}
       />
+    </>
+  );
+}
+
+/** It begins with the present type, because only the user knows what the column should be. */
+export function ConversionStart(props: Props): JSX.Element {
+  const {conversion, survey, preset} = props;
+  const {column} = conversion;
+  const [chosen, setChosen] = useState("");
+  if (preset)
+    return <Plan {...props} first={{...startEdit(conversion, preset.type, survey), ...preset}} />;
+  const words = t.designer.conversion;
+  const options = listNextTypes(describeCollection(conversion.collection), column).map(
+    (type): Option => [
+      type,
+      type === column.kind && type !== "decimal"
+        ? (column.isPrivate ? words.onlyPublic : words.onlyPrivate)(nameType(type))
+        : nameType(type),
+    ],
+  );
+  return (
+    <>
+      <SelectField
+        label={words.newType}
+        value={chosen}
+        options={[["", t.column.presentType(nameType(column.kind))], ...options]}
+        onChange={setChosen}
+      />
+      {chosen && <Plan key={chosen} {...props} first={startEdit(conversion, chosen, survey)} />}
     </>
   );
 }

@@ -23,7 +23,7 @@ import {
   propose,
   useAnswer,
 } from "./requests";
-import {SheetForm, nameColumn} from "./sheet_form";
+import {FormulaNote, SheetForm, nameColumn} from "./sheet_form";
 import {Submit} from "./submit";
 import {TrailForm} from "./trail_form";
 
@@ -48,16 +48,38 @@ function listPublicColumns({order, sheets}: Proposal): string[] {
     );
 }
 
+const listChoices = ({sheets}: Proposal): string[] =>
+  sheets.flatMap(({label, columns}) =>
+    columns.flatMap((one, at) =>
+      one.choices && !one.left_out
+        ? `${nameColumn(one, at)} (${label}): ${one.choices.join(" · ")}`
+        : [],
+    ),
+  );
+
+const Lines = ({lines}: {lines: string[]}): JSX.Element => (
+  <ul class="sentences after">
+    {lines.map((line) => (
+      <li dir="auto">{line}</li>
+    ))}
+  </ul>
+);
+
 const listReadingRoles = ({sheets}: Proposal): string[] =>
   sheets
-    .filter(({columns}) => columns.some((one) => !one.public && !one.left_out))
+    .filter(({columns}) =>
+      columns.some((one) => !one.public && !one.left_out && one.type !== "computed"),
+    )
     .map(({collection}) => `reads_${collection}`);
 
-function listRoles(proposal: Proposal, {role, history, erase_role, sign}: Choices): Roles {
+function listRoles(proposal: Proposal, {role, sheets, history, erase_role, sign}: Choices): Roles {
+  const write = proposal.order.map(
+    (index) => sheets.find(({name}) => name === proposal.sheets[index].name)?.role || role,
+  );
   const read = listReadingRoles(proposal);
-  const listFurther = (other?: string): string[] => (other === role ? [] : listGivenRole(other));
+  const listFurther = (other = ""): string[] => (write.includes(other) ? [] : listGivenRole(other));
   return {
-    write: [role],
+    write: [...new Set(write)],
     read,
     sign: listFurther(sign?.role),
     erase: history && read.length > 0 ? listFurther(erase_role) : [],
@@ -76,13 +98,38 @@ function SizeNote({proposal}: {proposal: Proposal}): JSX.Element | null {
   return count > 1 ? <p class="under after">{designer.hasParts(count)}</p> : null;
 }
 
+function LostFormulas({proposal}: {proposal: Proposal}): JSX.Element | null {
+  const lost = proposal.sheets.flatMap(({label, columns}) =>
+    columns.flatMap((one, at) =>
+      one.formula && one.type !== "computed" ? (
+        <span>
+          <br />
+          <bdi>
+            {nameColumn(one, at)} ({label})
+          </bdi>
+          : <FormulaNote column={one} />
+        </span>
+      ) : (
+        []
+      ),
+    ),
+  );
+  return lost.length > 0 ? (
+    <Note kind="warn" title={t.designer.lostFormulas}>
+      {lost}
+    </Note>
+  ) : null;
+}
+
 function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.Element {
   const {proposal, compiled} = answer.last!;
   const [ticks, setTicks] = useState<Ticks>({});
   const [confirmed, setConfirmed] = useState("");
   useLeaveWarning(choices.sheets.length > 0 && t.designer.leave);
   const published = listPublicColumns(proposal);
-  const isConfirmed = confirmed === JSON.stringify(published);
+  const lists = listChoices(proposal);
+  const shown = JSON.stringify([published, lists]);
+  const isConfirmed = confirmed === shown;
   const roles = listRoles(proposal, choices);
   // The same design finishes a registration that was interrupted in another browser.
   const [next, ...further] = compiled.filter(({draft}) => !isRegistered(draft?.contract.source));
@@ -143,25 +190,48 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
           value={choices.role}
           onChange={(role) => onChange({...choices, role})}
         />
+        {proposal.order.length > 1 && (
+          <details class="field">
+            <summary>{t.designer.ownRoles}</summary>
+            <p class="under">{t.designer.ownRolesAdvice}</p>
+            <div class="row">
+              {proposal.sheets
+                .filter((sheet) => !sheet.left_out)
+                .map(({name, label}) => (
+                  <TextField
+                    key={name}
+                    label={t.designer.roleIn(label)}
+                    placeholder={choices.role}
+                    value={findChoices(name).role}
+                    onChange={(role) => changeSheet({...findChoices(name), role})}
+                  />
+                ))}
+            </div>
+          </details>
+        )}
       </Access>
       <section>
         <h2>{t.designer.whatIsPublic}</h2>
         <p class="under">
           {t.import.publicAdvice} {t.designer.keysArePublic}
         </p>
-        <ul class="sentences after">
-          {published.map((line) => (
-            <li dir="auto">{line}</li>
-          ))}
-        </ul>
+        <Lines lines={published} />
+        {lists.length > 0 && (
+          <>
+            <p class="under after">{t.designer.listsArePublic}</p>
+            <Lines lines={lists} />
+          </>
+        )}
         <label class="tickbox after">
           <input
             type="checkbox"
             checked={isConfirmed}
-            onChange={() => setConfirmed(isConfirmed ? "" : JSON.stringify(published))}
+            onChange={() => setConfirmed(isConfirmed ? "" : shown)}
           />
           {t.designer.confirmPublic}
+          {lists.length > 0 && t.designer.confirmLists}
         </label>
+        <LostFormulas proposal={proposal} />
         <SizeNote proposal={proposal} />
         {isTaken && <Note kind="bad" title={t.designer.nameTaken} />}
       </section>
@@ -188,6 +258,7 @@ export function DesignStep(props: Props): JSX.Element {
     title: name.replace(/\.[^.]*$/, ""),
     role: "clerk",
     sheets: [],
+    drop_downs: true,
     utc_offset: -new Date().getTimezoneOffset(),
     number_label: t.designer.numberLabel,
     ...(hasProtocol3() && {history: true, history_years: 0, erase_role: "admin"}),

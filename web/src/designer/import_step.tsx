@@ -16,7 +16,7 @@ import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Loading, Note} from "../ui/basics";
-import {askManager} from "../widgets/values";
+import {askManager} from "../widgets/hidden_note";
 import {type Plan, type PlannedSheet, hashHeaders} from "./plan";
 
 type SheetProps = {
@@ -133,7 +133,7 @@ export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
     if (!findFunction(sheet.action)) return <Loading />;
     if (!mayCall(sheet.action))
       return (
-        <Note kind="lock" title={t.designer.needsRole(plan.roles.write[0])}>
+        <Note kind="lock" title={t.designer.needsRole(findFunction(sheet.action)!.roles[0])}>
           {askManager()}
         </Note>
       );

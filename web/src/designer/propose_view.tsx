@@ -6,13 +6,11 @@ import {neededApprovals} from "../members/common";
 import {type SavedView, describeCollection, memberOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
 import {t} from "../texts";
-import {formatList} from "../texts/format";
-import {Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
-import {hasProtocol3, listColumns} from "./columns";
+import {Sheet, openDialog, showDialog} from "../widgets/sheet";
+import {hasProtocol3} from "./columns";
 import {ViewNameFields} from "./edit_forms";
 import type {Condition, Edit} from "./requests";
-import {findObstacle, submitEdit} from "./submit";
+import {findObstacle, submitEdit, tryEdit} from "./submit";
 
 export type ViewProposal = {
   collection: string;
@@ -52,36 +50,33 @@ function convertCondition(described: unknown): Condition {
   };
 }
 
-function ViewSheet({view}: {view: ViewProposal}): JSX.Element {
+function convertView(view: ViewProposal): Edit {
   const {collection, base, sort, group, columns} = view;
   const where = [
     ...(base?.where.map(convertCondition) ?? []),
     ...view.filters.flatMap(convertFilter),
   ];
-  const [edit, setEdit] = useState<Edit>({
+  return {
     verb: "add_view",
     collection,
     value: view.name,
     where,
     sort: /^-?key$/.test(sort) ? "" : sort,
     ...(hasProtocol3() && {group, columns}),
-  });
+  };
+}
+
+function ViewSheet({first}: {first: Edit}): JSX.Element {
+  const [edit, setEdit] = useState(first);
   const words = t.designer.view;
-  const hidden = listColumns(collection).filter(
-    ({name, isPrivate}) => isPrivate && where.some(({member}) => member === name),
-  );
-  const obstacle =
-    findObstacle() ??
-    (hidden.length > 0 && (
-      <Note kind="lock" title={words.privateFilter(formatList(hidden.map(({label}) => label)))} />
-    ));
+  const obstacle = findObstacle();
   if (obstacle) return <Sheet title={words.propose}>{obstacle}</Sheet>;
   const others = neededApprovals.value - 1;
   return (
     <Sheet
       title={words.propose}
       action={others > 0 ? t.designer.proposeChange : t.designer.apply}
-      onSubmit={() => submitEdit(describeCollection(collection).contract, edit)}
+      onSubmit={() => submitEdit(describeCollection(edit.collection).contract, edit)}
     >
       <div class="designer">
         <ViewNameFields edit={edit} change={(part) => setEdit({...edit, ...part})} />
@@ -94,5 +89,10 @@ function ViewSheet({view}: {view: ViewProposal}): JSX.Element {
   );
 }
 
-/** A filter on a private member is refused before anything is sent. */
-export const proposeView = (view: ViewProposal): void => showDialog(<ViewSheet view={view} />);
+/** Throws before it opens the dialog if, for example, a filter would publish a private value. */
+export async function proposeView(view: ViewProposal): Promise<void> {
+  const edit = convertView(view);
+  const asking = openDialog.value;
+  if (!findObstacle()) await tryEdit(describeCollection(view.collection).contract, edit);
+  if (openDialog.value === asking) showDialog(<ViewSheet first={edit} />);
+}

@@ -69,14 +69,8 @@ function Outcome({collection, result}: {collection: string; result: Result}): JS
   );
 }
 
-/** Shows nothing while no record is outdated.  With `startsAtOnce`, it needs no click. */
-export function Recomputation({
-  collection,
-  startsAtOnce,
-}: {
-  collection: string;
-  startsAtOnce: boolean;
-}): JSX.Element {
+/** Begins at once.  It shows nothing while no record is outdated. */
+export function Recomputation({collection}: {collection: string}): JSX.Element {
   const [state, setState] = useState<State>();
   const [controller] = useState(() => new AbortController());
   const [monitor] = useState(() => new Monitor());
@@ -94,7 +88,7 @@ export function Recomputation({
     );
   }
   useEffect(() => () => controller.abort(), []);
-  useEffect(() => void (startsAtOnce && outdated && !state && start()), [startsAtOnce, outdated]);
+  useEffect(() => void (outdated && !state && start()), [outdated]);
   const words = t.designer.recompute;
   const button = <Button onClick={start}>{words.title}</Button>;
   if (state?.result)
@@ -119,22 +113,14 @@ export function Recomputation({
         )}
       </>
     );
-  return !outdated ? (
-    <></>
-  ) : (
-    <Note
-      kind="warn"
-      buttons={button}
-      title={words.outdated(formatNumber(outdated), labelOf(collection))}
-    />
-  );
+  return <></>;
 }
 
 export const openRecompute = (collection: string): void =>
   showDialog(
     <Sheet title={t.designer.recompute.title}>
       <div role="status">
-        <Recomputation collection={collection} startsAtOnce />
+        <Recomputation collection={collection} />
       </div>
     </Sheet>,
   );

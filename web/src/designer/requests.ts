@@ -38,6 +38,7 @@ export type SheetChoices = {
   date_order?: string;
   decimal_mark?: string;
   number?: boolean;
+  role?: string;
 };
 export type SignChoices = {meaning: string; role: string; not_author: boolean; locks: boolean};
 export type Choices = {
@@ -53,6 +54,7 @@ export type Choices = {
   reasons?: boolean;
   sign?: SignChoices;
   number_label?: string;
+  drop_downs: boolean;
 };
 
 export type Column = Required<Omit<ColumnChoices, "index">> & {
@@ -64,6 +66,7 @@ export type Column = Required<Omit<ColumnChoices, "index">> & {
   decimals_max: number;
   types: {type: string; misfits: number; row: number}[];
   missed_type: string;
+  choices?: string[];
   doubt?: {row: number; remark: NodeRemark};
   formula?: NodeRemark;
 };
@@ -79,6 +82,8 @@ export type Sheet = {
   columns: Column[];
   questions: Question[];
   notes: {row: number; remark: NodeRemark}[];
+  /** The header of a column, if this table is made of its drop-down. */
+  list_of?: string;
   why_left_out?: NodeRemark;
   number: boolean;
   key_fault?: {row: number; same_as: number; column?: number};
@@ -106,6 +111,9 @@ export type Edit = {
     | "add"
     | "remove"
     | "add_choice"
+    | "rename_choice"
+    | "retire_choice"
+    | "set_length"
     | "compute"
     | "convert"
     | "add_check"
@@ -113,7 +121,12 @@ export type Edit = {
     | "add_sign_off"
     | "add_view"
     | "remove_view"
-    | "add_collection";
+    | "add_collection"
+    | "give_right"
+    | "take_right"
+    | "set_step"
+    | "remove_step"
+    | "set_first_state";
   collection: string;
   member?: string;
   label?: string;
@@ -131,7 +144,13 @@ export type Edit = {
   sort?: string;
   group?: string;
   columns?: string[];
-  formula?: {left: string; op: string; right: string};
+  formula?: string;
+  characters?: number;
+  right?: "create" | "create_any" | "update" | "delete" | "erase" | "read" | "limit";
+  roles?: string[];
+  from?: string;
+  to?: string;
+  reason?: boolean;
 };
 export type Draft = {
   contract: {name: string; source: string; collections: Record<string, {private?: unknown}>};
@@ -145,6 +164,8 @@ export type Draft = {
 export type Compiled = {
   source: string;
   draft?: Draft;
+  /** By `COLLECTION.COLUMN`, as a user writes them. */
+  formulas?: Record<string, {text: string; decimals?: number} | undefined>;
   coded_warnings?: CodedText[];
   coded_corrections?: CodedText[];
   errors?: {line: number; text: string; message: string; hint: string}[];
@@ -184,6 +205,14 @@ export async function compile(
   signal: AbortSignal,
 ): Promise<Compiled> {
   return (await ask("compile", toBlob({source, edits}), signal)).compiled!;
+}
+
+export async function requestFormulas(
+  source: string,
+  language: string,
+  signal: AbortSignal,
+): Promise<Compiled["formulas"]> {
+  return (await ask("compile", toBlob({source, language}), signal)).compiled!.formulas;
 }
 
 /** A wallet has one request at a time. */

@@ -13,8 +13,6 @@ import {hasProtocol3, nameType} from "./columns";
 import {Tick, listDecimals} from "./controls";
 import type {Column, ColumnChoices, Sheet, SheetChoices} from "./requests";
 
-const NOTES_MAX = 3;
-
 type Props = {
   sheet: Sheet;
   sheets: Sheet[];
@@ -27,12 +25,18 @@ export const nameColumn = (column: Column, index: number): string =>
   column.label || t.import.column(index + 1);
 
 /** Says whether the register computes a formula, or why it keeps only its values. */
-function FormulaNote({column: {formula}}: {column: Column}): JSX.Element | null {
+export function FormulaNote({column: {formula}}: {column: Column}): JSX.Element | null {
   const texts: Record<string, (values: Record<string, string | number>) => string> =
     t.designer.workbookFormulas;
   return formula ? (
     <small class="formula">
-      <code>={formula.params.formula}</code> {texts[formula.code](formula.params)}
+      <code>={formula.params.formula}</code>{" "}
+      {[
+        formula.code,
+        ...["today", "decimals", "total", "count"].filter((name) => name in formula.params),
+      ]
+        .map((name) => texts[name](formula.params))
+        .join(" ")}
     </small>
   ) : null;
 }
@@ -119,7 +123,8 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
   const type =
     column.types.find((one) => one.type === column.type) ??
     column.types.find((one) => one.type === proposed.type)!;
-  const mustBePublic = proposed.key || type.type.startsWith("ref") || type.type === "computed";
+  const mustBePublic = proposed.key || /^(ref|table)/.test(type.type);
+  const isComputed = type.type === "computed";
   const change = (part: Partial<ColumnChoices>): void =>
     onChange(changeColumn(chosen, {index, ...part}));
   // The node proposes a key only if no column is chosen, so the first choice names all its parts.
@@ -205,6 +210,7 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
             ))}
           </select>
         )}
+        {!isOut && proposed.choices && <small dir="auto">{proposed.choices.join(" · ")}</small>}
         {!isOut && <FormulaNote column={proposed} />}
         {!isOut && <Misfits column={{...column, key: proposed.key}} type={type} />}
       </td>
@@ -213,13 +219,13 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
         t.designer.required,
         proposed.key || !column.optional,
         (to) => change({optional: !to}),
-        isOut || proposed.key || type.type === "computed",
+        isOut || proposed.key || isComputed,
       )}
       {tick(
         t.import.public,
-        !isOut && (mustBePublic || column.public),
+        !isOut && (mustBePublic || (isComputed ? proposed : column).public),
         (to) => change({public: to || undefined}),
-        isOut || mustBePublic,
+        isOut || mustBePublic || isComputed,
       )}
       {tick(t.import.leaveOut, isOut, (to) => change({left_out: to}))}
     </tr>
@@ -255,11 +261,17 @@ function Questions({sheet, chosen, onChange, onEncoding}: Props): JSX.Element {
   );
 }
 
+/** The text for a faulty row is made to stand beside that row, so it lacks its number. */
+function describeNote(row: number, remark: NodeRemark): string {
+  const text = describeRemark({...remark, params: {row, ...remark.params}});
+  return ["too_many_cells", "stray_separator", "summary_row"].includes(remark.code)
+    ? t.designer.doubt(row, text)
+    : text;
+}
+
 function Columns(props: Props): JSX.Element {
   const {sheet, chosen, onChange} = props;
-  const notes = sheet.notes
-    .slice(0, NOTES_MAX)
-    .map(({row, remark}) => describeRemark({...remark, params: {row, ...remark.params}}));
+  const notes = sheet.notes.map(({row, remark}) => describeNote(row, remark));
   const chooseHeader = ({valueAsNumber: row}: HTMLInputElement): void =>
     onChange({...chosen, columns: [], header_row: Number.isInteger(row) && row > 0 ? row : 0});
   const {designer} = t;
@@ -285,7 +297,16 @@ function Columns(props: Props): JSX.Element {
         </label>
       </div>
       <Questions {...props} />
-      {notes.length > 0 && <Note kind="warn" title={notes.join(" ")} />}
+      {notes.length > 0 && (
+        <Note kind="warn" title={designer.leftBehind}>
+          {[...new Set(notes)].map((note) => (
+            <span key={note}>
+              <br />
+              {note}
+            </span>
+          ))}
+        </Note>
+      )}
       {hasProtocol3() && (
         <Tick
           label={designer.number}
@@ -337,7 +358,7 @@ export function SheetForm(props: Props): JSX.Element {
     <section>
       <header class="row">
         <h2>
-          <bdi>{sheet.name || sheet.label}</bdi>{" "}
+          <bdi>{sheet.list_of ?? (sheet.name || sheet.label)}</bdi>{" "}
           {!sheet.left_out && (
             <small class="under">{t.import.rows(formatNumber(sheet.rows))}</small>
           )}
@@ -356,7 +377,9 @@ export function SheetForm(props: Props): JSX.Element {
       {isLeftOut && sheet.why_left_out && (
         <p class="under">{describeOmission(sheet.why_left_out)}</p>
       )}
-      {!isLeftOut && !sheet.left_out && <Columns {...props} />}
+      {!isLeftOut &&
+        !sheet.left_out &&
+        (sheet.list_of ? <p class="under">{t.designer.listTable}</p> : <Columns {...props} />)}
     </section>
   );
 }

@@ -6,6 +6,7 @@ import {useState} from "preact/hooks";
 import {FileError} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
+import {DeveloperDetails, plainSentencesOf} from "../members/contract_sentences";
 import {textsOf} from "../state/descriptions";
 import {hasRole, me, network} from "../state/network";
 import {nameRegister} from "../state/registers";
@@ -61,12 +62,16 @@ export function listObstacles({draft, errors = []}: Compiled): CodedText[] {
   ];
 }
 
-function describeRefusal(error: unknown): string {
+export function describeRefusal(error: unknown): string {
   const {code = "", params = {}} = error instanceof FileError ? error.remark : {};
   const texts: Record<string, string> = t.designer.refusals;
   if (code === "too_many_roles") return t.designer.tooManyRoles(params);
   if (code === "name_taken") return t.designer.columnTaken(String(params.label));
-  return Object.hasOwn(texts, code) ? texts[code] : describeFailure(error);
+  return Object.hasOwn(texts, code)
+    ? texts[code].replace(/\$[12]/g, (blank) =>
+        String(blank === "$1" ? params.subject : params.detail),
+      )
+    : describeFailure(error);
 }
 
 /** The node can name lines of the source that stand against a change. */
@@ -86,8 +91,8 @@ function Refusal({error}: {error: unknown}): JSX.Element {
 export const titleChange = (contract: string): string =>
   `${t.designer.change}: ${labelOf(nameRegister(contract))}`;
 
-/** Makes the next version with one edit that needs no new role.  Returns the id of the change. */
-export async function submitEdit(contract: string, edit: Edit): Promise<string> {
+/** Returns the next version with one edit.  Throws what stands against it, in the user's words. */
+export async function tryEdit(contract: string, edit: Edit): Promise<Compiled> {
   const {signal} = new AbortController();
   const compiled = await compile(await requestSource(contract, signal), [edit], signal).catch(
     (cause: unknown) => Promise.reject(new Error(describeRefusal(cause), {cause})),
@@ -95,7 +100,12 @@ export async function submitEdit(contract: string, edit: Edit): Promise<string> 
   const obstacles = listObstacles(compiled);
   if (obstacles.length > 0)
     throw new Error(`${t.designer.cannotChange} ${joinTexts(obstacles).text}`);
-  return register(compiled, [], titleChange(contract));
+  return compiled;
+}
+
+/** Makes the next version with one edit that needs no new role.  Returns the id of the change. */
+export async function submitEdit(contract: string, edit: Edit): Promise<string> {
+  return register(await tryEdit(contract, edit), [], titleChange(contract));
 }
 
 type Props = {
@@ -113,6 +123,31 @@ type Props = {
   onSubmit: (compiled: Compiled) => Promise<void>;
   children?: Children;
 };
+
+type ObjectionsProps = {versions: Compiled[]; errors: unknown[]; advice: string};
+
+/** Refusals, warnings and obstacles.  What speaks of the source is folded away. */
+export function Objections({versions, errors, advice}: ObjectionsProps): JSX.Element {
+  const reword = (list: (version: Compiled) => CodedText[]): CodedText[] =>
+    versions.flatMap((version) =>
+      list(version).map((one) => plainSentencesOf(version.draft?.contract).reword(one)),
+    );
+  const obstacles = reword(listObstacles);
+  return (
+    <>
+      {errors.map((one) => !!one && <Refusal error={one} />)}
+      {reword((one) => one.coded_warnings ?? []).map((one) => (
+        <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
+      ))}
+      {obstacles.length > 0 && (
+        <Note kind="bad" title={advice}>
+          <NodeText text={joinTexts(obstacles.filter(({code}) => code !== "english"))} />
+        </Note>
+      )}
+      <DeveloperDetails sentences={obstacles.filter(({code}) => code === "english")} />
+    </>
+  );
+}
 
 export function Submit(props: Props): JSX.Element {
   const {compiled, further = [], error} = props;
@@ -133,22 +168,12 @@ export function Submit(props: Props): JSX.Element {
   }
   return (
     <section>
-      {[error, refusal].map((one) => !!one && <Refusal error={one} />)}
-      {all
-        .flatMap((one) => one.coded_warnings ?? [])
-        .map((one) => (
-          <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
-        ))}
-      {obstacles.length > 0 && (
-        <Note kind="bad" title={props.advice}>
-          <NodeText text={joinTexts(obstacles)} />
-        </Note>
-      )}
+      <Objections versions={all} errors={[error, refusal]} advice={props.advice} />
       <div class="buttons">
-        <button class="main" aria-disabled={!canSubmit} onClick={submit}>
+        <button type="button" class="main" aria-disabled={!canSubmit} onClick={submit}>
           {props.labels[others > 0 ? 1 : 0]}
         </button>
-        {compiled && (
+        {compiled && props.files?.length !== 0 && (
           <SourceButton files={props.files ?? [{name: props.name, source: compiled.source}]} />
         )}
         {props.children}

@@ -3,7 +3,7 @@ import {fileDetails} from "jotchain/file_values";
 import type {StoredFile} from "jotchain/types";
 import type {VNode} from "preact";
 import {showDirections} from "../texts/format";
-import {Value} from "../widgets/values";
+import {Value} from "../widgets/untyped_value";
 import {formatSize} from "./words";
 
 export const NameAndSize = ({name, size}: {name: string; size: number}): VNode => (

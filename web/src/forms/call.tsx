@@ -11,7 +11,7 @@ import {propertiesOf, withProperties} from "../registers/properties";
 import {createsRecord, findSubject, findWrapper} from "../registers/schema";
 import {scopeOf} from "../registers/scope";
 import {makeTitle, showKeyBeside} from "../registers/titles";
-import {type Change, type Description, save} from "../state/changes";
+import {type Change, type Description, save, unlessOffline} from "../state/changes";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {findFunction} from "../state/network";
 import {linkToList, linkToRecord} from "../state/router";
@@ -23,11 +23,13 @@ import {Sheet, showDialog} from "../widgets/sheet";
 import {Draft} from "./draft";
 import {ErasureEffects} from "./erasure_effects";
 import {Fields, type FieldsOptions} from "./fields";
+import {warnOfLeftOut} from "./left_out";
 import {ReaderFields, findObstacle, listNamedReaders} from "./readers";
 import {REASON, Reason, ReasonField} from "./reason";
 import {describeRefusal, locateRefusal} from "./refusals";
 import {MemberError, warnOfFormerReaders} from "./revisions";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
+import {resolveNames} from "./typed_names";
 
 /** Only the receipt has a running number. */
 export function describeCreation(
@@ -99,6 +101,7 @@ export class Call {
   async submit<T>(send: (action: Action) => Promise<T>) {
     const obstacle = this.needsReaders && findObstacle(this.called, this.readers.value);
     if (obstacle) throw new Error(obstacle);
+    await unlessOffline(() => resolveNames(this.draft));
     if (!await this.#sendFiles()) return false;
     const matches = await compareWithStoredKeys(this.draft);
     // A new version could publish a value that the form has marked as private.
@@ -196,6 +199,7 @@ export function CallSheet({name, title, action, values, fixed, ...props}: CallSh
   const [call] = useState(() => new Call(findFunction(name)!, values));
   const submit = () => call.submit(async (entered) => {
     const change = await save(entered, props.describe?.(entered) ?? call.describe());
+    if (call.draft.scope.verb === "create") void warnOfLeftOut(call.draft.scope.name, change);
     props.onSaved?.(change, entered);
   });
   return <Sheet title={title ?? labelOf(name)} action={action ?? t.common.save}

@@ -7,6 +7,7 @@ import type {Json, Schema} from "jotchain/types";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
 import {isPrivate, plainSchema} from "../registers/properties";
+import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
 import {
   findTarget, isEmptyList, isShownAsPrivate, orderMembers, targetOf,
 } from "../registers/schema";
@@ -40,6 +41,8 @@ export class Draft {
   readonly isPrivate: boolean;
   /** The initial value is private, and hidden or erased.  It stays unless the user enters one. */
   readonly isHidden: boolean;
+  /** The user's rights do not cover this member of a record, or it changes only by steps. */
+  readonly isFixed: boolean;
   readonly choices?: Json[];
   readonly attachment?: Attachment;
   /** The collection whose keys the field suggests. */
@@ -70,8 +73,10 @@ export class Draft {
     this.isPrivate = place.isPrivate || isShownAsPrivate(declared);
     this.isHidden = isPrivate(declared) &&
       (isSealed(initial) || isEmptyList(initial) || initial === null);
+    this.isFixed = this.#lacksRight();
     this.choices = this.schema.const !== undefined ? [this.schema.const]
-      : this.schema.enum ?? (this.schema.type === "boolean" ? [true, false] : undefined);
+      : this.schema.enum?.filter((choice) => this.#isOffered(choice)) ??
+        (this.schema.type === "boolean" ? [true, false] : undefined);
     if (this.schema.type === "string" && !this.isPrivate)
       this.collection = findTarget(this.name, this.schema, this.scope);
     const limits = fileLimits(declared);
@@ -104,13 +109,28 @@ export class Draft {
   get isAsked(): boolean {
     if (!this.scope.verb) return true;
     const {number, replaced} = describeCollection(this.scope.name);
-    return !(number && this.isNewKey) && !replaced.has(this.place);
+    return !(number && this.isNewKey) && !replaced.has(this.place) && !this.isFixed;
+  }
+
+  #lacksRight(): boolean {
+    const {scope: {verb, name: collection}, path: [argument, column]} = this;
+    if (argument !== "record" || !column) return false;
+    if (verb === "create") return hasSteps(collection, column);
+    return verb === "update" && !mayChange(collection, column) &&
+      !describeCollection(collection).key.includes(column);
   }
 
   /** The contract computes a value if there is none, such as today's date. */
   get hasComputedDefault() {
     return this.scope.verb === "create" && this.isOptional && this.#default === undefined &&
       describeCollection(this.scope.name).required.includes(this.place);
+  }
+
+  /** A record keeps its retired choice, but no other one gets it. */
+  #isOffered(choice: unknown) {
+    const retired = describeCollection(this.scope.name).retired.get(this.place);
+    return !retired?.includes(String(choice)) ||
+      (choice === this.initial && this.scope.verb !== "create");
   }
 
   get #default() {
@@ -145,6 +165,8 @@ export class Draft {
 
   /** The value for the action.  It is undefined for an argument that is left out. */
   get value(): unknown {
+    if (this.isFixed) return this.scope.verb === "update" ? this.initial
+      : this.initial ?? listFirstStates(this.scope.name).get(this.place);
     if (this.#isLeftOut) return this.isHidden || this.#wasEmpty ? this.initial : undefined;
     if (this.attachment) return this.attachment.value.value;
     const text = this.text.value;
@@ -205,6 +227,7 @@ export class Draft {
 
   #fill(value: unknown) {
     if (this.choices) {
+      if (!this.#isOffered(value)) value = undefined;
       if (this.isCheckbox) value ??= false;
       if (this.choices.length === 1 && !this.mayBeLeftOut) value ??= this.choices[0];
       this.text.value = JSON.stringify(value) ?? "";
@@ -237,6 +260,7 @@ export class Draft {
   }
 
   #markFaults(): Draft[] {
+    if (this.isFixed) return [];
     this.error.value = this.findFault();
     const inner = this.#isLeftOut ? [] : this.parts.value.flatMap((part) => part.#markFaults());
     return this.error.value ? [this, ...inner] : inner;

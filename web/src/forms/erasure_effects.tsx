@@ -1,15 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {VNode} from "preact";
+import {type Member, listMembers} from "../registers/members";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
+import {formatList, labelOf} from "../texts/format";
+import {Note} from "../ui/basics";
 
-/** Says what a generated `erase` of these collections removes besides the present values. */
-export const ErasureEffects = ({collections}: {collections: string[]}): VNode | null =>
-  collections.length === 0 ? null : (
-    <p>
-      {t.register.erasesEarlier}{" "}
-      {collections.some((name) => describeCollection(name).signs.length > 0) &&
-        t.signs.endWithErasure}
-    </p>
+const hasNumber = ({type, members}: Member): boolean =>
+  type.cellClass === "number" || members.some(hasNumber);
+
+const hasPrivateNumber = (member: Member): boolean =>
+  member.isPrivate ? hasNumber(member) : member.members.some(hasPrivateNumber);
+
+function describeNumbers(collection: string): string[] {
+  const labels = listMembers(collection)
+    .filter(hasPrivateNumber)
+    .map(({label}) => label);
+  return labels.length > 0 ? [`${labelOf(collection)} (${labels.join(", ")})`] : [];
+}
+
+/** Says what a generated `erase` of these collections changes besides the present values. */
+export function ErasureEffects({collections}: {collections: string[]}): VNode | null {
+  if (collections.length === 0) return null;
+  const numbers = [...new Set(collections)].flatMap(describeNumbers);
+  return (
+    <>
+      <p>
+        {t.register.erasesEarlier}{" "}
+        {collections.some((name) => describeCollection(name).signs.length > 0) &&
+          t.signs.endWithErasure}
+      </p>
+      {numbers.length > 0 && (
+        <Note kind="warn" title={t.register.changesTotals}>
+          {t.register.erasesNumbers(formatList(numbers))}
+        </Note>
+      )}
+    </>
   );
+}

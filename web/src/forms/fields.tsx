@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The fields of a form for any schema.
+import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {FileInput} from "../files/file_input";
+import {showFormula} from "../registers/derived";
 import {listMembers} from "../registers/members";
 import {findWrapper, isWallet, targetOf} from "../registers/schema";
 import {hintIn, labelChoice} from "../registers/scope";
@@ -37,6 +39,7 @@ function hintOf(draft: Draft) {
   const ifEmpty = !today.includes(draft.place) ? t.register.hasDefault
     : t.register.defaultDay(formatDate(writeToday(utcOffset)));
   return [hintIn(scope, path) || schema.description, !isWallet(schema) && advice,
+    isHidden && isSealed(draft.initial) && t.allowed.replacesHidden,
     isHidden && t.forms.keepHidden, draft.hasComputedDefault && ifEmpty]
     .filter(Boolean).map((text) => asSentence(String(text))).join(" ");
 }
@@ -101,10 +104,18 @@ function List({draft, label}: PartProps) {
   </Group>;
 }
 
+/** Says what a new record gets without being asked. */
+function GivenValue({draft}: {draft: Draft}) {
+  if (draft.isNewKey) return <p class="hint">{t.register.numberFollows}</p>;
+  if (!draft.isFixed || draft.scope.verb !== "create") return null;
+  const state = describeChoice(draft, draft.value);
+  return <p class="hint">{t.allowed.firstState(draft.label, state)}</p>;
+}
+
 const Members = ({draft, fixed}: {draft: Draft; fixed?: string[]}) => <>
   {draft.parts.value.map((part) => part.isAsked
     ? <Part key={part.id} draft={part} label={part.label} isFixed={fixed?.includes(part.name)}/>
-    : part.isNewKey && <p key={part.id} class="hint">{t.register.numberFollows}</p>)}
+    : <GivenValue key={part.id} draft={part}/>)}
 </>;
 
 export function Part({draft, label, isFixed, advice}: PartProps) {
@@ -135,7 +146,7 @@ function ComputedMembers({collection, record}: {collection: string; record: unkn
   const {computed} = describeCollection(collection);
   return <>{listMembers(collection).map((member) => computed.has(member.name) &&
     <Field key={member.name} label={member.label}
-      hint={t.register.computed(computed.get(member.name)!)}>
+      hint={t.register.computed(showFormula(collection, member.name))}>
       {(control) => <input {...control} readOnly tabIndex={record ? undefined : -1}
         value={showValue(member, memberOf(record, member.name))}/>}
     </Field>)}

@@ -15,7 +15,8 @@ import {compareTexts, fold} from "../texts/unicode";
 import {Button, Empty, Facts, Heading, Icon, NotFound, Note} from "../ui/basics";
 import {SearchField, Table} from "../ui/table";
 import {lacksOwnKey, needsOwnKey} from "../widgets/held_keys";
-import {Badge, askManager, listAdmins} from "../widgets/values";
+import {askManager} from "../widgets/hidden_note";
+import {Badge, listAdmins} from "../widgets/values";
 import {Call, CallFields} from "./call";
 
 const listRoles = ({roles}: LedgerFunction) =>

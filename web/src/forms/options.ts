@@ -12,7 +12,11 @@ const listNames = ({key, title}: Option): string[] =>
  * Returns the only option that has this title, or whose title begins so.  A text with a digit is
  * never completed, because A1 is another code than A10.
  */
-export function findTypedOption(options: Option[], typed: string): Option | undefined {
+export function findTypedOption(
+  options: Option[],
+  typed: string,
+  {completes = true} = {},
+): Option | undefined {
   const text = cleanText(typed);
   const isCode = /\p{N}/u.test(text);
   // Folding drops a minus, which tells -1 from 1, and the grade A- from A.
@@ -22,7 +26,7 @@ export function findTypedOption(options: Option[], typed: string): Option | unde
   const matches = [
     select((name) => name === text),
     select((name) => simplify(name) === simplify(text)),
-    select((name) => !isCode && simplify(name).startsWith(simplify(text))),
+    select((name) => completes && !isCode && simplify(name).startsWith(simplify(text))),
   ].find((some) => some.length > 0);
   return simplify(text) && matches?.length === 1 ? matches[0] : undefined;
 }

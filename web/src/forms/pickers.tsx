@@ -67,7 +67,7 @@ export function RecordPicker(props: RecordPickerProps) {
   }
   function onKeyDown(event: KeyboardEvent) {
     if (isComposing(event)) return;
-    // Without a chosen suggestion, the grid saves the text as a key.  A scanner does not wait.
+    // Without a chosen suggestion, the grid looks the text up later.  A scanner does not wait.
     if (isInCell && event.key === "Enter" && active < 0) return setOpen(false);
     // Enter must neither send a half-typed name nor choose from the previous search.
     if (event.key === "Enter" && isOpen && isLoading) return event.preventDefault();

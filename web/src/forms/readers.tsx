@@ -6,15 +6,16 @@ import {findArgument, isRestricted, listReaderSources} from "jotchain/schema";
 import type {LedgerFunction} from "jotchain/types";
 import {listArguments} from "../registers/schema";
 import {labelIn, scopeOf, scopeOfCollection} from "../registers/scope";
-import {me, nameOrganisation, organisations, status} from "../state/network";
+import {hasRole, me, nameOrganisation, organisations, status} from "../state/network";
 import {isAccepted, needsAcceptance, setAccepted} from "../state/readers";
 import {valueReaders} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_organisations";
-import {formatList, showDirections} from "../texts/format";
+import {formatList, labelOf, showDirections} from "../texts/format";
 import {Note} from "../ui/basics";
 import {lacksOwnKey} from "../widgets/held_keys";
 import type {Draft} from "./draft";
+import {describeNeed} from "./missing_rights";
 
 type CallProps = {called: LedgerFunction};
 
@@ -33,12 +34,13 @@ function findNodeObstacle({params}: LedgerFunction, further: string[]): string {
 }
 
 /** Returns why the page must not send the call, or "". */
-export const findObstacle = (called: LedgerFunction, further: string[] = []): string =>
-  lacksOwnKey(called.name)
-    ? t.held.needsOwnKey
-    : isAccepted(called)
-      ? findNodeObstacle(called, further)
-      : t.readers.notAccepted;
+export function findObstacle(called: LedgerFunction, further: string[] = []): string {
+  const {name, roles} = called;
+  if (me.value && roles.length > 0 && !roles.some(hasRole))
+    return describeNeed(t.allowed.using(labelOf(name)), roles);
+  if (lacksOwnKey(name)) return t.held.needsOwnKey;
+  return isAccepted(called) ? findNodeObstacle(called, further) : t.readers.notAccepted;
+}
 
 /** A majority of the admins can register a version under which new values have more readers. */
 function ChangeNote({called}: CallProps) {

@@ -4,8 +4,10 @@ import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, Schema} from "jotchain/types";
 import type {VNode} from "preact";
 import {isPrivate, plainSchema, propertiesOf} from "../registers/properties";
+import {changesWithReason} from "../registers/rights";
 import {scopeOf} from "../registers/scope";
 import {describeCollection} from "../state/descriptions";
+import {listReadRules} from "../state/rights";
 import {t} from "../texts";
 import "../texts/en_register";
 import {Draft} from "./draft";
@@ -22,8 +24,20 @@ export function findReason(called: LedgerFunction): Schema | undefined {
   return type === "string" && !choices && format === "text" && !isKey ? schema : undefined;
 }
 
-export const needsReason = (called: LedgerFunction): boolean =>
-  !!findReason(called) && !!called.params.required?.includes(REASON);
+/** The schema requires a reason only if all rights to the function do. */
+export function needsReason(called: LedgerFunction): boolean {
+  const {verb, name} = scopeOf(called);
+  return (
+    !!findReason(called) &&
+    (called.params.required?.includes(REASON) || (verb === "update" && changesWithReason(name)))
+  );
+}
+
+/** Returns the function as it is for a step that needs a reason. */
+export const withRequiredReason = (called: LedgerFunction): LedgerFunction => ({
+  ...called,
+  params: {...called.params, required: [...(called.params.required ?? []), REASON]},
+});
 
 /** Adds what a dry run needs besides the arguments that name the record. */
 export function completeForDryRun(called: LedgerFunction, action: Action): Action {
@@ -42,12 +56,15 @@ export function completeForDryRun(called: LedgerFunction, action: Action): Actio
 export class Reason {
   /** Is undefined if none of them takes a reason. */
   readonly draft?: Draft;
+  /** No reading rule opens a private reason. */
+  readonly isClosed: boolean;
   #names: string[];
 
   constructor(all: LedgerFunction[]) {
     const taking = all.filter(findReason);
     const shown = taking.find((one) => !isPrivate(findReason(one)!)) ?? taking.at(0);
     this.#names = taking.map(({name}) => name);
+    this.isClosed = taking.some((one) => listReadRules(scopeOf(one).name).length > 0);
     if (!shown) return;
     // A record can have a member `reason` too, so the field of a correction has a longer label.
     const label = scopeOf(shown).verb === "update" ? t.register.reasonForChange : undefined;
@@ -74,13 +91,19 @@ export class Reason {
   }
 }
 
-export const ReasonField = ({reason: {draft}}: {reason: Reason}): VNode | null =>
+export const ReasonField = ({reason: {draft, isClosed}}: {reason: Reason}): VNode | null =>
   !draft ? null : (
     <div class="fields reason">
       <Part
         draft={draft}
         label={draft.label}
-        advice={draft.isPrivate ? t.register.privateReason : t.register.publicReason}
+        advice={
+          !draft.isPrivate
+            ? t.register.publicReason
+            : isClosed
+              ? t.allowed.closedReason
+              : t.register.privateReason
+        }
       />
     </div>
   );

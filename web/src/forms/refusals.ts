@@ -12,6 +12,7 @@ import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence, formatList, labelOf} from "../texts/format";
 import type {Draft} from "./draft";
+import {describeMissingRight} from "./missing_rights";
 import {showOrganisation} from "./readers";
 import {MemberError} from "./revisions";
 
@@ -64,6 +65,9 @@ export function describeRefusal(refusal: Refusal): string {
   if (refusal.code === "record_locked") return t.signs.refusedAsLocked;
   if (refusal.code === "signer_is_author") return t.signs.isAuthor;
   if (refusal.code === "own_key") return t.held.needsOwnKey;
+  if (refusal.code === "left_out") return t.allowed.recordClosed;
+  const missingRight = describeMissingRight(refusal);
+  if (missingRight) return missingRight;
   const {collection, key, path} = refusal.values ?? {};
   if (!isDeclared(collection)) return describeMessage(labelSuccessors(refusal.message ?? ""));
   const subject = path
@@ -80,7 +84,7 @@ export function findRefusedMember(error: unknown): string | undefined {
   if (error instanceof MemberError) return error.member;
   if (error instanceof ArgumentError) return error.path[0] === "record" ? error.path[1] : undefined;
   const {values}: Refusal = error instanceof RefusedError ? error.failure : Object(error);
-  return values?.path?.split(".")[1];
+  return values?.column ?? values?.path?.split(".")[1];
 }
 
 const listDrafts = (draft: Draft): Draft[] => [draft, ...draft.parts.value.flatMap(listDrafts)];

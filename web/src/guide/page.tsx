@@ -2,7 +2,7 @@
 // A short guide for clerks.  A template can add its own tasks.
 import {listCollections} from "../state/collections";
 import {listDescriptions, savedViews} from "../state/descriptions";
-import {hasRole, me, status, welcome} from "../state/network";
+import {hasRole, looksAfterNode, me, status, welcome} from "../state/network";
 import {linkTo} from "../state/router";
 import {type GuideTask, template} from "../state/template";
 import {t} from "../texts";
@@ -38,6 +38,7 @@ function listTasks(): GuideTask[] {
     ...template.value.listGuideTasks?.() ?? [],
     {icon: "person", link, texts: tasks.request},
     ...hasRole("admin") ? [{icon: "columns", link: "#design", texts: tasks.design}] : [],
+    ...hasRole("admin") && table ? [{icon: "function", link, texts: tasks.columns}] : [],
   ];
 }
 
@@ -57,7 +58,8 @@ export const GuidePage = () => <>
   </section>
   <section>
     <h2>{t.guide.badges}</h2>
-    <Facts rows={STATES.map((state) => [<Badge state={state}/>, t.guide.states[state]])}/>
+    <Facts rows={STATES.filter((state) => state !== "alone" || looksAfterNode())
+      .map((state) => [<Badge state={state}/>, t.guide.states[state]])}/>
   </section>
   <section>
     <h2>{t.guide.trouble}</h2>

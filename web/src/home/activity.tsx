@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {TransactionSummary} from "jotchain/types";
-import {describeAction} from "../state/descriptions";
+import {describeAction, isDeclared} from "../state/descriptions";
 import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
@@ -14,12 +14,23 @@ import {Affiliation, Badge, HeightBadge} from "../widgets/values";
 
 const LINES_MAX = 8;
 
+function findRecord({action, records}: TransactionSummary) {
+  const own = describeAction(action)?.collection;
+  return records.find(({collection}) =>
+    own ? collection === own : collections.value.includes(collection));
+}
+
+const isAboutOneRecord = (one: TransactionSummary) =>
+  one.actions === 1 && !one.refusal && isDeclared(findRecord(one)?.collection ?? "");
+
 /** Joins transactions that follow each other and are alike, such as those of an import. */
 function joinRuns(transactions: TransactionSummary[]) {
   const runs: TransactionSummary[] = [];
   for (const one of transactions) {
+    if (one.action === "contract.upload") continue;  // its registration has a line
     const last = runs.at(-1);
-    const isAlike = last?.wallet === one.wallet && last.action === one.action;
+    const isAlike = last?.wallet === one.wallet && last.action === one.action &&
+      !isAboutOneRecord(last) && !isAboutOneRecord(one);
     if (isAlike && !last.refusal && !one.refusal) last.actions += one.actions;
     else runs.push({...one});
   }
@@ -27,10 +38,8 @@ function joinRuns(transactions: TransactionSummary[]) {
 }
 
 function linkToSubject(transaction: TransactionSummary) {
-  const {action, records, height} = transaction;
-  const own = describeAction(action)?.collection;
-  const record = records.find(({collection}) =>
-    own ? collection === own : collections.value.includes(collection));
+  const {height} = transaction;
+  const record = findRecord(transaction);
   return template.value.linkToActivity?.(transaction) ??
     (record ? linkToRecord(record.collection, record.key) : linkTo("network", "block", height));
 }
@@ -50,6 +59,14 @@ function describe({action, actions, refusal}: TransactionSummary) {
   return actions > 1 ? `${first} ${t.home.andMore(actions - 1)}` : first;
 }
 
+/** It follows the collection, so that an erased name leaves the screen. */
+function Details({transaction}: {transaction: TransactionSummary}) {
+  const record = findRecord(transaction)!;
+  const {data} = useQuery([record.collection], async (signal) =>
+    (await import("./change_details")).describeChange(record, transaction.id, signal));
+  return <small class="details">{data}</small>;
+}
+
 export function Activity() {
   const runs = useQuery([":block"], async (signal) =>
     joinRuns((await client.transactions({limit: 100, signal})).transactions));
@@ -59,6 +76,7 @@ export function Activity() {
       <Avatar name={row.name}/>
       <a href={linkToSubject(row)}>
         <b><bdi>{row.name}</bdi></b><Affiliation id={row.organisation}/> {describe(row)}
+        {isAboutOneRecord(row) && <Details transaction={row}/>}
       </a>
       <span class="under">
         {row.refusal ? <Badge state="refused"/> : <HeightBadge height={row.height}/>}

@@ -8,9 +8,9 @@ import {
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
 import {type Counts, type Task, template} from "../state/template";
-import {waitingViews} from "../state/waiting";
+import {showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
-import {asSentence, formatList, formatNumber, labelOfView} from "../texts/format";
+import {asSentence, formatList, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 const STATUS_MS = 10_000;
@@ -41,9 +41,9 @@ function* listNetworkTasks(): Generator<Task> {
     title: t.home.requests(requests.length), action: t.home.answer};
 }
 
-const listViewTasks = (): Task[] => waitingViews.value.map(({collection, name, count}) => ({
-  icon: "filter", link: linkTo("views", collection, name), title: labelOfView(name),
-  text: t.home.waiting(count, formatNumber(count)),
+const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
+  icon: "filter", link: linkTo("views", view.collection, view.name), title: labelOfView(view.name),
+  text: asSentence(t.home.waiting(view.count, showWaiting([view]))),
 }));
 
 /** A template adds hooks, so this component needs another key while there is one. */
@@ -58,7 +58,8 @@ export function Attention({counts}: {counts: Counts}) {
   return <section>
     <h2>{t.home.attention}</h2>
     {tasks.length === 0 && <p class="under">{t.home.nothingToDo}</p>}
-    <ul class="todo">{tasks.map(({icon, title, text, link, action}) => <li key={link + title}>
+    <ul class="todo">{tasks.map(({icon, title, text, link, action}) => <li key={link + title}
+      class={link === "#network" ? "unprinted" : undefined}>
       <Icon name={icon}/>
       <div><strong>{title}</strong><p>{text}</p></div>
       <Button href={link}>{action ?? t.home.look}</Button>

@@ -1,19 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {VNode} from "preact";
 import {listCollections, listViews} from "../state/collections";
 import {describeAction, savedViews} from "../state/descriptions";
-import {offlineSince} from "../state/events";
-import {
-  collections, functions, hasRole, isManager, mayCall, me, members, status,
-} from "../state/network";
+import {collections, functions, hasRole, looksAfterNode, mayCall, me} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
+import {readsSomeRows} from "../state/rights";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {type Counts, template} from "../state/template";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
-import {Button, Empty, Facts, Note} from "../ui/basics";
+import {Button, Empty, Icon, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {listAdmins} from "../widgets/values";
 import {Activity} from "./activity";
@@ -22,19 +19,25 @@ import {SearchButton} from "./search";
 
 const STARTS_MAX = 4;
 
-function ViewCount({collection, view}: {collection: string; view: string}) {
+function ViewCount({collection, view}: {collection: string; view?: string}) {
   const {data} = useQuery([collection],
     (signal) => listRecords(collection, {view, limit: 0, signal}), [savedViews.value, view]);
-  return <>{data?.total !== undefined && formatNumber(data.total)}</>;
+  if (data?.total === undefined) return null;
+  const count = formatNumber(data.total);
+  return <>{data.undecided ? data.total > 0 && t.home.atLeast(count) : count}</>;
 }
 
-const RecordCounts = ({counts}: {counts: Counts}) => <section>
-  <h2>{t.navigation.records}</h2>
-  <Facts rows={listCollections().flatMap(({name, to, label}) => [
-    [<a href={linkTo(...to)}>{label}</a>, formatNumber(counts.get(name) ?? 0)],
-    ...listViews(name).map((view): [VNode, VNode] => [
-      <a class="view" href={linkTo(...view.to)}>{view.label}</a>,
-      <ViewCount collection={name} view={view.name}/>])])}/>
+const Tables = ({counts}: {counts: Counts}) => <section>
+  <h2>{t.home.tables}</h2>
+  <ul class="tables">{listCollections().map(({name, to, label, icon}) => <li key={name}>
+    <a href={linkTo(...to)}>
+      <Icon name={icon}/><b>{label}</b> <span>{readsSomeRows(name)
+        ? <ViewCount collection={name}/> : formatNumber(counts.get(name) ?? 0)}</span>
+    </a>
+    {listViews(name).map((view) => <a class="view" href={linkTo(...view.to)}>
+      {view.label} <span><ViewCount collection={name} view={view.name}/></span>
+    </a>)}
+  </li>)}</ul>
 </section>;
 
 function StartButtons() {
@@ -55,21 +58,9 @@ const NoRegister = () => <Empty icon="table" title={t.home.noRegister}
   {hasRole("admin") ? t.home.designAdvice : t.home.askForRegister(listAdmins())}
 </Empty>;
 
-function NetworkSummary() {
-  const {advice, connected_nodes: connected} = status.value;
-  return <section>
-    <h2>{t.navigation.network}</h2>
-    {offlineSince.value ? <p>{t.errors.noAnswer}</p> : <>
-      <p>{advice.length > 0 ? t.home.hasAdvice : t.home.works}</p>
-      <a href="#network">{t.home.connected(connected)}</a>
-    </>}
-    <p><a href="#members">{t.home.members(members.value.size)}</a></p>
-  </section>;
-}
-
-function Safety() {
-  const {data} = useQuery([], () => import("./safety"));
-  return data ? <data.Safety/> : null;
+function Safety({part}: {part: "Problems" | "Upkeep"}) {
+  const Part = useQuery([], () => import("./safety")).data?.[part];
+  return Part ? <Part/> : null;
 }
 
 export function HomePage() {
@@ -83,18 +74,12 @@ export function HomePage() {
     {hasRegister ? <StartButtons/> : <NoRegister/>}
     {!me.value &&
       <Note kind="lock" title={t.errors.signedOut} buttons={signIn}>{t.home.visitorAdvice}</Note>}
-    <div class="split">
-      <div>
-        {me.value && <Loaded query={sizes}>{(counts) =>
-          <Attention key={!!template.value.useTasks} counts={counts}/>}
-        </Loaded>}
-        {(hasRole("admin") || isManager(me.value?.organisation)) && <Safety/>}
-        <Activity/>
-      </div>
-      <aside>
-        {hasRegister && sizes.data && <RecordCounts counts={sizes.data}/>}
-        <NetworkSummary/>
-      </aside>
-    </div>
+    <Loaded query={sizes}>{(counts) => <>
+      {me.value && <Attention key={!!template.value.useTasks} counts={counts}/>}
+      {hasRegister && <Tables counts={counts}/>}
+    </>}</Loaded>
+    {looksAfterNode() && <Safety part="Problems"/>}
+    <Activity/>
+    {looksAfterNode() && <Safety part="Upkeep"/>}
   </>;
 }

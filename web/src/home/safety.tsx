@@ -2,13 +2,42 @@
 // What admins and managers must know about the loss of a node.  The first page does not load it.
 import type {VNode} from "preact";
 import {Backups} from "../network/backups";
+import {offlineSince} from "../state/events";
+import {members, status} from "../state/network";
+import {t} from "../texts";
 import {AfterRestore} from "./after_restore";
 import {Survival} from "./survival";
 
-export const Safety = (): VNode => (
-  <>
+export const Problems = (): VNode => (
+  <div class="problems unprinted">
     <AfterRestore />
     <Backups isQuiet />
+  </div>
+);
+
+function NetworkSummary(): VNode {
+  const {advice, connected_nodes: connected} = status.value;
+  return (
+    <section>
+      <h2>{t.navigation.network}</h2>
+      {offlineSince.value ? (
+        <p>{t.errors.noAnswer}</p>
+      ) : (
+        <>
+          <p>{advice.length > 0 ? t.home.hasAdvice : t.home.works}</p>
+          <a href="#network">{t.home.connected(connected)}</a>
+        </>
+      )}
+      <p>
+        <a href="#members">{t.home.members(members.value.size)}</a>
+      </p>
+    </section>
+  );
+}
+
+export const Upkeep = (): VNode => (
+  <aside class="upkeep split unprinted">
     <Survival />
-  </>
+    <NetworkSummary />
+  </aside>
 );

@@ -13,7 +13,7 @@ function Column({source, index}: {source: Source; index: number}) {
   const name = nameColumn(source, index);
   const field = source.findField(path);
   const nameAll = (columns: number[]) => columns.map((one) => nameColumn(source, one)).join(" + ");
-  const joins = source.fields.filter(({isText}) => isText).flatMap((one) => {
+  const joins = source.fields.filter(({isText, isFixed}) => isText && !isFixed).flatMap((one) => {
     const columns = source.findColumns(one.path);
     const joined = columns.includes(index) ? columns : [...columns, index];
     if (joined.length < 2) return [];
@@ -31,7 +31,8 @@ function Column({source, index}: {source: Source; index: number}) {
       <select aria-label={t.import.columnBecomes(name)}
         value={(source.findColumns(path).length > 1 ? JOIN : "") + path}
         onChange={({currentTarget}) => choose(currentTarget.value)}>
-        {source.fields.map((one) => <option value={one.path}>{one.label}</option>)}
+        {source.fields.filter((one) => !one.isFixed || one === field)
+          .map((one) => <option value={one.path}>{one.label}</option>)}
         <option value="">{t.import.leaveOut}</option>
         {joins.length > 0 && <optgroup label={t.import.join}>{joins}</optgroup>}
       </select>

@@ -26,7 +26,7 @@ export function downloadResult({source: {name, layout}, rows}: Job) {
 
 export function downloadExample(called: LedgerFunction) {
   const {name, examples} = called;
-  const fields = listFields(called);
+  const fields = listFields(called).filter(({isFixed}) => !isFixed);
   downloadCsv(`${name}.csv`, [fields.map(({path}) => path),
     fields.map((field) => asText(field.getFrom(examples[0])))]);
 }

@@ -4,7 +4,7 @@ import {Draft} from "../forms/draft";
 import {REASON} from "../forms/reason";
 import {isPrivate, plainSchema} from "../registers/properties";
 import {REMOVE_FILES, findWrapper, orderMembers, takesFiles} from "../registers/schema";
-import {type Scope, labelIn, scopeOf} from "../registers/scope";
+import {type Scope, labelChoice, labelIn, scopeOf} from "../registers/scope";
 import {memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
@@ -19,16 +19,23 @@ export class Field {
   readonly label: string;
   readonly isPrivate: boolean;
   #draft: Draft;
+  #scope: Scope;
 
   constructor(place: Place, scope: Scope, hasWrapper: boolean) {
     this.steps = place.steps;
     this.path = place.steps.join(".");
     this.isPrivate = place.isPrivate;
+    this.#scope = scope;
     this.#draft =
       new Draft(place.schema, undefined, {name: this.steps.at(-1), scope, path: this.steps});
     const groups = this.steps.map((_, at) => labelIn(scope, this.steps.slice(0, at + 1)))
       .slice(hasWrapper ? 1 : 0, -1);
     this.label = [...groups, this.#draft.label].join(": ");
+  }
+
+  /** A file may repeat the stored value of such a field, but the user may not change it. */
+  get isFixed() {
+    return this.#scope.verb === "update" && this.#draft.isFixed;
   }
 
   /** Only such a field can get several columns. */
@@ -39,7 +46,8 @@ export class Field {
   /** Returns the sentence for a cell that does not fit. */
   describeLimits() {
     const {choices, kind, limits} = this.#draft;
-    if (choices) return t.forms.mustBe(this.label, formatList(choices.map(asText), "disjunction"));
+    const labels = choices?.map((choice) => this.show(choice));
+    if (labels) return t.forms.mustBe(this.label, formatList(labels, "disjunction"));
     if (kind === "array") return t.forms.mustBe(this.label, t.import.list);
     return (this.isText ? t.import.mustHave : t.forms.mustBe)(this.label, limits);
   }
@@ -47,6 +55,7 @@ export class Field {
   /** Dates and numbers keep the spelling that is saved.  A time or an id would tell nothing. */
   show(value: unknown): string {
     const {schema: {format = ""}, type} = this.#draft;
+    if (this.#draft.choices) return labelChoice(this.#scope, this.steps, asText(value));
     const isTranslated = ["instant", "organisation", "wallet"].includes(format) && !!value;
     return (isTranslated && type.show?.(asText(value))) || asText(value);
   }

@@ -21,7 +21,8 @@ import type {Source} from "./source";
 const TYPING_PAUSE_MS = 500;
 const RISKS = new Map<string | undefined, Risk>(
   [["restores_erased", "restore"], ["reverts", "revert"], ["may_revert", "revert"],
-    ["conflict", "revert"], ["was_deleted", "revert"], ["no_number", "unnumbered"]]);
+    ["conflict", "revert"], ["was_deleted", "revert"], ["number_taken", "revert"],
+    ["no_number", "unnumbered"]]);
 /** These warn of cells that are ignored, so they also matter if the row changes nothing. */
 const IGNORED_CELLS = new Set(["keeps_private", "computed_differs"]);
 
@@ -177,7 +178,8 @@ export class Job {
   }
 
   async #readSeqUnlessPending() {
-    const seq = await readSeqUnlessPending();
+    // The node does not know of a change that this tab is still signing.
+    const seq = await sendInTurn(readSeqUnlessPending);
     this.phase.value = seq ? "checking" : "waiting";
     return seq;
   }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says the remarks of the node in the user's language, with the labels and controls of the page.
 import {hasStatus} from "jotchain/errors";
+import {describeMissingRight} from "../forms/missing_rights";
 import {labelIn, scopeOf} from "../registers/scope";
 import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
@@ -19,6 +20,9 @@ export function describeRemark({code, message, params}: NodeRemark, source?: Sou
       : String(params.label ?? ""));
   if (field && ["invalid", "not_a_date", "not_a_whole_number"].includes(code))
     return field.describeLimits();
+  const missingRight =
+    params.refusal && describeMissingRight({code: String(params.refusal), values: Object(params)});
+  if (missingRight) return String(missingRight);
   if (code === "missing") return t.forms.missing(label);
   if (code === "no_such_day") return t.forms.noSuchDay(label);
   const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;

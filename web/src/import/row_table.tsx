@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import {findDigests} from "jotchain/disclosures";
 import {useState} from "preact/hooks";
-import {labelIn, scopeOf} from "../registers/scope";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
-import {Value} from "../widgets/values";
 import type {Job} from "./job";
-import type {Difference} from "./preview";
+import {MemberChange} from "./member_change";
 import {type Finding, type Row, isChange} from "./row";
 import type {Source} from "./source";
 
@@ -19,15 +16,6 @@ type RowProps = {job: Job; row: Row};
 type Abilities = {isEditable?: boolean; canLeaveOut?: boolean};
 type EditorProps = RowProps &
   {column: number; label: string; isInvalid: boolean; isLeftOut?: boolean};
-
-type ChangeProps = Difference & {source: Source};
-
-const MemberChange = ({source, member, before, after}: ChangeProps) => <p class="hint">
-  {labelIn(scopeOf(source.target), [member || "value"])}:{" "}
-  {findDigests(before).length > 0 ? `(${t.import.notComparable})`
-    : <del><Value value={before}/></del>}{" "}
-  <ins>{after === undefined ? t.import.removed : <Value value={after}/>}</ins>
-</p>;
 
 function Result({job, row: {number, status, remark, risk, finding, isLeftOut}}: RowProps) {
   const isFaulty = status === "faulty";

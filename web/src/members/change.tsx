@@ -13,12 +13,12 @@ import {linkTo} from "../state/router";
 import {t} from "../texts";
 import {asSentence, formatClock, formatDay, formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
-import {NodeText} from "../texts/node_text";
 import {Avatar, Button, Copyable, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, RecordBadge} from "../widgets/values";
 import {ChangeWarnings, isForbidden} from "./change_warnings";
 import {NameWarning, TerminalNote, mayAdminister, nameMember} from "./common";
+import {ContractSentences} from "./contract_sentences";
 import {
   type ActionText, type Line, describeActions, findLeading, formatJson, titleChange,
 } from "./describe_actions";
@@ -75,9 +75,7 @@ const ActionSection = ({text, title, isOpen}: {text: ActionText; title: string; 
   <section>
     <h2>{title}</h2>
     <Lines lines={text.lines} isOpen={isOpen}/>
-    {text.sentences && <ul class="sentences after">
-      {text.sentences.map((sentence) => <li><NodeText text={sentence}/></li>)}
-    </ul>}
+    {text.sentences && <ContractSentences sentences={text.sentences} proposed={text.proposed}/>}
     <p class="after">{text.effects.join(" ")}</p>
     {text.isVerified &&
       <Note kind="good" title={t.contracts.verified}>{t.contracts.verifiedAdvice}</Note>}

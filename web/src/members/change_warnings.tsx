@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node computes the warnings about a change (src/core/api/change_warnings.hpp).
+import {readToken} from "jotchain";
 import type {ChangeWarning, OpenChange} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {findChange, save} from "../state/changes";
@@ -14,11 +15,20 @@ import {NodeText} from "../texts/node_text";
 import {Button, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {mayAdminister, nameMember} from "./common";
+import {plainSentencesOf} from "./contract_sentences";
 
 const warningsOf = (change: OpenChange) => change.warnings ?? [];
 
 export const isForbidden = (change: OpenChange) =>
   warningsOf(change).some((warning) => warning.forbids_approval);
+
+/** A warning does not say which of several contracts it is about, so it then keeps their names. */
+function withLabels(warning: ChangeWarning, {actions}: OpenChange): ChangeWarning {
+  const registered = actions.filter(({action}) => action === "contract.register");
+  if (registered.length !== 1 || !warning.coded_message) return warning;
+  const {payload} = readToken(String(registered[0].token), "contract+jwt");
+  return {...warning, coded_message: plainSentencesOf(payload).reword(warning.coded_message)};
+}
 
 function translate({
   code,
@@ -61,7 +71,7 @@ const acknowledge = ({id}: OpenChange) =>
 export const ChangeWarnings = ({change}: {change: OpenChange}) => (
   <>
     {warningsOf(change).map((warning) => {
-      const [title, text] = translate(warning);
+      const [title, text] = translate(withLabels(warning, change));
       const mayPrevent =
         warning.code === "proposer_alone" &&
         mayAdminister() &&

@@ -27,6 +27,8 @@ export type ActionText = {
   hasProgram?: boolean;
   /** The node's account of a contract, and whether its source gives the proposed functions. */
   sentences?: CodedText[]; isVerified?: boolean;
+  /** The payload of the contract's token. */
+  proposed?: unknown;
   details?: [title: string, text: string][];
 };
 

@@ -3,10 +3,12 @@
 // members/describe_actions.ts apply.
 import {readJoinRequest, readToken} from "jotchain";
 import type {ContractChange} from "jotchain/types";
-import {isHidden} from "../state/descriptions";
+import {ContractWords, findContract} from "../registers/contract_words";
+import {isHidden, memberOf} from "../state/descriptions";
 import {findOrganisation} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
+import {labelOf} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {findOwner, nameMember, showOrganisation} from "./common";
 import type {ActionText} from "./describe_actions";
@@ -34,10 +36,14 @@ export async function describeContract(
       sentences,
       effects: [t.contracts.retireEffect],
     };
-  const {name, version, collections} = readToken(one.token, "contract+jwt").payload;
+  const proposed = readToken(one.token, "contract+jwt").payload;
+  const {name, version, collections} = proposed;
+  const words = new ContractWords([findContract(name), proposed]);
+  const isRegister = Object.values(collections).some((entry) => memberOf(entry, "singular"));
   const upload = key ? await client.record<{source: string}>("epochs", key) : undefined;
   return {
-    title: t.contracts.register(name, version),
+    title: isRegister ? t.plain.title(labelOf(name), version) : t.contracts.register(name, version),
+    proposed,
     sentences,
     isVerified: verified,
     lines: [
@@ -46,10 +52,11 @@ export async function describeContract(
         after:
           Object.keys(collections)
             .filter((key) => !isHidden(name, key, collections[key]))
+            .map((table) => words.table(table))
             .join(", ") || t.members.none,
       },
     ],
-    effects: [t.contracts.registerEffect],
+    effects: [isRegister ? t.plain.effect : t.contracts.registerEffect],
     details: upload && [[t.members.source, upload.source]],
   };
 }

@@ -2,13 +2,14 @@
 // Roles in words, and the fields that choose them.
 import {useState} from "preact/hooks";
 import {listArguments} from "../registers/schema";
-import {describeCollection, isDeclared} from "../state/descriptions";
+import {contracts, describeCollection, isDeclared, memberOf, textsOf} from "../state/descriptions";
 import {NETWORK_ROLES, functions, isInternal, members, organisations} from "../state/network";
 import {findWords, template} from "../state/template";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {neededApprovals} from "./common";
+import {describeRights, listDeclaredTables, readTableRights, selectRights} from "./table_rights";
 
 const READS = "reads_";
 const IMPORTANT = NETWORK_ROLES;
@@ -34,11 +35,27 @@ export const describeRoles = (roles: string[]) => roles
   .map((role) => isReading(role) ? t.members.reads(labelRole(role)) : labelRole(role)).join(", ");
 
 export const listRoles = (roles: string[]) => describeRoles(roles) || t.members.none;
-export const explainRoles = (roles: string[]) => [...new Set(roles.filter(isPowerful)
-  .map((role) => t.members.roleEffects[isReading(role) ? "reads" : role]))];
+const hasOwnRights = (table: string): boolean => !!describeCollection(table).rights;
 
-/** The roles that somebody has or that a function names. */
+/** Is empty unless a table divides its rights, because the names of actions say enough otherwise. */
+function explainRights(role: string): string[] {
+  const tables = listDeclaredTables();
+  return !tables.some(hasOwnRights) ? [] : tables.flatMap((table) => {
+    const lines = describeRights(table, selectRights(readTableRights(table), [role]), [role]);
+    return lines.length > 0 ? `${labelOf(table)}: ${lines.join(". ")}.` : [];
+  });
+}
+export const explainRoles = (roles: string[]) => [...new Set(roles.filter(isPowerful)
+  .map((role) => t.members.roleEffects[isReading(role) ? "reads" : role])),
+  ...roles.flatMap(explainRights)];
+
+/** A contract has made these roles need approval. */
+export const listGuardedRoles = (): string[] =>
+  contracts.value.flatMap((one) => textsOf(memberOf(one, "powerful_roles")));
+
+/** The roles that somebody has, or that a function or a right names. */
 export const listUsedRoles = () => [...new Set([...members.value.values(), ...functions.value,
+  ...listDeclaredTables().flatMap((table) => Object.values(readTableRights(table)).flat()),
   ...organisations.value.values()].flatMap(({roles}) => roles))].sort();
 
 const listPrivateWriters = () =>
@@ -59,6 +76,8 @@ export function listReadingRoles() {
 
 function explainRole(role: string) {
   if (isImportant(role)) return t.members.roleHints[role];
+  const rights = explainRights(role).join(" ");
+  if (rights) return rights;
   return findWords("roleHints", role) ?? functions.value
     .filter(({name, roles}) => roles.includes(role) && !isInternal(name))
     .map(({name}) => labelOf(name)).join(", ");
@@ -81,7 +100,10 @@ export function RoleGroup({title, hint, roles, chosen}: GroupProps) {
 /** Points out choices that are allowed, but are often a mistake. */
 function RoleAdvice({ticked, reading}: {ticked: string[]; reading: string[]}) {
   if (ticked.length === 0) return <Note kind="warn" title={t.members.noRole}/>;
-  const used = listPrivateWriters().filter(({roles}) => roles.some((role) => ticked.includes(role)))
+  // A role with a reading right is meant to see only that part.
+  const partial = listDeclaredTables().flatMap((table) => readTableRights(table).read);
+  const whole = ticked.filter((role) => !partial.some(({roles}) => roles.includes(role)));
+  const used = listPrivateWriters().filter(({roles}) => roles.some((role) => whole.includes(role)))
     .flatMap(listReadingRolesOf);
   const lacking = reading.filter((one) => used.includes(one) && !ticked.includes(one));
   if (lacking.length === 0) return null;

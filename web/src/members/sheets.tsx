@@ -14,7 +14,8 @@ import {Sheet, showDialog} from "../widgets/sheet";
 import {NameWarning, SharedLink, nameMember, neededApprovals} from "./common";
 import {Admission} from "./namesakes";
 import {
-  RoleFields, describeDuties, describeReading, isImportant, isPowerful, readChosenRoles,
+  RoleFields, describeDuties, describeReading, isImportant, isPowerful, listGuardedRoles,
+  readChosenRoles,
 } from "./roles";
 
 export type MemberProps = {member: Member};
@@ -85,11 +86,11 @@ const LostKeySheet = ({member}: MemberProps) =>
   </Sheet>;
 
 /** What one admin may do alone does not wait for the approval of the rest. */
-async function saveRoles({id, roles}: Member, wanted: string[]) {
+export async function saveRoles({id, roles}: Member, wanted: string[]) {
   const title = t.members.titles.setRoles(nameMember(id));
   const hasOthers = neededApprovals.value > 1;
-  const needsApproval = (role: string) =>
-    isPowerful(role) || [...organisations.value.values()].some((one) => one.roles.includes(role));
+  const needsApproval = (role: string) => isPowerful(role) || listGuardedRoles().includes(role) ||
+    [...organisations.value.values()].some((one) => one.roles.includes(role));
   for (const isProposed of [true, false]) {
     const give = wanted.filter((role) =>
       !roles.includes(role) && (hasOthers && needsApproval(role)) === isProposed);

@@ -8,7 +8,8 @@ import {t} from "../texts";
 import {formatNumber, formatTime} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
-import {Badge, Value} from "../widgets/values";
+import {Value} from "../widgets/untyped_value";
+import {Badge} from "../widgets/values";
 import type {BlockSummary} from "./documents";
 import {TableSection} from "./table";
 

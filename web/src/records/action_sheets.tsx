@@ -9,12 +9,13 @@ import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {Call, CallFields} from "../forms/call";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Field} from "../forms/fields";
-import {listFurtherReaders} from "../forms/readers";
+import {ReaderFields, findObstacle, listFurtherReaders} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
+import {type StateStep, fitsStep} from "../registers/rights";
 import {takesFiles} from "../registers/schema";
-import {labelIn, rankIn, scopeOf, scopeOfCollection} from "../registers/scope";
+import {labelChoice, labelIn, rankIn, scopeOf, scopeOfCollection} from "../registers/scope";
 import {type Change, type Description, save, unlessOffline} from "../state/changes";
 import {describeCollection, memberOf, textsOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
@@ -26,7 +27,14 @@ import {Sheet, showDialog} from "../widgets/sheet";
 import {listErasable} from "./actions";
 import {isSame} from "./differences";
 import {deletionDay} from "./history";
-import {type Offer, type StoredRecord, listGivenSignOffs, listOffers, nameRecord} from "./offers";
+import {
+  type Offer,
+  type StoredRecord,
+  listGivenSignOffs,
+  listOffers,
+  makeStep,
+  nameRecord,
+} from "./offers";
 import {rememberSent} from "./steps";
 
 /** `shown` has the private values that the user can read. */
@@ -116,12 +124,13 @@ async function applyToEach(
 }
 
 function remember(
-  {called, label}: Offer,
+  {called, label, step}: Offer,
   records: TitledRecord[],
   changeOf?: (key: string) => Change | undefined,
 ): void {
   const {verb, name} = scopeOf(called);
-  if (verb !== "update" && verb !== "delete") return;
+  // Only another step of the contract leads back from a step.
+  if (step || (verb !== "update" && verb !== "delete")) return;
   rememberSent(
     name,
     `${label}: ${describeRecords(records)}`,
@@ -140,7 +149,7 @@ async function apply(props: Props, makeActions: MakeActions, also?: Offer): Prom
   const [{collection, key}] = records;
   const seen = also ? [offer.called, also.called] : [offer.called];
   const describe = (what: string, link: string): Description => ({
-    title: `${labelOf(offer.called.name)}: ${what}`,
+    title: `${offer.step?.label ?? labelOf(offer.called.name)}: ${what}`,
     link,
   });
   if (records.length === 1) {
@@ -285,7 +294,8 @@ function SameValueSheet(props: Props): VNode {
   // A private file is uploaded for the readers of one record.
   const [fields] = useState(() =>
     record.parts.value.filter(
-      ({name, isPrivate, schema}) => !key.includes(name) && !(isPrivate && takesFiles(schema)),
+      ({name, isFixed, isPrivate, schema}) =>
+        !isFixed && !key.includes(name) && !(isPrivate && takesFiles(schema)),
     ),
   );
   const choose = (index: number): unknown => (record.parts.value = fields.slice(index, index + 1));
@@ -332,9 +342,47 @@ function SameValueSheet(props: Props): VNode {
   );
 }
 
+/** Takes the step in those of the records that it fits. */
+function StepSheet({step, ...props}: Props & {step: StateStep}): VNode {
+  const {called, label} = props.offer;
+  const [{collection}] = props.records;
+  const records = props.records.filter(({stored}) => fitsStep(collection, step, stored));
+  const leftOut = props.records.length - records.length;
+  const [reason] = useState(() => new Reason(step.needsReason ? [called] : []));
+  async function submit(): Promise<boolean> {
+    const obstacle = findObstacle(called);
+    if (obstacle) throw new Error(obstacle);
+    if (!reason.validate()) return false;
+    const addReason = reason.read();
+    await apply({...props, records}, ({stored}) => addReason(makeStep(called, step, stored))).catch(
+      (error: unknown) => Promise.reject(new Error(describeFailure(error))),
+    );
+    return true;
+  }
+  const [scope, path] = [scopeOfCollection(collection), [step.column]];
+  return (
+    <Sheet
+      title={`${label}: ${describeRecords(records)}`}
+      action={records.length > 0 ? label : undefined}
+      onSubmit={submit}
+    >
+      <BulkProgress monitor={props.monitor} />
+      {!props.monitor.count.value && <Names records={records} />}
+      <p>{t.allowed.stepEffect(labelIn(scope, path), labelChoice(scope, path, step.to))}</p>
+      {leftOut > 0 && <Note kind="warn" title={t.allowed.leftOut(leftOut)} />}
+      {records.some(({stored}) => listGivenSignOffs(collection, stored).length > 0) && (
+        <Note kind="warn" title={t.signs.someAreSigned} />
+      )}
+      <ReasonField reason={reason} />
+      {called.opened && <ReaderFields called={called} />}
+    </Sheet>
+  );
+}
+
 export function openAction(task: Task): void {
   const props = {...task, monitor: new Monitor()};
-  const {verb} = props.offer;
+  const {verb, step} = props.offer;
+  if (step) return showDialog(<StepSheet {...props} step={step} />);
   showDialog(
     verb === "erase" ? (
       <ErasureSheet {...props} />

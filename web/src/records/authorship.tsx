@@ -6,7 +6,7 @@ import {t} from "../texts";
 import "../texts/en_audit";
 import {formatList, labelOf, showDirections} from "../texts/format";
 import {markSigner} from "../widgets/held_keys";
-import {Value} from "../widgets/values";
+import {Value} from "../widgets/untyped_value";
 import {isSame} from "./differences";
 
 type Authorship = Pick<Version<unknown>, "actions" | "proposer" | "approvals">;

@@ -5,10 +5,13 @@ import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {columnOf} from "../registers/columns";
+import {isConcealed} from "../registers/concealed";
+import {isReadable} from "../registers/derived";
+import {findHolder} from "../registers/derived_values";
 import {type Member, isRevision, isSignOff} from "../registers/members";
 import {type Titles, readTitles} from "../registers/titles";
 import {describeCollection, memberOf} from "../state/descriptions";
-import {mayRead, network} from "../state/network";
+import {network} from "../state/network";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
@@ -16,7 +19,8 @@ import {labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
 import type {Column} from "../ui/table";
 import {Sheet} from "../widgets/sheet";
-import {RecordBadge, Value} from "../widgets/values";
+import {Value} from "../widgets/untyped_value";
+import {RecordBadge} from "../widgets/values";
 import {membersOf} from "./differences";
 import {UnsignedMark} from "./findings";
 import {MemberValue} from "./member_value";
@@ -40,11 +44,6 @@ function isShown({name, scope}: Member): boolean {
   );
 }
 
-function hideColumns(collection: string, names: string[]): void {
-  if (names.length > 0) localStorage.setItem(storageKey(collection), names.join(" "));
-  else localStorage.removeItem(storageKey(collection));
-}
-
 /** The first column leads to the record, so it is a part of the key, and is always shown. */
 function nameOfFirst(collection: string, leftOut?: string): string {
   const {key} = describeCollection(collection);
@@ -52,7 +51,15 @@ function nameOfFirst(collection: string, leftOut?: string): string {
 }
 
 const listOthers = (members: Member[], first: string): Member[] =>
-  members.filter((member) => member.name !== first && !isRevision(member));
+  members.filter((member) => member.name !== first && !isRevision(member) && !isConcealed(member));
+
+export function rememberColumns(collection: string, members: Member[], shown: string[]): void {
+  const hidden = listOthers(members, nameOfFirst(collection))
+    .map(({name}) => name)
+    .filter((name) => !shown.includes(name));
+  if (hidden.length > 0) localStorage.setItem(storageKey(collection), hidden.join(" "));
+  else localStorage.removeItem(storageKey(collection));
+}
 
 function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
   if (isSignOff(member))
@@ -62,7 +69,7 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
       </div>
     );
   const isEmptied = row.emptied?.includes(member.name);
-  const value = isEmptied ? undefined : membersOf(row.value).get(member.name);
+  const value = isEmptied ? undefined : membersOf(findHolder(member, row)).get(member.name);
   const isCounted =
     member.scope.isDescribed &&
     member.members.length > 0 &&
@@ -143,7 +150,7 @@ export function makeColumns(
         member,
         title: member.label,
         class: member.isList && cellClass !== "prose" ? undefined : cellClass,
-        sort: isSimple && (!member.isPrivate || mayRead(collection)) ? member.name : undefined,
+        sort: isSimple && isReadable(member) ? member.name : undefined,
         cell: (row) => <Cell member={member} row={row} />,
       };
     }),
@@ -183,11 +190,6 @@ export function ColumnsSheet({collection, members, isRemembered, ...props}: Shee
   const others = listOthers(members, nameOfFirst(collection));
   const names = others.map(({name}) => name);
   function choose(chosen: string[]): void {
-    if (isRemembered)
-      hideColumns(
-        collection,
-        names.filter((name) => !chosen.includes(name)),
-      );
     setShown(chosen);
     props.onChange(chosen);
   }

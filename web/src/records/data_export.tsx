@@ -11,9 +11,11 @@ import {describeDownloadFailure} from "../files/words";
 import {ZIP_BYTES_MAX, ZIP_PARTS_MAX, writeZip} from "../files/zip_writer";
 import {joinColumns} from "../registers/columns";
 import {describeCollection, entriesOf} from "../state/descriptions";
-import {mayRead, network} from "../state/network";
+import {describeError} from "../state/errors";
+import {mayRead, maySeeReads, network} from "../state/network";
 import {client} from "../state/session";
 import {language, t} from "../texts";
+import "../texts/en_allowed";
 import "../texts/en_forms";
 import {formatDay, formatTime, labelOf} from "../texts/format";
 import {downloadFile} from "../ui/basics";
@@ -23,6 +25,7 @@ import {isSame} from "./differences";
 import {readRemaining} from "./fates";
 import {VersionNotes} from "./findings";
 import {MemberValue} from "./member_value";
+import {type ReadLog, ReadTable, describeCoverage, requestReadsAbout} from "./reads";
 import type {ReferenceSearch} from "./references";
 import type {Related} from "./related";
 
@@ -108,6 +111,7 @@ class DataExport {
   #paths: Paths = new Map();
   #tried = new Set<string>();
   #bytes = 0;
+  #log?: ReadLog;
 
   constructor(readonly search: ReferenceSearch) {}
 
@@ -120,7 +124,7 @@ class DataExport {
     );
     if (own.length < all.length) this.leftOut.add(t.records.versionsLeftOut(nameRecord(record)));
     if (all.some(({fates}) => fates) && !mayRead(collection))
-      this.leftOut.add(t.private.hiddenTitle(labelOf(collection)));
+      this.leftOut.add(t.allowed.hiddenTitle(labelOf(collection)));
     const defaults = Object.fromEntries(describeCollection(collection).defaults);
     const versions = own.map((version) => {
       const joined = joinColumns(collection, version.value);
@@ -130,6 +134,15 @@ class DataExport {
     this.#chapters.push({record, versions});
     // oxlint-disable-next-line no-await-in-loop -- the limit depends on the files before it
     for (const file of findFiles(own.map(({value}) => value))) await this.#addFile(file);
+  }
+
+  async addReads(records: Related[]): Promise<void> {
+    try {
+      if (maySeeReads()) this.#log = await requestReadsAbout(this.search.person, records);
+      else this.leftOut.add(t.reads.notForYou);
+    } catch (error) {
+      this.leftOut.add(`${t.navigation.reads}: ${describeError(error)}`);
+    }
   }
 
   write(title: string): Blob {
@@ -187,6 +200,13 @@ class DataExport {
             ))}
           </section>
         ))}
+        {this.#log && (
+          <section>
+            <h2>{t.reads.ofData}</h2>
+            <ReadTable log={this.#log} isPlain />
+            <p>{describeCoverage(this.#log)}</p>
+          </section>
+        )}
       </>,
       page.body,
     );
@@ -219,6 +239,13 @@ class DataExport {
       about: this.search.person,
       exported: new Date(),
       records,
+      reads: this.#log?.reads.map((read) =>
+        Object.assign({}, read, {
+          time: new Date(read.time * 1000),
+          last_time: new Date(read.last_time * 1000),
+        }),
+      ),
+      reads_notice: this.#log && describeCoverage(this.#log),
       left_out: [...this.leftOut],
     };
     return JSON.stringify(file, null, 2) + "\n";
@@ -237,5 +264,6 @@ export async function exportData(
   for (const gap of [...listGaps(search), t.records.notSearched]) data.leftOut.add(gap);
   // oxlint-disable-next-line no-await-in-loop -- thousands of requests at once would flood the node
   for (const record of records) await data.add(record);
+  await data.addReads(records);
   downloadFile(`${search.person.collection}-${search.person.key}.zip`, data.write(title));
 }

@@ -15,9 +15,10 @@ import "../texts/en_forms";
 import {formatDay, formatList, formatNumber, labelOf} from "../texts/format";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
 import {Pager, Table} from "../ui/table";
+import {HiddenNote} from "../widgets/hidden_note";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
-import {HiddenNote, RecordBadge} from "../widgets/values";
+import {RecordBadge} from "../widgets/values";
 import {Remarks, listGaps, listShown} from "./data_content";
 import {exportData} from "./data_export";
 import {EraseSheet, listAllowedErasures} from "./erase";
@@ -25,6 +26,7 @@ import {UnsignedMark} from "./findings";
 import {History, deletionDay, readVersions} from "./history";
 import {MemberValue} from "./member_value";
 import {MissingRecord} from "./missing_record";
+import {ReadsSection} from "./reads";
 import {ExportButton} from "./record_table";
 import type {ReferenceSearch} from "./references";
 import {type Related, findRelated} from "./related";
@@ -143,6 +145,7 @@ function PersonData({search, records, collections}: Found & {search: ReferenceSe
       </div>
       <aside><WhatStays/><History collection={collection} id={key}/></aside>
     </div>
+    <ReadsSection person={search.person} records={exported}/>
   </>;
 }
 

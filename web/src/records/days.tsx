@@ -91,3 +91,6 @@ export const AsOfButton = ({label, ...subject}: Subject & {label?: string}): VNo
     {label ?? t.audit.asOf}
   </Button>
 );
+
+/** Returns a date whose fields in UTC are those of this time in the zone. */
+export const toZone = (time: number, offset: number): Date => new Date((time + 60 * offset) * 1000);

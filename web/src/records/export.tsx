@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Saves exports.  The node writes those of records and of the change log.
 import type {ListOptions} from "jotchain/types";
+import {listConcealed} from "../registers/concealed";
 import {isDeclared} from "../state/descriptions";
 import {requestFile, upload} from "../state/upload";
 import {language, t} from "../texts";
@@ -40,10 +41,11 @@ type Output = {file?: string; hidden?: string[]};
 /** Downloads all records that the options select.  `key` can have any number of keys. */
 export function exportRecords(collection: string, options: ListOptions, format: ExportFormat,
   {file = collection, hidden}: Output = {}): Promise<void> {
+  hidden ??= listConcealed(collection).map(({name}) => name);
   return downloadExport(file, {format, list: {
     ...options, collection, hidden,
     sort: options.sort || "key",
-    today: options.view && writeToday(),
+    today: options.today ?? writeToday(),
     labels: format === "xlsx" && isDeclared(collection) ? language.value : undefined,
   }});
 }

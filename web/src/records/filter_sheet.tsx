@@ -8,10 +8,11 @@ import {Field, Part} from "../forms/fields";
 import type {Member} from "../registers/members";
 import {showValue} from "../registers/titles";
 import {memberOf} from "../state/descriptions";
+import {listDistinct} from "../state/distinct_texts";
 import type {Filter} from "../state/list_views";
 import {organisations} from "../state/network";
 import {useQuery} from "../state/query";
-import {listDistinct, listRecords} from "../state/records";
+import {listRecords} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_register";
 import {showDirections} from "../texts/format";
@@ -19,7 +20,7 @@ import {compareTexts, fold} from "../texts/unicode";
 import {SearchField} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {Sheet} from "../widgets/sheet";
-import {Value} from "../widgets/values";
+import {Value} from "../widgets/untyped_value";
 import {type Condition, listConditions} from "./filters";
 
 const OFFERED_MAX = 40;
@@ -33,10 +34,15 @@ function listFixedValues({schema, isOwner}: Member): unknown[] | undefined {
 }
 
 /** Returns values that records have.  A large collection has more, which a search finds. */
-async function readValues({name, scope}: Member, q: string, signal: AbortSignal): Promise<Offer> {
-  if (!q) {
+async function readValues(
+  {name, scope, isDerived}: Member,
+  q: string,
+  signal: AbortSignal,
+): Promise<Offer> {
+  // The search of the node covers only stored values.
+  if (!q || isDerived) {
     const {texts, isComplete} = await listDistinct(scope.name, name, signal, PAGES_MAX);
-    return {values: [...texts], isComplete};
+    return {values: [...texts].filter((text) => fold(text).includes(fold(q))), isComplete};
   }
   const {records, next} = await listRecords(scope.name, {q, limit: 200, signal});
   const texts = records

@@ -2,11 +2,12 @@
 // The filters of a table: what they ask of the node, and how they read.
 import type {ListOptions} from "jotchain/types";
 import type {VNode} from "preact";
+import {isConcealed} from "../registers/concealed";
+import {isReadable} from "../registers/derived";
 import {type Member, isRevision} from "../registers/members";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {type SavedView, itemsOf, memberOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
-import {mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
 import "../texts/en_register";
@@ -17,9 +18,9 @@ export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
 
 /** Returns the conditions that suit a member, the most useful one first. */
 export function listConditions(member: Member): Condition[] {
-  const {schema, type, scope, isList, members, target} = member;
+  const {schema, type, isList, members, target} = member;
   const byPresence: Condition[] = ["empty", "notEmpty"];
-  if ((member.isPrivate && !mayRead(scope.name)) || isRevision(member)) return [];
+  if (!isReadable(member) || isConcealed(member) || isRevision(member)) return [];
   if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
   // A member of an unknown type can have texts or numbers.
   if (!schema.type) return ["oneOf", "range", ...byPresence];
@@ -27,6 +28,10 @@ export function listConditions(member: Member): Condition[] {
     return byPresence;
   return [type.condition, ...byPresence];
 }
+
+/** Whether the user can neither filter nor sort by this column, because it is private. */
+export const isHiddenColumn = (members: Member[], name: unknown): boolean =>
+  members.some((one) => one.name === name && one.isPrivate && listConditions(one).length === 0);
 
 export function toWhere(filters: Filter[]): ListOptions["where"] {
   return Object.fromEntries(
@@ -52,7 +57,7 @@ function describeFilter(member: Member, filter: Filter, titles?: Titles): string
   return to === undefined ? words.ge(show(from)) : words.range(show(from), show(to));
 }
 
-function describeCondition(member: Member, condition: unknown): string {
+export function describeCondition(member: Member, condition: unknown): string {
   const [op, value, variable, days] = ["op", "value", "variable", "days"].map((name) =>
     memberOf(condition, name),
   );

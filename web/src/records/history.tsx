@@ -6,6 +6,7 @@ import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
 import {joinColumns, listConverted, withoutNumber} from "../registers/columns";
 import {listMembers} from "../registers/members";
+import {nameStepBetween} from "../registers/rights";
 import {isEmptyList} from "../registers/schema";
 import {type Titles, readTitles} from "../registers/titles";
 import {describeAction, describeCollection, memberOf} from "../state/descriptions";
@@ -90,6 +91,10 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
   const hasOldSecret = !isKept && differences.some(({name, member, before}) =>
     (member.isPrivate || privateNames.includes(name)) &&
     before !== undefined && !isSealed(before) && !isEmptyList(before));
+  // A conversion to a public status looks like a step from the first state.
+  const isStep = actions.length === 1 && describeAction(actions[0].name)?.verb === "update" &&
+    differences.length === 1 && memberOf(older, differences[0].name) !== undefined;
+  const label = isStep && nameStepBetween(collection, older, value) || nameActions(version);
   const words = value === undefined ? t.records.deletedRecord
     : older === undefined ? t.records.added
     : differences.length ? <DifferencesInWords {...{differences, titles}}/>
@@ -102,7 +107,7 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
           <SignedByNode held={version.held}/> {words}</p>}
       <Reasons version={version}/>
       <p class="under">
-        {actions.length > 0 && <><b class="action">{nameActions(version)}</b>{" · "}</>}
+        {actions.length > 0 && <><b class="action">{label}</b>{" · "}</>}
         {formatTime(iat)}{" · "}
         <a href={linkTo("network", "block", height)}>{t.records.block(formatNumber(height))}</a>
         {" "}<HeightBadge height={height}/>

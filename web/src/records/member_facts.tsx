@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {VNode} from "preact";
+import {isConcealed} from "../registers/concealed";
+import {showFormula} from "../registers/derived";
 import {type Member, findMember, isRevision, isSignOff} from "../registers/members";
 import {scopeOfCollection} from "../registers/scope";
 import type {Titles} from "../registers/titles";
+import {entriesOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_forms";
 import {Facts, Icon} from "../ui/basics";
@@ -14,15 +17,18 @@ type Props = {
   collection: string;
   members: Member[];
   value?: unknown;
+  /** The results of the derived columns.  Without it, they have no lines. */
+  derived?: unknown;
   titles?: Titles;
   signatures?: Signatures;
   /** These members are `[]`, but were not erased. */
   emptied?: string[];
-  /** Selects the members.  By default, only the revision and the sign-offs are left out. */
+  /** Selects the members.  By default, it leaves out the revision, sign-offs and concealed ones. */
   shows?: (member: Member) => boolean;
 };
 
-const isOrdinary = (member: Member): boolean => !isRevision(member) && !isSignOff(member);
+const isOrdinary = (member: Member): boolean =>
+  !isRevision(member) && !isSignOff(member) && !isConcealed(member);
 
 /** The members of a record.  A declared member also has its line while it is empty. */
 export function MemberFacts(props: Props): VNode {
@@ -30,11 +36,13 @@ export function MemberFacts(props: Props): VNode {
   const scope = scopeOfCollection(collection);
   const values = membersOf(value);
   for (const name of props.emptied ?? []) values.delete(name);
+  for (const [name, result] of entriesOf(props.derived))
+    if (result !== null) values.set(name, result);
   const names = new Set([...members.map(({name}) => name), ...values.keys()]);
   const shown = [...names]
     .filter((name) => scope.isDescribed || values.has(name))
     .map((name) => findMember(members, scope, [name]))
-    .filter(shows);
+    .filter((member) => shows(member) && (!member.isDerived || props.derived));
   const lock = (
     <span role="img" aria-label={t.forms.private}>
       <Icon name="lock" />
@@ -53,6 +61,9 @@ export function MemberFacts(props: Props): VNode {
             <FullValue member={member} value={values.get(member.name)} titles={titles} />
           ) : (
             <span class="under">{t.records.empty}</span>
+          )}
+          {member.isDerived && (
+            <small class="under formula">= {showFormula(collection, member.name)}</small>
           )}
           <UnsignedMark name={member.name} signatures={props.signatures} />
         </>,

@@ -6,12 +6,17 @@ import {isFile} from "jotchain/file_values";
 import type {VNode} from "preact";
 import {FileName} from "../files/file_name";
 import {FileCard, FileLink} from "../files/file_value";
+import {findMark} from "../registers/derived_values";
 import {type Member, findMember} from "../registers/members";
 import {type Titles, showValue} from "../registers/titles";
-import {entriesOf, memberOf} from "../state/descriptions";
+import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {linkToRecord} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_columns";
 import {showDirections} from "../texts/format";
-import {Affiliation, Value} from "../widgets/values";
+import {Value} from "../widgets/untyped_value";
+import {Affiliation} from "../widgets/values";
+import {isWebAddress} from "./web_address";
 
 export type ValueProps = {
   member: Member;
@@ -53,6 +58,9 @@ function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: stri
 /** Shows any value in one line. */
 export function MemberValue(props: ValueProps): VNode {
   const {member, value} = props;
+  const mark = member.isDerived && findMark(value);
+  const {marks} = t.formula;
+  if (mark) return <span class="sealed">{textOf(memberOf(marks, mark)) || marks.invalid}</span>;
   if (typeof value === "string") return <SimpleValue {...props} value={value} />;
   if (isFile(value)) return props.isPlain ? <FileName file={value} /> : <FileLink file={value} />;
   const inner = {...member, isList: false};
@@ -88,12 +96,18 @@ export function MemberValue(props: ValueProps): VNode {
 export const alignOf = (member: Member): string | undefined =>
   member.type.cellClass === "number" && !member.isList ? "number" : undefined;
 
-/** Like `MemberValue`, but a list of objects becomes a table, and a file gets its buttons. */
+/** Like `MemberValue`, but with a table for objects, buttons for a file, and a link for an address. */
 export function FullValue(props: ValueProps): VNode {
   const {
-    member: {members, isPrivate},
+    member: {members, isPrivate, target, schema},
     value,
   } = props;
+  if (typeof value === "string" && !target && !schema.enum && isWebAddress(value))
+    return (
+      <a href={value} target="_blank" rel="noopener noreferrer">
+        <Value value={value} />
+      </a>
+    );
   const files = [value].flat();
   if (files.length > 0 && files.every(isFile))
     return (

@@ -2,10 +2,12 @@
 // The actions that apply to a record.  Only a dry run knows the contract's conditions.
 import {isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, RecordName} from "jotchain/types";
-import {completeForDryRun} from "../forms/reason";
+import {isLeftOut} from "../forms/left_out";
+import {completeForDryRun, withRequiredReason} from "../forms/reason";
 import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf} from "../forms/revisions";
 import {propertyOf} from "../registers/properties";
+import {type StateStep, fitsStep, identifyStep, joinSteps, listOwnSteps} from "../registers/rights";
 import {
   type SignOff,
   type Verb,
@@ -13,7 +15,7 @@ import {
   describeCollection,
   memberOf,
 } from "../state/descriptions";
-import {mayCall, me} from "../state/network";
+import {findFunction, mayCall, me} from "../state/network";
 import {type Query, useQuery} from "../state/query";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -27,6 +29,7 @@ import {
   keyArguments,
   listErasable,
   makeCallFor,
+  nameGenerated,
 } from "./actions";
 
 /** `stored` has digests in place of private values. */
@@ -41,6 +44,8 @@ export type Offer = {
   argument?: string;
   /** The name of the sign-off that it gives or withdraws. */
   sign?: string;
+  /** It is this step, for which it calls `update`. */
+  step?: StateStep;
   /** Why the contract would refuse it now. */
   refusal?: Refusal;
 };
@@ -76,6 +81,29 @@ export const listOffers = (collection: string, value?: unknown): Offer[] =>
     .flatMap((called) => makeOffer(called, collection, value) ?? [])
     .sort((a, b) => ORDER.indexOf(a.verb) - ORDER.indexOf(b.verb));
 
+/** Returns the user's steps that fit one of the records.  Without records, it returns all. */
+export function listStepOffers(collection: string, records?: unknown[]): Offer[] {
+  const update = findFunction(nameGenerated(collection, "update") ?? "");
+  if (!update) return [];
+  const fitting = listOwnSteps(collection).filter(
+    (step) => records?.some((record) => fitsStep(collection, step, record)) ?? true,
+  );
+  return joinSteps(fitting).map((step) => ({
+    called: step.needsReason ? withRequiredReason(update) : update,
+    label: step.label,
+    step,
+  }));
+}
+
+export const makeStep = (
+  called: LedgerFunction,
+  {column, to}: StateStep,
+  stored: unknown,
+): Action => makeUpdate(called, stored, new Map([[column, to]]));
+
+export const identifyOffer = ({called, step}: Offer): string =>
+  step ? identifyStep(step) : called.name;
+
 /** The arguments that say which record is meant. */
 export const nameRecord = (
   {argument, sign}: Offer,
@@ -104,8 +132,12 @@ export async function findRefusal(
 ): Promise<Refusal | undefined> {
   const {called, verb, argument} = offer;
   if (lacksOwnKey(called.name)) return {code: "own_key"};
+  // The contract would let the user change what they cannot see.
+  if ((offer.step || verb === "update" || verb === "delete") && (await isLeftOut(record, signal)))
+    return {code: "left_out"};
   const run = async (action: Action): Promise<Refusal | undefined> =>
     (await client.dryRun(completeForDryRun(called, action), {signal})).failure;
+  if (offer.step) return run(makeStep(called, offer.step, record.stored));
   const isDescribed = !!describeAction(called.name);
   // An action that takes values of an organisation is never `for any owner`.
   if (
@@ -156,7 +188,8 @@ function fits({called, verb, sign}: Offer, record: StoredRecord, exists: boolean
  * record, `value` is undefined.
  */
 export function useOffers(record: StoredRecord, value: unknown): Offer[] | undefined {
-  const offers = listOffers(record.collection, value).filter((offer) =>
+  const steps = listStepOffers(record.collection, [record.stored]);
+  const offers = [...listOffers(record.collection, value), ...steps].filter((offer) =>
     fits(offer, record, value !== undefined),
   );
   const topics = [...new Set(offers.flatMap(({called}) => called.collections))];
@@ -168,18 +201,18 @@ export function useOffers(record: StoredRecord, value: unknown): Offer[] | undef
           offers.map(
             async (offer) =>
               [
-                offer.called.name,
+                identifyOffer(offer),
                 await findRefusal(offer, record, signal).catch(() => undefined),
               ] as const,
           ),
         ),
       ),
-    [record, offers.map(({called: {name, version}}) => [name, version])],
+    [record, offers.map((offer) => [identifyOffer(offer), offer.called.version]), me.value?.roles],
   );
   return (
     data &&
     offers
-      .filter(({called}) => data.has(called.name))
-      .map((offer) => ({...offer, refusal: data.get(offer.called.name)}))
+      .filter((offer) => data.has(identifyOffer(offer)))
+      .map((offer) => ({...offer, refusal: data.get(identifyOffer(offer))}))
   );
 }

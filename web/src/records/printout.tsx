@@ -5,6 +5,7 @@ import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useRef} from "preact/hooks";
 import {t} from "../texts";
 import "../texts/en_transfer";
+import {formatDay} from "../texts/format";
 import type {Column} from "../ui/table";
 import {readMatches} from "./matches";
 
@@ -64,6 +65,7 @@ export function Printout<V>({rows, columns, caption, groups, totals, isPrinting}
     cells?.some(Boolean) && <Line class="totals" columns={columns} cells={cells} />;
   return (
     <div class="printout" ref={element}>
+      <small class="print-day">{t.register.printedOn(formatDay(Date.now() / 1000))}</small>
       <p>{caption ?? t.register.records(rows.length)}</p>
       <table>
         <thead>

@@ -2,25 +2,30 @@
 // One record of any collection: its members, what refers to it, its actions and its history.
 import type {Collection, Row, Version} from "jotchain/types";
 import type {VNode} from "preact";
+import {describeNeed} from "../forms/missing_rights";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
 import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
+import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type Member, toCurrentForm} from "../registers/members";
+import {fitsStep, identifyStep, joinSteps, listSteps} from "../registers/rights";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {findChange} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
-import {me, nameOrganisation} from "../state/network";
+import {maySeeReads, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecord} from "../state/records";
+import {listReadRules} from "../state/rights";
 import {linkTo, linkToList} from "../state/router";
 import {t} from "../texts";
+import "../texts/en_audit";
 import "../texts/en_transfer";
 import {labelOf, showDirections} from "../texts/format";
 import {Button, Heading, Note} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
-import {Badge, HiddenNote, RecordBadge} from "../widgets/values";
+import {Badge, RecordBadge} from "../widgets/values";
 import {type TitledRecord, openActionOn} from "./action_sheets";
 import type {RecordAdditions} from "./additions";
 import {CertifyButton} from "./certify_button";
@@ -31,7 +36,8 @@ import type {Signatures} from "./findings";
 import {History} from "./history";
 import {MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
-import {type Offer, findOwner, isForeign, useOffers} from "./offers";
+import {type Offer, findOwner, identifyOffer, isForeign, listStepOffers, useOffers} from "./offers";
+import {ReadingNote} from "./reading_note";
 import {Referring} from "./referring";
 import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
@@ -47,6 +53,7 @@ type Props = {
 type Found = {
   value?: unknown;
   stored?: unknown;
+  derived?: unknown;
   height: number;
   titles?: Titles;
   isDeleted?: boolean;
@@ -124,17 +131,28 @@ function RestoreButton({record, version}: {record: TitledRecord; version: Versio
   );
 }
 
+/** Returns the label and the missing role of each step that only others can take now. */
+function listOthersSteps({collection, stored}: TitledRecord): string[][] {
+  const own = listStepOffers(collection, [stored]).map(identifyOffer);
+  return joinSteps(listSteps(collection).filter((step) => fitsStep(collection, step, stored)))
+    .filter((step) => me.value && !own.includes(identifyStep(step)))
+    .map(({label, roles}) => [label, describeNeed(t.allowed.using(label), roles)]);
+}
+
 /** A note already says that a record belongs to another organisation. */
-function Unavailable({offers}: {offers: Offer[]}): VNode | null {
-  const refused = offers.filter(({refusal}) => refusal && !isAboutOwner(refusal));
+function Unavailable({offers, record}: {offers: Offer[]; record: TitledRecord}): VNode | null {
+  const refused = offers
+    .filter(({refusal}) => refusal && !isAboutOwner(refusal))
+    .map(({label, refusal}) => [label, describeRefusal(refusal!)])
+    .concat(listOthersSteps(record));
   return !refused.length ? null : (
     <details>
       <summary>{t.register.unavailable}</summary>
       <dl class="reasons after">
-        {refused.map(({label, refusal}) => (
+        {refused.map(([label, reason]) => (
           <>
             <dt>{label}</dt>
-            <dd>{describeRefusal(refusal!)}</dd>
+            <dd>{reason}</dd>
           </>
         ))}
       </dl>
@@ -165,7 +183,7 @@ function Record(props: Props & Found): VNode {
   const all = useOffers(record, exists ? value : undefined);
   const added = (exists && props.add?.({key: id, value, height})) || {};
   const offers = (all ?? []).flatMap((offer) =>
-    !added.correction
+    !added.correction || offer.step
       ? offer
       : offer.called.name === added.correction
         ? {...offer, label: t.register.verbs.update}
@@ -176,11 +194,14 @@ function Record(props: Props & Found): VNode {
     ({refusal, sign, verb}) => !refusal && !sign && !(verb === "erase" && props.isErased),
   );
   const toButton = (offer: Offer): VNode => (
-    <OfferButton key={offer.called.name} {...{offer, record, value}} />
+    <OfferButton key={identifyOffer(offer)} {...{offer, record, value}} />
   );
   const mayRestore = exists
-    ? usable.some(({called}) => takesRevision(called))
-    : value !== undefined && !owner && !!findCreate(collection);
+    ? usable.some(({called, step}) => !step && takesRevision(called))
+    : value !== undefined &&
+      !owner &&
+      !!findCreate(collection) &&
+      !listReadRules(collection).length;
   return (
     <>
       <Heading
@@ -210,12 +231,7 @@ function Record(props: Props & Found): VNode {
       {owner && (
         <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))} />
       )}
-      {members.some(({isPrivate}) => isPrivate) && (
-        <HiddenNote
-          collection={collection}
-          isForOwners={describeCollection(collection).isForOwners}
-        />
-      )}
+      {members.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <StoredReaders stored={stored} />
       {exists && <LockNote collection={collection} value={value} />}
       {added.notes}
@@ -235,7 +251,7 @@ function Record(props: Props & Found): VNode {
           <div>
             <section aria-busy={!all}>
               <MemberFacts {...props} />
-              <Unavailable offers={offers} />
+              <Unavailable offers={offers} record={record} />
             </section>
             <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />
             {added.sections}
@@ -249,6 +265,11 @@ function Record(props: Props & Found): VNode {
             id={id}
             offer={(version) => mayRestore && <RestoreButton record={record} version={version} />}
           />
+          {maySeeReads() && members.some(isStoredPrivately) && (
+            <Button class="unprinted" href={linkTo("reads", collection, id)}>
+              {t.reads.link}
+            </Button>
+          )}
         </aside>
       </div>
     </>
@@ -260,7 +281,12 @@ export function RecordPage(props: Props): VNode {
   const change = findChange(collection, id);
   // The erasure of a deleted record changes no record, so no event tells of it.
   const query = useQuery(
-    [collection, "epochs", ...members.flatMap(({target}) => target ?? [])],
+    [
+      collection,
+      "epochs",
+      ...members.flatMap(({target}) => target ?? []),
+      ...listDerivedTopics(collection),
+    ],
     (signal) => readFound(props, signal),
     [change?.state.value === "waiting"],
   );

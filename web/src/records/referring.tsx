@@ -4,6 +4,7 @@ import type {Collection, RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import {openCall} from "../forms/call";
 import {makeCellDraft} from "../forms/cells";
+import {listDerivedTopics, withDerived} from "../registers/derived";
 import {type Member, listMembers, withInnerReferences} from "../registers/members";
 import {listCollections} from "../state/collections";
 import {describeAction} from "../state/descriptions";
@@ -49,7 +50,11 @@ function AddButton({members, member, id}: ListProps): VNode | null {
 function ReferringList({members, member, id}: ListProps): VNode {
   const collection = member.scope.name;
   const filters = [{member: member.name, refers: id}];
-  const topics = [collection, ...members.flatMap(({target}) => target ?? [])];
+  const topics = [
+    collection,
+    ...members.flatMap(({target}) => target ?? []),
+    ...listDerivedTopics(collection),
+  ];
   const query = useQuery(
     topics,
     async (signal) => {
@@ -107,7 +112,7 @@ export const Referring = ({record, listed}: {record: RecordName; listed: Collect
     {listCollections()
       .filter(({to}) => to[0] === "records")
       .flatMap(({name}) => {
-        const members = listMembers(name, listed);
+        const members = withDerived(name, listMembers(name, listed));
         return withInnerReferences(members)
           .filter(({target}) => target === record.collection)
           .map((member) => (

@@ -13,6 +13,7 @@ import {
   warnOfFormerReaders,
 } from "../forms/revisions";
 import {columnOf, listPredecessors} from "../registers/columns";
+import {isConcealed} from "../registers/concealed";
 import {
   type Member,
   isRevision,
@@ -22,6 +23,7 @@ import {
   toCurrentForm,
 } from "../registers/members";
 import {propertiesOf, propertyOf} from "../registers/properties";
+import {mayChange} from "../registers/rights";
 import {isEmptyList} from "../registers/schema";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {describeCollection, entriesOf, memberOf} from "../state/descriptions";
@@ -144,6 +146,8 @@ function findLoss(member: Member, {called, earlier, present, titles}: Task): str
   if (
     present &&
     (!isTaken ||
+      !mayChange(scope.name, name) ||
+      isConcealed(member) ||
       replaced.has(name) ||
       (value === undefined && isRequired) ||
       earlier.converted.includes(name))

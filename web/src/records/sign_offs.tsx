@@ -8,6 +8,7 @@ import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {describeFailure} from "../forms/refusals";
 import {revisionOf} from "../forms/revisions";
+import {listDerivedLabels} from "../registers/derived";
 import type {Member} from "../registers/members";
 import type {Titles} from "../registers/titles";
 import {formatInstant} from "../registers/types/instant";
@@ -90,6 +91,7 @@ function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: SignOff
   }
   // The dialog has focused its last field, but the signer must begin with the first value.
   useLayoutEffect(() => document.querySelector("dialog .body")?.scrollTo(0, 0), []);
+  const derived = formatList(listDerivedLabels(collection));
   const signer = (
     <>
       <bdi>{me.value?.name}</bdi>
@@ -110,6 +112,7 @@ function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: SignOff
       {hidden.length > 0 && (
         <Note kind="warn" title={t.signs.unreadable(formatList(hidden.map(({label}) => label)))} />
       )}
+      {derived && <p class="under after">{t.formula.notSigned(derived)}</p>}
       <p class="under after">{sign.locks ? t.signs.willLock : t.signs.endsWithChange}</p>
       <Confirmation />
     </Sheet>

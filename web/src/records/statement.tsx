@@ -2,13 +2,14 @@
 // The button and the form with which a user makes a statement for an inspector.
 import type {VNode} from "preact";
 import {useEffect, useId, useState} from "preact/hooks";
+import {listDerivedLabels} from "../registers/derived";
 import {listCollections} from "../state/collections";
 import {describeCollection} from "../state/descriptions";
 import {me, network, organisations} from "../state/network";
 import {walletId} from "../state/session";
 import {language, t} from "../texts";
 import "../texts/en_statement";
-import {formatNumber} from "../texts/format";
+import {formatList, formatNumber} from "../texts/format";
 import {Button, Copyable, Facts, Note, downloadFile} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Sheet, showDialog} from "../widgets/sheet";
@@ -113,6 +114,7 @@ function StatementSheet({collection}: {collection: string}): VNode {
   const [closing] = useState(() => new AbortController());
   useEffect(() => () => closing.abort(), []);
   const others = listCollections().filter(({name}) => name !== collection);
+  const derived = formatList(chosen.flatMap(listDerivedLabels));
   const toggle = (name: string): void =>
     setChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
   async function make(form: HTMLFormElement): Promise<boolean> {
@@ -135,6 +137,7 @@ function StatementSheet({collection}: {collection: string}): VNode {
     <Sheet title={words.title} action={words.make} onSubmit={make}>
       <div role="status">{isMaking && <p>{words.making}</p>}</div>
       <p class="field">{words.about}</p>
+      {derived && <p class="field hint">{t.formula.notStated(derived)}</p>}
       {(["at", "from"] as const).map((name) => (
         <DayField
           key={name}

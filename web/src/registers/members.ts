@@ -21,6 +21,8 @@ export type Member = {
   type: ValueType;
   isList: boolean;
   isPrivate: boolean;
+  /** The node computes it for each reader, and sends it beside the record. */
+  isDerived?: boolean;
   /** The member names the organisation that owns the record. */
   isOwner: boolean;
   /** The collection that it refers to. */
@@ -45,7 +47,7 @@ function readSchema(schema: unknown): Schema {
   };
 }
 
-function readMember(scope: Scope, path: string[], declared: unknown): Member {
+export function readMember(scope: Scope, path: string[], declared: unknown): Member {
   const name = path.at(-1)!;
   const outer: Schema = Object(declared);
   const plain: unknown = plainSchema(outer);

@@ -8,7 +8,7 @@ import {nameOrganisation} from "../state/network";
 import {listRecords, readRecords} from "../state/records";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";
-import {type Member, listMembers, listReferences} from "./members";
+import {type Member, isRevision, listMembers, listReferences} from "./members";
 import {titleOf} from "./schema";
 import {labelChoice} from "./scope";
 
@@ -83,30 +83,37 @@ function listTitleMembers(collection: string): Member[] {
 }
 
 /** A description can name any collection. */
-function ignoreUnknown(error: unknown): undefined {
+export function ignoreUnknown(error: unknown): undefined {
   if (!hasStatus(error, 400, 404)) throw error;
 }
 
-/** Also finds a record by another record whose title is a part of its own. */
+/** If a title has references, the records that match only by such a title follow the others. */
 export async function searchWithTitles(
   collection: string,
   q: string | undefined,
   options: ListOptions & {limit: number},
-  depth = 1,
 ): Promise<Row<unknown>[]> {
   const list = async (condition: ListOptions): Promise<Row<unknown>[]> =>
     (await listRecords(collection, {...options, ...condition, sort: "key"}).catch(ignoreUnknown))
       ?.records ?? [];
   const rows = new Map((await list({q})).map((row) => [row.key, row]));
-  for (const {name, target} of q && depth <= DEPTH_MAX ? listTitleMembers(collection) : []) {
-    if (!target || rows.size >= options.limit) continue;
-    const referred = await searchWithTitles(target, q, options, depth + 1);
-    const found = await Promise.all(
-      referred.map(({key}) => list({where: {[name]: {refers: key}}})),
-    );
-    for (const row of found.flat()) rows.set(row.key, row);
-  }
+  if (q && rows.size < options.limit && listTitleMembers(collection).some(({target}) => target))
+    for (const row of await list({q, titles: true})) rows.set(row.key, row);
   return [...rows.values()].slice(0, options.limit);
+}
+
+/** Its running number exists only to keep the name private, so it means nothing to a reader. */
+function isTableOfNames(collection: string): boolean {
+  const {number, key, title} = describeCollection(collection);
+  const others = listMembers(collection).filter(
+    (one) => !key.includes(one.name) && !isRevision(one),
+  );
+  return (
+    !!number &&
+    others.length === 1 &&
+    others[0].isPrivate &&
+    title === `{${key[0]}} {${others[0].name}}`
+  );
 }
 
 async function titleRows(
@@ -122,7 +129,11 @@ async function titleRows(
     options,
     depth,
   );
-  return rows.map(({key, value}) => makeTitle(collection, key, value, titles));
+  const hidesKey = isTableOfNames(collection);
+  return rows.map(({key, value}) => {
+    const title = makeTitle(collection, key, value, titles);
+    return hidesKey ? title.replace(`${key} `, "") : title;
+  });
 }
 
 /** Returns the title of each row. */

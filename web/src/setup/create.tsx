@@ -96,12 +96,13 @@ function describePlan(plan: Plan, offer: Offer, onBack: () => void): ConfirmProp
   };
 }
 
-/** An office that sets up a server usually brings its own register. */
+/** An office usually brings its own register, so that choice comes first. */
 export function CreateNetwork(offer: Offer): JSX.Element {
-  const {templates, may_close: hasVersion2} = offer;
-  const [template, setTemplate] = useState(
-    templates.find(({name}) => offer.public && name === "none") ?? templates[0],
+  const hasVersion2 = offer.may_close;
+  const templates = offer.templates.toSorted(
+    (a, b) => Number(b.name === "none") - Number(a.name === "none"),
   );
+  const [template, setTemplate] = useState(templates[0]);
   const hasOrganisation = template.needs_organisation || (offer.public && hasVersion2);
   const [person, setPerson] = useState<Person>();
   const [plan, setPlan] = useState<Plan>();

@@ -7,7 +7,7 @@ import {useQuery} from "../state/query";
 import {linkTo, route} from "../state/router";
 import {walletId} from "../state/session";
 import {template} from "../state/template";
-import {waitingCount} from "../state/waiting";
+import {showWaiting} from "../state/waiting";
 import {language, t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button, Loading, NotFound, Note} from "../ui/basics";
@@ -34,7 +34,7 @@ function Content({name, args}: {name: string; args: string[]}) {
 /** Browsers keep titles, so the title does not name a person. */
 function Title({page}: {page: string}): null {
   const label = Object.entries(t.navigation).find(([name]) => name === page)?.[1] ?? labelOf(page);
-  const count = waitingCount.value > 0 ? `(${waitingCount.value}) ` : "";
+  const count = showWaiting() && `(${showWaiting()}) `;
   const title = `${count}${label} · ${welcome.value!.name}`;
   useLayoutEffect(() => void (document.title = title), [title]);
   return null;

@@ -3,7 +3,7 @@
 import {useEffect, useRef, useState} from "preact/hooks";
 import {type Change, changes, hasUnsentChanges} from "../state/changes";
 import {offlineSince} from "../state/events";
-import {me, status} from "../state/network";
+import {looksAfterNode, me, status} from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {route} from "../state/router";
 import {t} from "../texts";
@@ -64,7 +64,7 @@ function AloneWarning() {
     return () => clearTimeout(timer);
   }, [count > 0]);
   const isOwn = changes.value.some(({state}) => state.value === "alone");
-  if (isClosed || !me.value || count === 0 || !(isOwn || hasLasted)) return null;
+  if (isClosed || !looksAfterNode() || count === 0 || !(isOwn || hasLasted)) return null;
   const buttons = <>
     <Button href="#network">{t.navigation.network}</Button>
     <Button onClick={() => setClosed(true)}>{t.common.close}</Button>
@@ -80,7 +80,7 @@ function CannotSave() {
   return text ? <Note kind="warn" title={t.changes.cannotSave}>{text}</Note> : null;
 }
 
-export const Warnings = () => <div role="status">
+export const Warnings = () => <div role="status" class="unprinted">
   {changes.value.map((change) => <ChangeWarnings change={change}/>)}
   {offlineSince.value &&
     <Note kind="warn" title={t.changes.offline(formatClock(offlineSince.value))}>

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-import {signal} from "@preact/signals";
+import {effect, signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
 import {type ChangeState, changes} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
+import {hasDeclaredRights} from "../state/descriptions";
 import {
-  attention, hasRole, isForMe, listUnanswered, me, network, organisations,
+  attention, functions, hasRole, isForMe, listUnanswered, mayCall, maySeeReads,
+  me, network, organisations, readableCollections,
 } from "../state/network";
-import {listOwnLinks} from "../state/own_views";
+import {listBrowserViews, listOwnLinks} from "../state/own_views";
 import {linkTo, route} from "../state/router";
-import {waitingCount, waitingViews} from "../state/waiting";
+import {showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
 import {Brand} from "../widgets/brand";
@@ -17,7 +19,7 @@ import {Badge} from "../widgets/values";
 /** On a phone, the navigation covers the page while this is true. */
 export const isMenuOpen = signal(false);
 
-type LinkProps = {to: string[]; icon: string; label: string; count?: number};
+type LinkProps = {to: string[]; icon: string; label: string; count?: number | string};
 
 function Link({to, icon, label, count}: LinkProps) {
   const isCurrent = to.every((part, index) => route.value[index] === part);
@@ -31,14 +33,20 @@ const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
   <ul>{links.map((link) => <li><Link {...link}/></li>)}</ul>
 </>;
 
-const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number) =>
+const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number | string) =>
   ({to: [page], icon, label: t.navigation[page], count});
 
 const listViewLinks = (collection: string): LinkProps[] => listViews(collection).map((view) => ({
-  ...view, count: waitingViews.value
-    .find((one) => one.collection === collection && one.name === view.name)?.count,
+  ...view, count: showWaiting(waitingViews.value
+    .filter((one) => one.collection === collection && one.name === view.name)),
 }));
-const homeLink = (): LinkProps => pageLink("home", "home", waitingCount.value);
+// These modules load the views that the node keeps, and find those that the user cannot use.
+effect(() => {
+  if (readableCollections.value || (me.value && listBrowserViews().length > 0))
+    import("../table/private_views").catch(() => {});
+  if (hasDeclaredRights()) import("../registers/concealed").catch(() => {});
+});
+const homeLink = (): LinkProps => pageLink("home", "home", showWaiting());
 
 function Account() {
   if (!me.value) return <>
@@ -65,6 +73,7 @@ export function Sidebar() {
   const unconfirmed = listUnanswered(me.value?.organisation);
   const hasOrganisations =
     organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
+  const offersImport = !hasDeclaredRights() || functions.value.some(({name}) => mayCall(name));
   const lists = listCollections()
     .flatMap((list) => [list, ...listViewLinks(list.name), ...listOwnLinks(list.name),
       ...listCertificates(list.name)]);
@@ -73,13 +82,15 @@ export function Sidebar() {
     <SearchButton label={t.common.search}/>
     <Group links={[homeLink()]}/>
     {lists.length > 0 && <Group title={t.navigation.records} links={lists}/>}
-    <Group title={t.navigation.work} links={[pageLink("import", "import"),
+    <Group title={t.navigation.work} links={[...offersImport ? [pageLink("import", "import")] : [],
       ...hasNotary() ? [pageLink("notarise", "check")] : [],
       pageLink("functions", "function"), ...hasRole("admin") ? [pageLink("design", "plus")] : [],
-      pageLink("change-log", "calendar"), pageLink("guide", "book")]}/>
+      pageLink("change-log", "calendar"), ...maySeeReads() ? [pageLink("reads", "search")] : [],
+      pageLink("guide", "book")]}/>
     <Group title={t.navigation.network} links={[
       pageLink("members", "members", requests.filter(isForMe).length),
       ...hasOrganisations ? [pageLink("organisations", "building", unconfirmed.length)] : [],
+      pageLink("rights", "lock"),
       pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
       pageLink("network", "network")]}/>
     <div class="me">

@@ -15,6 +15,7 @@ export const PAGES = new Map<string, Page>([
   ["views", {load: async () => (await import("../table/records_page")).ViewPage}],
   ["as-of", {load: async () => (await import("../audit/as_of_page")).AsOfPage}],
   ["change-log", {load: async () => (await import("../audit/change_log_page")).ChangeLogPage}],
+  ["reads", {load: async () => (await import("../audit/reads_page")).ReadsPage}],
   ["data", {load: async () => (await import("../records/data_page")).DataPage}],
   ["welcome", {load: async () => (await import("../account/welcome")).WelcomePage, isBare: true}],
   ["settings", {load: async () => (await import("../account/settings")).SettingsPage}],
@@ -29,6 +30,7 @@ export const PAGES = new Map<string, Page>([
   ["design", {load: async ([contract]) => contract
     ? (await import("../designer/change_page")).ChangeRegisterPage
     : (await import("../designer/page")).DesignPage}],
+  ["rights", {load: async () => (await import("../rights/page")).RightsPage}],
   ["notarise", {load: async () => (await import("../notary/page")).loadNotaryPage()}],
   ["certified", {load: async () => (await import("../certificates/page")).loadCertifiedPage()}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],

@@ -13,7 +13,7 @@ import type {ComponentChildren} from "preact";
 import {t} from "../texts";
 import {describeError, describeMessage} from "./errors";
 import {keepRunning, markOffline, notify, offlineSince} from "./events";
-import {functions} from "./network";
+import {functions, looksAfterNode} from "./network";
 import {acceptsReaders} from "./readers";
 import {client, isInTerminal, walletId} from "./session";
 
@@ -39,6 +39,8 @@ const PROBE_INTERVAL_MS = 2000;
 const PROBE_TIMEOUT_SECONDS = 8;
 
 const waits = new TaskQueue();
+/** Many final changes can lack a copy.  Their requests must leave connections for new ones. */
+const copyChecks = new TaskQueue();
 
 /**
  * Returns the transaction when it has reached the goal, or after 2 s.  A tab has one such request
@@ -54,10 +56,15 @@ export async function waitUntil(condition: () => unknown) {
   stop();
 }
 
+let isProbing = false;
+
 /** Tells a slow request from a silent node, long before the request itself gives up. */
 function probeNode() {
+  if (isProbing) return;  // Many rows can wait for their turn.
+  isProbing = true;
   client.requestShared("/v1/status", {timeoutSeconds: PROBE_TIMEOUT_SECONDS, retrySeconds: 0})
-    .catch((error) => error instanceof NetworkError && markOffline());
+    .catch((error) => error instanceof NetworkError && markOffline())
+    .finally(() => isProbing = false);
 }
 
 /** Returns the result of the task, or undefined as soon as the node does not answer. */
@@ -160,8 +167,10 @@ export class Change {
   }
 
   async follow(accepted: Accepted) {
+    const refresh = () =>
+      this.#refresh(accepted).catch(() => setTimeout(notify, RETRY_MS, [accepted.id]));
     const stop = keepRunning([":transaction", ":block", ":final", accepted.id], () =>
-      this.#refresh(accepted).catch(() => setTimeout(notify, RETRY_MS, [accepted.id])));
+      this.transaction?.final ? copyChecks.run(refresh) : refresh());
     const timer = setTimeout(() => {
       if (!this.transaction?.final) this.note.value = t.changes.slow;
     }, SLOW_MS);
@@ -183,7 +192,8 @@ export class Change {
       this.description = this.#describeApplied?.(transaction) ?? this.description;
     // No event says that a second node has received the block.
     if (status === "in_block" && !shared) setTimeout(notify, 500, [id]);
-    const state = outcome !== "waiting" && transaction.private === "only_here" ? "alone" : outcome;
+    const isAlone = transaction.private === "only_here" && looksAfterNode();
+    const state = outcome !== "waiting" && isAlone ? "alone" : outcome;
     if (state !== this.state.value && !this.accepted.value?.proposed)
       this.note.value = state === "waiting" ? t.changes.again : "";
     if (state !== "waiting" && state !== "final") this.isFinalAtOnce = false;

@@ -4,6 +4,7 @@ import {
   certificateKinds, contracts, isDeclared, isOfCertificate, savedViews, titleOfKind,
 } from "./descriptions";
 import {collections} from "./network";
+import {concealedViews} from "./rights";
 import {addressOfList} from "./router";
 import {template, traitsOf} from "./template";
 
@@ -28,5 +29,6 @@ export const listCertificates = (collection: string) => certificateKinds.value
 
 export const listViews = (collection: string) => savedViews.value
   .filter((view) => view.collection === collection)
+  .filter(({name}) => !concealedViews.value.includes(`${collection}/${name}`))
   .map(({name}) =>
     ({name, label: labelOfView(name), icon: "filter", to: ["views", collection, name]}));

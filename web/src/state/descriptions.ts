@@ -58,6 +58,10 @@ export type Description = {
   readers: string[];
   /** The successor of each member that can no longer be changed. */
   replaced: Map<string, string>;
+  /** The choices of each member that forms no longer offer. */
+  retired: Map<string, string[]>;
+  /** Is undefined unless it declares rights for columns or rows, or steps. */
+  rights: unknown;
   /** The description as the contract has it, for the functions of the library. */
   entry: unknown;
 };
@@ -102,6 +106,8 @@ function readDescription(contract: Contract | undefined, name: string): Descript
   const part = (member: string): unknown => memberOf(entry, member);
   const textsByName = (member: string): Map<string, string> =>
     new Map(entriesOf(part(member)).map(([key, text]) => [key, textOf(text)]));
+  const listsByName = (member: string): Map<string, string[]> =>
+    new Map(entriesOf(part(member)).map(([key, texts]) => [key, textsOf(texts)]));
   return {
     name,
     contract: contract?.name ?? "",
@@ -124,7 +130,8 @@ function readDescription(contract: Contract | undefined, name: string): Descript
     ]),
     today: textsOf(part("today")),
     utcOffset: Number(partOf(contract, "utc_offset")) % 1440 || 0,
-    was: new Map(entriesOf(part("was")).map(([member, names]) => [member, textsOf(names)])),
+    was: listsByName("was"),
+    retired: listsByName("retired"),
     history: isObject(part("history"))
       ? {years: Number(memberOf(part("history"), "years")) || undefined}
       : undefined,
@@ -135,6 +142,7 @@ function readDescription(contract: Contract | undefined, name: string): Descript
     replaced: textsByName("replaced"),
     readers: textsOf(part("readers")),
     signs: listSignOffs(entry),
+    rights: part("rights"),
     entry,
   };
 }
@@ -155,6 +163,10 @@ export const describeCollection = (name: string): Description =>
   descriptions.value.get(name) ?? readDescription(undefined, name);
 export const listDescriptions = (): Description[] => [...descriptions.value.values()];
 export const isDeclared = (name: string): boolean => !!descriptions.value.get(name)?.singular;
+/** Whether its `update` has several rights, rights for columns, or steps. */
+export const hasDividedUpdate = (name: string): boolean =>
+  ["update", "steps"].some((part) => memberOf(descriptions.value.get(name)?.rights, part));
+export const hasDeclaredRights = (): boolean => listDescriptions().some(({rights}) => rights);
 /** Answers for contracts that are loaded, but not yet in `contracts`. */
 export const isDeclaredIn = (all: Contract[], name: string): boolean =>
   all.some((contract) => readDescription(contract, name).singular);
@@ -245,10 +257,16 @@ function decodeKey(key: string): string {
   }
 }
 
+/** A table can have the heading of a column as its name, such as "Taken by". */
+const asNoun = (label: string): string =>
+  / (by|to|for|with|from|von|durch|an|für)$/i.test(label)
+    ? t.common.entryIn(label)
+    : t.common.inSentence(label);
+
 /** A contract can label only what belongs to it.  Generated actions get the words of the page. */
 function listLabels(contract: Contract): Map<string, string> {
   const isOwn = (key: string, [name] = key.replace(/^singular:/, "").split(".")): boolean =>
-    key.startsWith("view:") || owns(contract, name) || contract.functions.includes(name);
+    /^(view|step):/.test(key) || owns(contract, name) || contract.functions.includes(name);
   const labels = new Map(
     ["", language.value]
       .flatMap((code) => entriesOf(memberOf(partOf(contract, "labels"), code)))
@@ -261,7 +279,7 @@ function listLabels(contract: Contract): Map<string, string> {
   for (const name of contract.functions) {
     const {verb, collection = "", sign} = describeAction(name) ?? {};
     if (!verb || labels.has(name)) continue;
-    const label = t.verbs[verb](t.common.inSentence(singularOf(collection, labels)));
+    const label = t.verbs[verb](asNoun(singularOf(collection, labels)));
     labels.set(name, sign ? `${label} (${sign.meaning})` : label);
   }
   return labels;

@@ -7,6 +7,8 @@ import {walletId} from "./session";
 export type Filter = {
   member: string; from?: unknown; to?: unknown; oneOf?: unknown[]; refers?: string;
   isEmpty?: boolean;
+  /** The node has forgotten the private value of a saved filter. */
+  isErased?: boolean;
 };
 export const TOTAL_KINDS = ["sum", "mean", "min", "max", "count"] as const;
 export type TotalKind = typeof TOTAL_KINDS[number];
@@ -16,6 +18,8 @@ export type View = {
   columns?: string[];
   /** The kinds that the user has chosen, by member.  Any other text means no total. */
   totals: Map<string, string>;
+  /** `bar:` or `line:`, and the member whose totals it shows.  Without one, it counts records. */
+  chart?: string;
 };
 export const FIRST_VIEW: View =
   {q: "", filters: [], sort: "", group: "", offset: 0, totals: new Map()};

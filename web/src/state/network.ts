@@ -3,9 +3,13 @@
 import {batch, computed, effect, signal, untracked} from "@preact/signals";
 import {NetworkError} from "jotchain/errors";
 import type {Attention, JoinRequest, LedgerFunction, Organisation, Welcome} from "jotchain/types";
-import {contracts, isHiddenCollection, isOfCertificate} from "./descriptions";
+import {
+  contracts, describeAction, hasDeclaredRights, hasDividedUpdate, isHiddenCollection,
+  isOfCertificate,
+} from "./descriptions";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import {sortTables} from "./registers";
+import {listReadRules, loadRights, rights} from "./rights";
 import {client, walletId} from "./session";
 import {NO_TEMPLATE, type TemplateLoader, template} from "./template";
 
@@ -79,6 +83,14 @@ export const findOrganisation = (id?: string) => organisations.value.get(id ?? "
 export const nameOrganisation = (id: string) => findOrganisation(id)?.name ?? id;
 export const isManager = (organisation?: string, wallet = walletId.value ?? "") =>
   findOrganisation(organisation)?.managers.includes(wallet) ?? false;
+/** Whether the user can do something about backups, copies and nodes. */
+export const looksAfterNode = (): boolean => !!me.value &&
+  (hasRole("admin") || isManager(me.value.organisation) || me.value.id === status.value?.wallet);
+export function maySeeReads(): boolean {
+  const node = members.value.get(status.value?.wallet ?? "");
+  if (!node) return looksAfterNode();
+  return node.organisation ? isManager(node.organisation) : hasRole("admin");
+}
 /** Managers answer the requests to join their staff, and admins all others. */
 export const isForMe = ({organisation, post}: JoinRequest) =>
   post === "staff" ? isManager(organisation) : hasRole("admin");
@@ -97,7 +109,11 @@ export const findFunction = (name: string) => functions.value.find((one) => one.
 export const isInternal = (name: string) =>
   template.value.functions.get(name) === "internal" || isOfCertificate(name);
 
+/** Someone who may only take steps is not offered the `update` that they use. */
 export function mayCall(name: string) {
+  const {verb, collection = ""} = describeAction(name) ?? {};
+  if (verb === "update" && hasDividedUpdate(collection))
+    return !!rights.value.get(collection)?.update?.length;
   const roles = me.value && findFunction(name)?.roles;
   return !!roles && (roles.length === 0 || roles.some(hasRole));
 }
@@ -114,14 +130,19 @@ function opensValues(role: string) {
 }
 
 /** A text, so that it changes only with its content. */
-export const readableCollections = computed(() => {
+const wholeCollections = computed(() => {
   const values = status.value?.private;
   return values?.is_current
     ? values.reads.filter((name) => opensValues(`reads_${name}`)).join() : "";
 });
-/** Whether both the user and the node may read the private values of a collection. */
+/** Whether both the user and the node may read all private values of a collection. */
 export const mayRead = (collection: string) =>
-  readableCollections.value.split(",").includes(collection);
+  wholeCollections.value.split(",").includes(collection);
+export const mayReadAny = (collection: string) =>
+  mayRead(collection) || listReadRules(collection).length > 0;
+/** A text that changes with what the user may read.  It is empty if that is nothing private. */
+export const readableCollections = computed(() => wholeCollections.value + [...rights.value]
+  .map(([name, {read}]) => read.rules?.length ? JSON.stringify([name, read]) : "").join(""));
 
 const RETRY_MS = 3000;
 const DELETION_MS = 15_000;
@@ -148,6 +169,8 @@ async function loadStatus() {
   else if (before && now && now.values > before.values) notify(now.reads);
   if (before?.only_here !== now?.only_here ||
     status.value?.attachments?.only_here !== loaded.attachments?.only_here) notify([":transaction"]);
+  if (before?.is_current !== now?.is_current || `${before?.reads}` !== `${now?.reads}`)
+    notify([":rights"]);
   status.value = loaded;
 }
 
@@ -195,6 +218,7 @@ function followNetwork(loadTemplate: TemplateLoader) {
     follow([":status", ":block", ":final"], signal, loadStatus),
     follow(["functions", "epochs"], signal, () => loadFunctions(loadTemplate)),
     follow(["wallets", "roles"], signal, loadMembers),
+    follow([":rights", "wallets", "roles", "functions", "epochs"], signal, loadRights),
   ]).then(() => isLoaded.value = !signal.aborted);
   return () => {
     controller.abort();
@@ -225,6 +249,8 @@ export async function loadNetwork(loadTemplate: TemplateLoader) {
   }, RETRY_MS);
   setInterval(() => {
     if (walletId.value && status.value?.private && !document.hidden) notify([":status"]);
+    // A manager's acceptance of reading rights has no event either.
+    if (hasDeclaredRights() && !document.hidden) notify([":rights"]);
   }, DELETION_MS);
   effect(() => void (walletId.value && queueMicrotask(notify)));
   await follow([":status"], undefined, loadWelcome);

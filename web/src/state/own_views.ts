@@ -1,18 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
-// The views that the user has saved in this browser.
+// The views that the user has saved.  The node keeps those with a filter of a private column, so
+// that an erasure reaches them.  This browser keeps the others.
 import {signal} from "@preact/signals";
+import {t} from "../texts";
 import {itemsOf, memberOf, textOf} from "./descriptions";
 import {network} from "./network";
 import {walletId} from "./session";
 
+export type PrivateFilter = {member: string; op: string; values: unknown[]};
+
 /** `base` names a view of the contract, or is empty.  `query` is that of an address. */
-export type OwnView = {id: string; collection: string; name: string; base: string; query: string};
+export type OwnView = {
+  id: string;
+  collection: string;
+  name: string;
+  base: string;
+  query: string;
+  /** Only the views on the node have this. */
+  filters?: PrivateFilter[];
+};
 
 const changeCount = signal(0);
 addEventListener("storage", () => ++changeCount.value);
 const storageKey = (): string => `views ${network.value.id} ${walletId.value ?? ""}`;
 
-export function listOwnViews(): OwnView[] {
+export function listBrowserViews(): OwnView[] {
   void changeCount.value;
   try {
     return itemsOf(JSON.parse(localStorage.getItem(storageKey()) ?? "[]")).map(
@@ -22,24 +34,31 @@ export function listOwnViews(): OwnView[] {
             part,
             textOf(memberOf(view, part)),
           ]),
-        ) as OwnView,
+        ) as Omit<OwnView, "filters">,
     );
   } catch {
     return [];
   }
 }
 
-export function setOwnViews(views: OwnView[]): void {
+export function setBrowserViews(views: OwnView[]): void {
   localStorage.setItem(storageKey(), JSON.stringify(views));
   ++changeCount.value;
 }
 
-export const addressOfOwnView = ({collection, id}: OwnView): string[] => [
-  "views",
-  collection,
-  "",
-  id,
+/** table/private_views.ts keeps this current. */
+export const nodeViews = signal<OwnView[]>([]);
+walletId.subscribe(() => (nodeViews.value = []));
+
+export const listOwnViews = (): OwnView[] => [
+  ...listBrowserViews(),
+  ...nodeViews.value.map((view) => ({...view, name: view.name || t.private.erasedView})),
 ];
+
+export const addressOfOwnView = ({
+  collection,
+  id,
+}: Pick<OwnView, "collection" | "id">): string[] => ["views", collection, "", id];
 
 export const listOwnLinks = (collection: string): {label: string; icon: string; to: string[]}[] =>
   listOwnViews()

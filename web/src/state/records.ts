@@ -7,9 +7,8 @@ import type {
 } from "jotchain/types";
 import {t} from "../texts";
 import {writeToday} from "../texts/format";
-import {cleanText} from "../texts/unicode";
 import {describeCollection} from "./descriptions";
-import {mayRead, readableCollections} from "./network";
+import {mayReadAny, readableCollections} from "./network";
 import {client} from "./session";
 
 /** Says by digest why the node has not revealed a value to a reader. */
@@ -26,9 +25,14 @@ function noteMissing<T extends Page>(page: T) {
 /** For these two findings, the node reads the history of each record that they concern. */
 export const VALUES_ONLY: ListOptions = {emptied: undefined, sign_offs: undefined};
 
+/** Says for whom and for which day the node computes a list. */
+export const readerOptions = (collection: string): ListOptions =>
+  ({private: mayReadAny(collection), linked: !!readableCollections.value || undefined,
+    today: writeToday()});
+
 export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
   client.list<V>(collection,
-    {private: mayRead(collection), today: options.view && writeToday(),
+    {...readerOptions(collection),
       emptied: describeCollection(collection).hasPrivate || undefined,
       sign_offs: describeCollection(collection).signs.length > 0 || undefined, ...options})
     .then(noteMissing);
@@ -48,7 +52,7 @@ export function listVersions<V>(
   collection: string, key: string, options: PageOptions & {private?: boolean} = {},
 ): Promise<{versions: Version<V>[]; next?: string}> {
   if (!fitsInPath(key)) return findListedVersion<V>(collection, key, options);
-  return client.history<V>(collection, key, {private: mayRead(collection), ...options})
+  return client.history<V>(collection, key, {private: mayReadAny(collection), ...options})
     .then(noteMissing);
 }
 
@@ -80,30 +84,3 @@ export async function readRecords<V>(collection: string, keys: string[], options
 
 export const readRecord = async <V>(collection: string, key: string, options?: ListOptions) =>
   (await readRecords<V>(collection, [key], options)).get(key) ?? null;
-
-/**
- * Returns the different texts of a member.  It reads the records in the order of the member,
- * and skips the rest of those that have the last text of a page.
- */
-export async function listDistinct(
-  collection: string, member: string, signal: AbortSignal, pagesMax = 40,
-) {
-  const PAGE_SIZE = 100;
-  const texts = new Set<string>();
-  let skipped: unknown;
-  for (let pages = 0, offset = 0; pages < pagesMax; ++pages) {
-    const {records, total = 0} =
-      await listRecords(collection, {sort: member, offset, limit: PAGE_SIZE, signal});
-    const values: unknown[] = records.map(({value}) => Object(value)[member]);
-    const forms = values.map((value) => typeof value === "string" ? cleanText(value) : value);
-    for (const value of values) if (typeof value === "string") texts.add(value);
-    if (offset + records.length >= total) return {texts, isComplete: true};
-    // The forms of a text follow each other, and a filter counts them together.
-    const last = forms.at(-1);
-    const {total: count = 0} = last === skipped ? {}
-      : await listRecords(collection, {where: {[member]: String(last)}, limit: 0, signal});
-    offset += Math.max(records.length, forms.indexOf(last) + count);
-    skipped = last;
-  }
-  return {texts, isComplete: false};
-}

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The records that wait for the user.  The node counts them, as it does for the daily mail.
-import {computed, effect, signal, untracked} from "@preact/signals";
+import {effect, signal, untracked} from "@preact/signals";
 import {sleep} from "jotchain/time";
 import type {WaitingView} from "jotchain/types";
-import {writeToday} from "../texts/format";
-import {savedViews} from "./descriptions";
+import {t} from "../texts";
+import {formatNumber, writeToday} from "../texts/format";
+import {contracts, savedViews} from "./descriptions";
 import {keepRunning, notify} from "./events";
 import {readableCollections} from "./network";
 import {client, walletId} from "./session";
@@ -15,9 +16,13 @@ const CHECK_MS = 60_000;
 
 /** The views that call for attention and have records. */
 export const waitingViews = signal<WaitingView[]>([]);
-export const waitingCount = computed(() =>
-  waitingViews.value.reduce((sum, {count}) => sum + count, 0),
-);
+
+/** Returns the number of their records in words, or "" if there are none. */
+export function showWaiting(views = waitingViews.value): string {
+  if (views.length === 0) return "";
+  const total = formatNumber(views.reduce((sum, {count}) => sum + count, 0));
+  return views.some(({partial}) => partial) ? t.home.atLeast(total) : total;
+}
 
 function followCounts(collections: string[]): () => void {
   let day = writeToday();
@@ -45,7 +50,13 @@ function followCounts(collections: string[]): () => void {
 walletId.subscribe(() => (waitingViews.value = []));
 effect(() => {
   void readableCollections.value; // A view can have a condition for a private member.
-  const collections = savedViews.value.flatMap((view) => (view.attention ? [view.collection] : []));
+  // A derived column can read each collection of its contract.
+  const collections = contracts.value
+    .map((contract) => Object.keys(contract.collections))
+    .filter((names) =>
+      savedViews.value.some((one) => one.attention && names.includes(one.collection)),
+    )
+    .flat();
   if (walletId.value && collections.length > 0) return untracked(() => followCounts(collections));
   waitingViews.value = [];
 });

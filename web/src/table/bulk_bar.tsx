@@ -5,7 +5,7 @@ import type {ListAdditions} from "../records/additions";
 import {openBulkAction} from "../records/bulk";
 import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
-import {type Offer, listOffers} from "../records/offers";
+import {type Offer, listOffers, listStepOffers} from "../records/offers";
 import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_grid";
@@ -36,6 +36,14 @@ export async function tickAll(sheet: Worksheet): Promise<void> {
     (rows) => (sheet.ticked.value = new Set(rows.map(({key}) => key))),
     reportFailure(t.grid.selectMatches),
   );
+}
+
+/** Returns nothing if some of the ticked records are not loaded. */
+function listTicked({rows, ticked: {value: ticked}}: Worksheet): unknown[] | undefined {
+  const loaded = [...(rows.loaded.value?.chunks.values() ?? [])]
+    .flatMap((chunk) => chunk.rows)
+    .filter(({key}) => ticked.has(key));
+  return loaded.length < ticked.size ? undefined : loaded.map(({value}) => value);
 }
 
 const isDangerous = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
@@ -74,6 +82,7 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
         </Button>
       )}
       {added.bulk?.(keys)}
+      {listStepOffers(sheet.collection, listTicked(sheet)).map(show)}
       {offers.filter((offer) => !isDangerous(offer)).map(show)}
       <Menu label={t.grid.moreActions} icon="dots">
         <ListOutput list={{...sheet.list, options: {key: keys, sort: sheet.list.options.sort}}} />

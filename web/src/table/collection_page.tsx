@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of a collection, or of one of its views.
 import type {ComponentChildren as Children, VNode} from "preact";
-import {useLayoutEffect, useMemo} from "preact/hooks";
+import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
 import {ConversionNote} from "../designer/conversion_note";
 import type {ListAdditions} from "../records/additions";
 import {
@@ -10,20 +10,24 @@ import {
   addTitles,
   listShownNames,
   makeColumns,
+  rememberColumns,
 } from "../records/columns";
 import {FilterSheet} from "../records/filter_sheet";
-import {FilterChips, listConditions, toWhere} from "../records/filters";
-import {offerReferredMatches} from "../records/referred_matches";
+import {FilterChips, isHiddenColumn, listConditions, toWhere} from "../records/filters";
+import {ReadingNote} from "../records/reading_note";
 import {columnOf} from "../registers/columns";
+import {isConcealed} from "../registers/concealed";
+import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type Member, withInnerReferences} from "../registers/members";
 import {labelIn, scopeOfCollection} from "../registers/scope";
-import {type SavedView, describeCollection} from "../state/descriptions";
+import {type SavedView, contracts, describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
 import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
 import {me, readableCollections} from "../state/network";
 import {type OwnView, addressOfOwnView} from "../state/own_views";
 import {useQuery} from "../state/query";
+import {rights} from "../state/rights";
 import {linkToList} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
@@ -32,13 +36,15 @@ import {Button, Empty, Heading, Note} from "../ui/basics";
 import {SearchField} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
-import {HiddenNote, NotSearched} from "../widgets/values";
+import {NotSearched} from "../widgets/values";
 import {BulkBar} from "./bulk_bar";
+import {Chart, ChartButton} from "./chart/chart";
 import {Grid} from "./grid";
 import {listGroupings, readTotals} from "./groups";
-import {readView, useView} from "./list_address";
+import {useView} from "./list_address";
 import {usePrintMenu} from "./list_output";
 import {PasteStatus} from "./paste";
+import {readOwnView, useForgetting} from "./private_views";
 import {SaveViewSheet} from "./save_view";
 import {type ShownList, printout} from "./shown_list";
 import {GroupMenu, HeadButtons, UndoButtons} from "./tools";
@@ -67,7 +73,7 @@ function makeList({collection, members, added, view, own}: Props, chosen: View):
   const {filters} = chosen;
   const sortable = [
     added.sort,
-    view?.sort,
+    isHiddenColumn(members, view?.sort.replace(/^-/, "")) ? undefined : view?.sort,
     ...columns.map(({sort}) => sort),
     ...listGroupings(members).map(({name}) => name),
   ].map((one) => one?.replace(/^-/, ""));
@@ -82,6 +88,7 @@ function makeList({collection, members, added, view, own}: Props, chosen: View):
     options: {
       view: view?.name,
       q: chosen.q.trim() || undefined,
+      titles: !!chosen.q.trim() || undefined,
       where: toWhere(filters),
       sort: sort.replace(/^-?$/, "$&key"),
     },
@@ -104,6 +111,7 @@ function useRows(sheet: Worksheet, list: ShownList, topics: Topic[]): boolean {
     topics,
     list.members.map(({name}) => name),
     readableCollections.value,
+    contracts.value.map(({version}) => version),
   ]);
   const followed = useMemo(() => list, [key]);
   useLayoutEffect(() => {
@@ -113,6 +121,18 @@ function useRows(sheet: Worksheet, list: ShownList, topics: Topic[]): boolean {
   // What is not followed would be out of date at the next visit.
   useLayoutEffect(() => () => sheet.forgetRows(), []);
   return sheet.rows.loaded.value?.list === followed || !!sheet.rows.error.value;
+}
+
+/** A column that is added while the table is open appears also among chosen ones. */
+function useNewColumns({collection, members}: ShownList, {columns}: View, change: Change): void {
+  const names = members.filter((member) => !isConcealed(member)).map(({name}) => name);
+  const known = useRef(names);
+  useLayoutEffect(() => {
+    const earlier = new Set(known.current.flatMap((name) => [name, columnOf(collection, name)]));
+    const added = names.filter((name) => !earlier.has(name));
+    known.current = names;
+    if (columns && added.length > 0) change({columns: [...columns, ...added]});
+  }, [names.join()]);
 }
 
 function OutdatedNote({collection, count}: {collection: string; count: number}): VNode {
@@ -127,7 +147,9 @@ function OutdatedNote({collection, count}: {collection: string; count: number}):
   );
 }
 
-function NoRows({list, change}: {list: ShownList; change: Change}): VNode {
+type NoRowsProps = {list: ShownList; change: Change; isUndecided: boolean};
+
+function NoRows({list, change, isUndecided}: NoRowsProps): VNode {
   const {
     collection,
     members,
@@ -137,7 +159,7 @@ function NoRows({list, change}: {list: ShownList; change: Change}): VNode {
   } = list;
   if (!q && !filters.length)
     return view ? (
-      <Empty icon="filter" title={t.register.emptyView} />
+      <Empty icon="filter" title={isUndecided ? t.register.undecidedView : t.register.emptyView} />
     ) : (
       <Empty icon="table" title={t.table.empty} />
     );
@@ -160,12 +182,13 @@ type ToolsProps = {
   list: ShownList;
   q: string;
   change: Change;
+  showColumns: (names: string[]) => void;
   children: Children;
   /** It is the list of the collection, and no view. */
   isPlain: boolean;
 };
 
-function Tools({sheet, list, q, change, isPlain, children}: ToolsProps): VNode {
+function Tools({sheet, list, q, change, showColumns, isPlain, children}: ToolsProps): VNode {
   const {collection, members, filters, view} = list;
   const filterable = listFilterable(members);
   const others = ({member}: Filter): Filter[] => filters.filter((one) => one.member !== member);
@@ -186,7 +209,7 @@ function Tools({sheet, list, q, change, isPlain, children}: ToolsProps): VNode {
         {...{collection, members}}
         first={listShownNames(list.columns)}
         isRemembered={isPlain}
-        onChange={(columns) => change({columns})}
+        onChange={showColumns}
       />,
     );
   return (
@@ -220,7 +243,7 @@ function Tools({sheet, list, q, change, isPlain, children}: ToolsProps): VNode {
 }
 
 function findUsualView({members, added, view, own}: Props): View {
-  if (own) return readView(own.query, members);
+  if (own) return readOwnView(own, members);
   return {
     ...FIRST_VIEW,
     sort: view?.sort ?? added.sort ?? "",
@@ -237,43 +260,41 @@ export function CollectionPage(given: Props): VNode {
     : view
       ? `${collection}/${view.name}`
       : collection;
+  useForgetting(id, own);
   const [chosen, lostFilters] = useView(id, findUsualView({...given, members}), members);
   const change: Change = (part) => setView(id, {...(views.value.get(id) ?? chosen), ...part});
   const sheet = worksheetOf(id, collection);
+  void rights.value; // They say which cells of the list are open.
   const list = (sheet.list = makeList({...given, members}, chosen));
+  useNewColumns(list, chosen, change);
+  function showColumns(columns: string[]): void {
+    if (!view && !own) rememberColumns(collection, members, columns);
+    change({columns});
+  }
 
   const topics = [
     ...new Set([
       collection,
       "epochs",
       ...members.flatMap(({target}) => target ?? []),
+      ...listDerivedTopics(collection),
       ...(added.topics ?? []),
     ]),
   ];
   const isCurrent = useRows(sheet, list, topics);
   const totals = useQuery(
-    [collection, "epochs"],
+    topics,
     async (signal) => (list.totals.size > 0 ? readTotals(list, undefined, signal) : undefined),
     [{...list.options, sort: ""}, [...list.totals.keys()]],
   );
-  const {q, sort = ""} = list.options;
-  const replaceSearch = (filter: Filter): void =>
-    change({
-      q: "",
-      filters: [...list.filters.filter(({member}) => member !== filter.member), filter],
-    });
-  const suggestions = useQuery(
-    topics,
-    async (signal) => q && offerReferredMatches(members, q, signal, replaceSearch),
-    [q, list.filters],
-  );
+  const {sort = ""} = list.options;
   const {
     loaded: {value: loaded},
     error: {value: error},
   } = sheet.rows;
   useLayoutEffect(() => (printout.value = undefined), [loaded?.list, loaded?.height]);
   usePrintMenu(sheet, totals.isLoading ? undefined : totals.data?.members);
-  const {text, isForOwners} = describeCollection(collection);
+  const {text} = describeCollection(collection);
   const saveView = (): void =>
     showDialog(<SaveViewSheet {...{list, chosen, own}} onSaved={() => setView(id, undefined)} />);
 
@@ -286,9 +307,7 @@ export function CollectionPage(given: Props): VNode {
       >
         <HeadButtons {...{list, added, own}} />
       </Heading>
-      {members.some(({isPrivate}) => isPrivate) && (
-        <HiddenNote collection={collection} isForOwners={isForOwners} />
-      )}
+      {members.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <ConversionNote collection={collection} />
       {lostFilters.map(({member}) => (
         <Note
@@ -300,15 +319,26 @@ export function CollectionPage(given: Props): VNode {
         />
       ))}
       {!!loaded?.outdated && <OutdatedNote collection={collection} count={loaded.outdated} />}
-      <div class="list" aria-busy={!isCurrent || totals.isLoading || suggestions.isLoading}>
-        <Tools {...{sheet, list, change}} q={chosen.q} isPlain={!view && !own}>
+      {!!loaded?.undecided && (
+        <Note kind="warn" title={t.formula.undecided(formatNumber(loaded.undecided))} />
+      )}
+      <div class="list" aria-busy={!isCurrent || totals.isLoading}>
+        <Tools {...{sheet, list, change, showColumns}} q={chosen.q} isPlain={!view && !own}>
+          <ChartButton list={list} chart={chosen.chart} change={change} />
           <Button class="wide" icon="view" onClick={saveView}>
             {t.grid.views.save}
           </Button>
         </Tools>
-        {suggestions.data}
         <PasteStatus />
         <WorkStatus collection={sheet.collection} />
+        {chosen.chart && !!loaded?.groups?.length && !error && (
+          <Chart
+            list={{...loaded.list, totals: list.totals}}
+            groups={loaded.groups}
+            chart={chosen.chart}
+            change={change}
+          />
+        )}
         {printout.value}
         <p class="printed">{t.register.onlyOnePage}</p>
         {!!totals.error && !error && <Note kind="bad" title={describeError(totals.error)} />}
@@ -321,10 +351,14 @@ export function CollectionPage(given: Props): VNode {
               sort: sort.replace(/^(-?)key$/, "$1"),
               onSort: (next) => change({sort: next}),
             }}
+            onHide={(name) =>
+              showColumns(listShownNames(list.columns).filter((one) => one !== name))
+            }
             onTotal={(name, kind) => change({totals: new Map(chosen.totals).set(name, kind)})}
             empty={
-              loaded.total === 0 &&
-              !suggestions.data && <NoRows list={loaded.list} change={change} />
+              loaded.total === 0 && (
+                <NoRows isUndecided={loaded.undecided > 0} list={loaded.list} change={change} />
+              )
             }
           >
             <BulkBar sheet={sheet} added={added} />

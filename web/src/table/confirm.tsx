@@ -59,14 +59,16 @@ function ConfirmSheet({title, functions, warnings, reason, onAnswer}: SheetProps
   );
 }
 
+export const needsAnswer = ({functions, warnings}: Question): boolean =>
+  warnings.some(Boolean) || functions.some(needsReason) || !functions.every(isAccepted);
+
 /** Returns nothing if the user cancels. */
 export async function confirmWrite(question: Question): Promise<AddReason | undefined> {
   const {functions} = question;
   const warnings = [...new Set(question.warnings)].filter(Boolean);
-  const needsOne = functions.some(needsReason);
-  if (!warnings.length && !needsOne && functions.every(isAccepted)) return (action) => action;
+  if (!needsAnswer(question)) return (action) => action;
   const reason = new Reason(functions);
-  if (needsOne) reason.draft!.text.value = lastReason;
+  if (functions.some(needsReason)) reason.draft!.text.value = lastReason;
   return new Promise((onAnswer) =>
     showDialog(<ConfirmSheet key={question} {...question} {...{warnings, reason, onAnswer}} />),
   );

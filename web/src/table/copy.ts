@@ -7,6 +7,7 @@ import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {membersOf} from "../records/differences";
 import {reportFailure} from "../records/failure";
+import {findHolder, findMark} from "../registers/derived_values";
 import {type Member, isSignOff} from "../registers/members";
 import {isEmptyList} from "../registers/schema";
 import {labelChoice} from "../registers/scope";
@@ -47,6 +48,7 @@ function spellChoice({scope, path, schema}: Member, choice: string): string {
 
 /** A reference has its key, because titles need not differ.  What the user cannot read is empty. */
 function spell(member: Member, value: unknown): string {
+  if (member.isDerived && (value === null || findMark(value))) return "";
   const items = [value].flat();
   if (items.length > 0 && items.every(isFile))
     return items.map((file) => showValue(member, file)).join(", ");
@@ -70,11 +72,11 @@ export function copyCell(member: Member, record: unknown): CopiedCell {
 
 function writeFlavours(range: GridRange, rows: Row<unknown>[]): Record<string, string> {
   const columns = range.list.columns.slice(range.column, range.column + range.columnCount);
-  const cells = rows.map(({key, value}) =>
+  const cells = rows.map((row) =>
     columns.map(({member}, index): CopiedCell =>
       member
-        ? copyCell(member, value)
-        : {text: range.column + index === 0 ? key : "", kind: "text"},
+        ? copyCell(member, findHolder(member, row))
+        : {text: range.column + index === 0 ? row.key : "", kind: "text"},
     ),
   );
   const mark = findSign(t.locale, "decimal") === "," ? "comma" : "point";

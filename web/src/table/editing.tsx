@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Typing in cells.  A cell keeps its entry when its field closes, and leaving the row saves it.
+//
+// A row that needs a reason or a confirmation is held until the user asks for the dialog.  A dialog
+// that opened by itself would take the next code of a scanner as the reason, and its Enter as a yes.
 import {signal} from "@preact/signals";
 import {isSimple} from "../forms/cells";
 import {findCreate, findUpdate} from "../forms/revisions";
@@ -12,11 +15,12 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {Button, Note} from "../ui/basics";
-import {Sheet, showDialog} from "../widgets/sheet";
+import {Sheet, openDialog, showDialog} from "../widgets/sheet";
+import {type AddReason, confirmWrite, needsAnswer} from "./confirm";
 import {type Position, TICKS} from "./cursor";
 import {type EditedCell, RowEdit} from "./edits";
 import {explainColumn, explainValue} from "./read_only";
-import {continueInForm, saveRow, validateRow} from "./save_row";
+import {askAbout, continueInForm, saveRow, validateRow} from "./save_row";
 import {findFilterValue} from "./shown_list";
 import type {Worksheet} from "./worksheet";
 
@@ -123,7 +127,7 @@ export class Editing {
     this.close();
   }
 
-  /** Sends the cursor's row.  If a cell has a fault, it returns the column instead. */
+  /** Sends or holds the cursor's row.  If a cell has a fault, it returns the column instead. */
   save(): number | undefined {
     this.close();
     const {
@@ -135,7 +139,8 @@ export class Editing {
       },
     } = this;
     if (!edit) return undefined;
-    edit.isDue = false;
+    edit.isDue = edit.isHeld.value = false;
+    edit.seen = row?.value;
     const faulty = validateRow(edit);
     const column = list.columns.findIndex(
       ({member}) =>
@@ -150,8 +155,18 @@ export class Editing {
     if (faulty.length > 0) {
       if (!row) continueInForm(edit);
     } else if (row && isAsBefore) edits.remove(edit);
-    else void this.#send(edit, row?.value);
+    else if (needsAnswer(askAbout([edit]))) edit.isHeld.value = true;
+    else void this.#send(edit, (action) => action);
     return undefined;
+  }
+
+  /** Asks once for all rows that are held, and sends them. */
+  async saveHeld(): Promise<void> {
+    this.leave();
+    const {held} = this.sheet.edits;
+    if (!held.length || openDialog.value) return;
+    const addReason = await confirmWrite(askAbout(held));
+    if (addReason) await Promise.all(held.map((edit) => this.#send(edit, addReason)));
   }
 
   /** Opens the form of the cursor's row, for a list, an object or a file. */
@@ -185,7 +200,7 @@ export class Editing {
     return edit;
   }
 
-  async #send(edit: RowEdit, seen: unknown): Promise<void> {
+  async #send(edit: RowEdit, addReason: AddReason): Promise<void> {
     const [
       wallet,
       {
@@ -193,7 +208,7 @@ export class Editing {
         list: {title},
       },
     ] = [walletId.value, this.sheet];
-    if ((await saveRow(edit, seen)) || !this.#isEnded || wallet !== walletId.value) return;
+    if ((await saveRow(edit, addReason)) || !this.#isEnded || wallet !== walletId.value) return;
     showDialog(
       <Sheet title={title}>
         <Note kind="bad" title={t.grid.unsaved(1)}>

@@ -26,6 +26,10 @@ export class RowEdit {
   readonly cells = signal(new Map<string, EditedCell>());
   /** Leaving the row saves it.  After a refusal, that needs another entry. */
   isDue = false;
+  /** It is complete, and waits for a reason or a confirmation. */
+  readonly isHeld = signal(false);
+  /** The record that was on the screen when the user finished the row. */
+  seen: unknown;
   /** The height of the block that has it. */
   savedAt?: number;
 
@@ -68,6 +72,10 @@ export class Edits {
     return `new ${this.newRowCount.value}`;
   }
 
+  get held(): RowEdit[] {
+    return this.open.value.filter(({isHeld}) => isHeld.value);
+  }
+
   findOpen(id: string): RowEdit | undefined {
     return this.open.value.find((edit) => edit.id === id);
   }
@@ -102,6 +110,7 @@ export class Edits {
 
   markSent(edit: RowEdit): void {
     batch(() => {
+      edit.isHeld.value = false;
       this.remove(edit);
       this.sent.value = [...this.sent.value, edit];
     });
@@ -119,6 +128,7 @@ export class Edits {
       this.remove(edit);
       if (newer) newer.cells.value = new Map([...edit.cells.value, ...newer.cells.value]);
       else this.add(edit);
+      if (newer) newer.isHeld.value = false;
     });
   }
 

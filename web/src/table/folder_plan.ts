@@ -14,6 +14,7 @@ import {makeUpdate} from "../forms/revisions";
 import type {TitledRecord} from "../records/action_sheets";
 import {type Member, isRevision} from "../registers/members";
 import {propertiesOf, propertyOf} from "../registers/properties";
+import {mayChange} from "../registers/rights";
 import {takesFiles} from "../registers/schema";
 import {type Titles, showKey, showValue} from "../registers/titles";
 import {describeCollection, memberOf, textsOf} from "../state/descriptions";
@@ -46,8 +47,10 @@ export type Match = {
 export type Target = {called: LedgerFunction; member: Member};
 
 export const listFileMembers = (called: LedgerFunction, members: Member[]): Member[] =>
-  members.filter(({name}) =>
-    takesFiles(propertiesOf(propertyOf(called.params, "record")).get(name) ?? {}),
+  members.filter(
+    ({name, scope}) =>
+      mayChange(scope.name, name) &&
+      takesFiles(propertiesOf(propertyOf(called.params, "record")).get(name) ?? {}),
   );
 
 export const listFiles = (record: unknown, {name}: Member): StoredFile[] =>

@@ -42,6 +42,7 @@ export function followColumns(collection: string, view: View, members: Member[])
     text.replace(/\w+$/, (name) => (replaced.has(name) ? name : follow(name)));
   const filterable = withInnerReferences(members).filter((one) => listConditions(one).length > 0);
   const filters = view.filters.map((filter) => {
+    if (filter.isErased) return undefined;
     const member = filterable.find(({name}) => name === followPart(filter.member));
     return member?.name === filter.member ? filter : member && convertFilter(filter, member);
   });
@@ -49,6 +50,7 @@ export function followColumns(collection: string, view: View, members: Member[])
     ...view,
     sort: followPart(view.sort),
     group: followPart(view.group),
+    chart: view.chart && followPart(view.chart),
     columns: view.columns && [
       ...new Set(view.columns.flatMap((name) => [follow(name), followPart(name)])),
     ],

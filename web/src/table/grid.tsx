@@ -2,12 +2,12 @@
 // The grid.  It shows a worksheet, and connects it with the keys, the mouse and the clipboard.
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useMemo, useRef, useState} from "preact/hooks";
+import {me} from "../state/network";
 import {useQuery} from "../state/query";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {readShortcut} from "../ui/keyboard";
-import type {Sorting} from "../ui/table";
 import {useClipboard} from "./clipboard";
 import {Editing} from "./editing";
 import {skipControls, useFocus} from "./focus";
@@ -16,11 +16,12 @@ import {isInIdleField} from "./input_method";
 import {handleKey} from "./keys";
 import {HEADER} from "./lines";
 import {makeMouseHandlers} from "./mouse";
-import {HeaderLine, TotalsLine, type TotalsProps} from "./other_lines";
+import {HeaderLine, type HeaderProps, TotalsLine, type TotalsProps} from "./other_lines";
 import {explainColumn, explainRecord} from "./read_only";
 import type {Columns, LineProps} from "./record_line";
+import {chooseSummary} from "./row_summary";
 import type {ShownList} from "./shown_list";
-import {StatusBar} from "./status_bar";
+import {HeldRows, StatusBar} from "./status_bar";
 import {reveal, useViewport} from "./viewport";
 import {applyWidths} from "./widths";
 import {type Worksheet, isPhone} from "./worksheet";
@@ -38,21 +39,21 @@ function useRefusal(editing: Editing): void {
   const {data, isLoading} = useQuery(
     [],
     async (signal) => (key === undefined ? "" : explainRecord(collection, key, signal)),
-    [key, row?.height],
+    [key, row?.height, me.value?.roles],
   );
   const text = (!isLoading && data) || "";
   useLayoutEffect(() => void (editing.refusal.value = {id, text}), [text]);
 }
 
-type GridProps = TotalsProps & {
-  sheet: Worksheet;
-  list: ShownList;
-  sorting: Sorting;
-  isTall?: boolean;
-  /** These are shown below the last line, and below the grid. */
-  empty: Children;
-  children: Children;
-};
+type GridProps = HeaderProps &
+  TotalsProps & {
+    sheet: Worksheet;
+    list: ShownList;
+    isTall?: boolean;
+    /** These are shown below the last line, and below the grid. */
+    empty: Children;
+    children: Children;
+  };
 
 export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProps): VNode {
   const [editing] = useState(() => new Editing(sheet));
@@ -76,7 +77,12 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
       list.columns.map(
         ({member}) => !isPhone.value && !explainColumn(list.collection, isNew, member),
       );
-    return {all: list.columns, isOpen: findOpen(false), isOpenIfNew: findOpen(true)};
+    return {
+      all: list.columns,
+      isOpen: findOpen(false),
+      isOpenIfNew: findOpen(true),
+      summary: isPhone.value ? chooseSummary(list) : [],
+    };
   }, [list, isPhone.value]);
 
   useLayoutEffect(() => {
@@ -134,6 +140,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
       <div
         ref={scroller}
         class={`scroller cells ${props.isTall ? "tall" : ""}`}
+        data-summary={columns.summary.length > 0 ? "" : undefined}
         data-low={at.line - viewport.first > Math.max(6, viewport.count / 2) ? "" : undefined}
       >
         <table
@@ -147,7 +154,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
           {...makeMouseHandlers(editing)}
         >
           <thead>
-            <HeaderLine {...describe(HEADER)} sorting={sorting} />
+            <HeaderLine {...describe(HEADER)} sorting={sorting} onHide={props.onHide} />
           </thead>
           <tbody>{renderBody(sheet, viewport, describe)}</tbody>
           {sheet.hasTotals && (
@@ -159,6 +166,7 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
         {props.empty}
       </div>
       {props.children}
+      <HeldRows editing={editing} />
       <StatusBar editing={editing} viewport={viewport} onMove={() => queueMicrotask(show)} />
     </>
   );

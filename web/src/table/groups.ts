@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // The groups of a list.  The node counts them, and the rows of one are a list with one more filter.
 import type {GroupTotals, ListOptions, Totals} from "jotchain/types";
+import {isConcealed} from "../registers/concealed";
+import {isReadable} from "../registers/derived";
 import {type Member, isRevision, isSignOff} from "../registers/members";
 import {type Titles, readTitles, showValue} from "../registers/titles";
-import {mayRead} from "../state/network";
+import {readerOptions} from "../state/records";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_grid";
-import {writeToday} from "../texts/format";
 import {compareTexts} from "../texts/unicode";
 import {findMidnights, findOffsetOn, regroupLocally} from "./periods";
 import type {ShownList} from "./shown_list";
@@ -27,7 +28,8 @@ export const isComparable = (member: Member): boolean =>
   member.schema.type !== "object" &&
   !isRevision(member) &&
   !isSignOff(member) &&
-  (!member.isPrivate || mayRead(member.scope.name));
+  isReadable(member) &&
+  !isConcealed(member);
 
 export const listGroupings = (members: Member[]): Grouping[] =>
   members
@@ -55,12 +57,11 @@ export const readTotals = (
     group,
     of: [...totals.keys()],
     signal,
-    private: mayRead(collection),
-    today: options.view && writeToday(),
+    ...readerOptions(collection),
     utc_offset: offset,
   });
 
-function labelGroup({member, period}: Grouping, value: unknown, titles: Titles): string {
+export function labelGroup({member, period}: Grouping, value: unknown, titles?: Titles): string {
   if (value === null) return t.grid.without(member.label);
   if (period !== "month") return period ? String(value) : showValue(member, value, titles);
   return new Date(`${value}-01`).toLocaleDateString(t.locale, {

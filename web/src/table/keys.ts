@@ -6,6 +6,7 @@ import {linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {isComposing, readShortcut} from "../ui/keyboard";
+import {openColumnMenu} from "./column_menu";
 import {type Position, TICKS, clampPosition, findTarget} from "./cursor";
 import type {Editing} from "./editing";
 import {isInIdleField} from "./input_method";
@@ -62,6 +63,11 @@ function finishRow(editing: Editing, nextColumn?: number): void {
   if (!editing.rowEdit?.cells.value.get(sheet.member!.name)?.theirs) editing.open();
 }
 
+function finishAllRows(editing: Editing): void {
+  if (editing.rowEdit || !editing.sheet.edits.held.length) finishRow(editing);
+  if (!editing.editor.value) void editing.saveHeld();
+}
+
 /** Tab leaves the grid at the end of a row, unless the user is filling in that row. */
 function handleTab(editing: Editing, step: number): boolean {
   editing.close();
@@ -89,6 +95,7 @@ function handleEditorKey(editing: Editing, event: KeyboardEvent): boolean {
     return handleTab(editing, event.shiftKey ? -1 : 1);
   }
   if (event.key === "Escape") editing.cancel();
+  else if (event.key === "Enter" && hasCommandKey(event)) finishAllRows(editing);
   else if (event.key === "Enter" && !event.shiftKey && !field.matches("button")) finishRow(editing);
   else if (step && field.matches("input:not([role])")) move(editing, {line: line + step, column});
   else return false;
@@ -109,14 +116,15 @@ export function openRecord(editing: Editing): void {
 export function activate(editing: Editing, cell: Element): void {
   const {
     rows,
-    line: {section},
+    line: {section, kind},
     cursor,
   } = editing.sheet;
   const controls = listControls(cell);
   if (section) rows.toggleGroup(section.id);
   else if (editing.obstacle === t.grid.readOnly.needsForm) editing.openForm();
   else if ((!isPhone.value && editing.open()) || !controls.length) return;
-  else if (controls.length > 1 && cursor.at.value.column !== 0) controls[0].focus();
+  else if (controls.length > 1 && kind !== "header" && cursor.at.value.column !== 0)
+    controls[0].focus();
   else controls[0].click();
   editing.remark.value = "";
 }
@@ -155,7 +163,7 @@ function handleCommand(editing: Editing, key: string): boolean {
     move(editing, {line: 0, column: 0});
     selectUpTo(editing, sheet.last);
   } else if (key === "d") changeRange(sheet, fillDown, t.grid.fillDown);
-  else if (key === "enter") finishRow(editing);
+  else if (key === "enter") finishAllRows(editing);
   else return false;
   return true;
 }
@@ -217,6 +225,7 @@ export function handleKey(editing: Editing, event: KeyboardEvent, page: number):
   const isOnControl = target !== cell && !isInIdleField(event);
   if (isOnControl && ["Enter", " "].includes(event.key)) return false;
   if (isOnControl && handleControlKey(event, cell)) return true;
+  if (event.altKey && event.key === "ArrowDown" && openColumnMenu(cell)) return true;
   const {cursor, last, lines} = editing.sheet;
   const growth = event.shiftKey && cell.matches("thead th") && GROWTH_PIXELS.get(event.key);
   if (growth) {

@@ -5,6 +5,7 @@
 // can be any value.
 import {useLayoutEffect, useMemo} from "preact/hooks";
 import {listConditions} from "../records/filters";
+import {columnOf} from "../registers/columns";
 import {type Member, findMember, withInnerReferences} from "../registers/members";
 import {describeCollection, itemsOf} from "../state/descriptions";
 import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
@@ -14,14 +15,24 @@ import {followColumns} from "./followed_view";
 const listPublic = (members: Member[]): Member[] =>
   withInnerReferences(members).filter((one) => !one.isPrivate && listConditions(one).length > 0);
 
-export const keepPublic = (filters: Filter[], members: Member[]): Filter[] =>
+const keepPublic = (filters: Filter[], members: Member[]): Filter[] =>
   filters.filter(({member}) => listPublic(members).some(({name}) => name === member));
+
+export const keepPrivate = (filters: Filter[], members: Member[]): Filter[] =>
+  filters.filter(
+    ({member}) =>
+      members.some(
+        ({name, scope, isPrivate}) =>
+          isPrivate && [member, columnOf(scope.name, member)].includes(name),
+      ) && keepPublic([{member}], members).length === 0,
+  );
 
 export function writeView(view: View, members: Member[]): string {
   const {sort, group, columns, totals, filters} = view;
   const parts = [
     ["sort", sort || "key"],
     ["group", group || undefined],
+    ["chart", view.chart],
     ["columns", columns?.join()],
     ...[...totals].map(([name, kind]) => [`total.${name}`, kind]),
     ...keepPublic(filters, members).flatMap(({member, from, to, oneOf, refers, isEmpty}) =>
@@ -73,6 +84,7 @@ export function readView(text: string, members: Member[]): View {
     ...FIRST_VIEW,
     sort: query.get("sort")?.replace(/^(-?)key$/, "$1") ?? "",
     group: query.get("group") ?? "",
+    chart: query.get("chart") ?? undefined,
     columns: query.get("columns")?.split(","),
     totals: new Map(
       [...query]
@@ -95,8 +107,10 @@ export function useView(id: string, usual: View, members: Member[]): [View, Filt
   const write = (view: View): string => writeView(follow(view)[0], members);
   useMemo(() => {
     const query = readQuery();
-    if (query && query !== write(views.peek().get(id) ?? usual))
-      setView(id, readView(query, members));
+    if (!query || query === write(views.peek().get(id) ?? usual)) return;
+    const read = readView(query, members);
+    // The address of a saved view lacks its private filters.
+    setView(id, {...read, filters: [...read.filters, ...keepPrivate(usual.filters, members)]});
   }, [route.value]);
   const view = views.value.get(id) ?? usual;
   const query = write(view) === write(usual) ? "" : write(view);

@@ -11,7 +11,8 @@ import {type PrintedGroup, Printout, readPrintedRows} from "../records/printout"
 import {ExportButtons, PrintButton} from "../records/record_table";
 import {isRevision} from "../registers/members";
 import {describeCollection, isDeclared} from "../state/descriptions";
-import {mayRead} from "../state/network";
+import {readerOptions} from "../state/records";
+import {listReadRules} from "../state/rights";
 import {client} from "../state/session";
 import {language, t} from "../texts";
 import "../texts/en_transfer";
@@ -42,8 +43,9 @@ async function exportList(list: ShownList, format: ExportFormat): Promise<void> 
         labels: language.value,
         group: group || undefined,
         of: [...totals.keys()],
-        today: options.view && writeToday(),
+        today: writeToday(),
         utc_offset: -new Date().getTimezoneOffset() || 0,
+        time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
       },
     });
   // An import needs the key and the revision.
@@ -87,8 +89,7 @@ async function groupRows(list: ShownList, rows: Row<unknown>[]): Promise<Printed
       await client.keys(list.collection, {
         ...list.options,
         where: group.where,
-        private: mayRead(list.collection),
-        today: list.options.view && writeToday(),
+        ...readerOptions(list.collection),
       }),
     );
     const own = rows.filter(({key}) => keys.has(key));
@@ -175,7 +176,7 @@ export function ListOutput({list}: {list: ShownList}): VNode {
           {t.folder.attach}
         </Button>
       )}
-      {isWhole && nameGenerated(collection, "delete") && (
+      {isWhole && nameGenerated(collection, "delete") && !listReadRules(collection).length && (
         <Button icon="search" onClick={() => showDialog(<DeletedSheet collection={collection} />)}>
           {t.restore.deletedRecords}
         </Button>

@@ -11,12 +11,15 @@ import {formatNumber, showDirections} from "../texts/format";
 import {Icon} from "../ui/basics";
 import {ColumnHeader, type Sorting} from "../ui/table";
 import {isAllTicked, tickAll} from "./bulk_bar";
+import {ColumnMenu, NewColumnCell, hasColumnMenu} from "./column_menu";
 import {TICKS} from "./cursor";
 import {type LineProps, describeCell, describeLine} from "./record_line";
 import {Total, TotalChoice, listTotalKinds} from "./totals";
 import {WidthHandle} from "./widths";
 
-export function HeaderLine({sorting, ...props}: LineProps & {sorting: Sorting}): VNode {
+export type HeaderProps = {sorting: Sorting; onHide: (member: string) => void};
+
+export function HeaderLine({sorting, onHide, ...props}: LineProps & HeaderProps): VNode {
   const {
     editing: {sheet},
     columns,
@@ -45,13 +48,23 @@ export function HeaderLine({sorting, ...props}: LineProps & {sorting: Sorting}):
           key={column.member?.name ?? column.title}
           column={column}
           sorting={sorting}
-          attributes={describeCell(index, index === active)}
+          attributes={{
+            ...describeCell(index, index === active),
+            "aria-label": column.title || undefined,
+            scope: "col",
+          }}
         >
           {column.member?.isPrivate && <Icon name="lock" />}
-          {computed.has(column.member?.name ?? "") && <Icon name="function" />}
+          {(column.member?.isDerived || computed.has(column.member?.name ?? "")) && (
+            <Icon name="function" />
+          )}
+          {hasColumnMenu(sheet.list, index) && (
+            <ColumnMenu member={column.member!} onHide={index > 0 ? onHide : undefined} />
+          )}
           <WidthHandle sheet={sheet} column={index} />
         </ColumnHeader>
       ))}
+      <NewColumnCell collection={sheet.collection} />
     </tr>
   );
 }

@@ -8,6 +8,8 @@ import {type Finding, asText, isChange} from "../import/row";
 import {listGivenSignOffs} from "../records/offers";
 import type {Member} from "../registers/members";
 import {propertyOf} from "../registers/properties";
+import {listFirstStates, mayChange} from "../registers/rights";
+import {showValue} from "../registers/titles";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_transfer";
@@ -15,6 +17,7 @@ import {fold, formatList} from "../texts/format";
 import {escapeFormulas, quoteCell} from "../ui/download";
 import {copyCell} from "./copy";
 import {type Cell, type PasteTarget, type PastedRow, type Records, matchRow} from "./pasted_rows";
+import {explainColumn} from "./read_only";
 import {type GridRange, type ShownList, findFilterValue} from "./shown_list";
 
 /** The header is row 1 of the file. */
@@ -37,7 +40,10 @@ export class PastePlan {
   constructor({list, column}: GridRange, cells: string[][], keys: string[], known: Records) {
     const {key, replaced, computed} = describeCollection(list.collection);
     const [create, update] = [findCreate(list.collection), findUpdate(list.collection)];
-    if (!create && !update) throw new Error(t.clipboard.notAllowed);
+    if (!create && !update)
+      throw new Error(
+        `${t.clipboard.notAllowed} ${explainColumn(list.collection, false, list.columns[column]?.member)}`,
+      );
     [this.#collection, this.#members] = [list.collection, list.members];
 
     const width = Math.max(...cells.map((row) => row.findLastIndex(Boolean) + 1));
@@ -73,11 +79,16 @@ export class PastePlan {
     );
     const isEmpty = this.isEmpty;
     for (const {texts} of this.#lines) for (const {name} of fixed) texts.delete(name);
-    if (this.isEmpty && !isEmpty) throw new Error(t.clipboard.noColumns);
+    const refusals = members.filter(isSettable).flatMap((member) => this.#dropForbidden(member));
+    if (this.isEmpty && !isEmpty) throw new Error(refusals.join(" ") || t.clipboard.noColumns);
+    for (const refusal of refusals) this.#notes.add(refusal);
     if (fixed.length > 0)
       this.#notes.add(t.clipboard.readOnly(this.#label(fixed.map(({name}) => name))));
 
     for (const member of list.members.filter(isSettable)) this.#addFilterValue(list, member);
+    for (const [name, state] of listFirstStates(list.collection))
+      for (const {record, texts} of this.#lines)
+        if (!record && texts.size > 0) texts.set(name, escapeFormulas(state));
     const mayAdd = this.#lines.some(({texts, record}) => texts.size > 0 && !record);
     this.called = (mayAdd ? (create ?? update) : (update ?? create))!;
     // The preview gets a cell for each value that a new row lacks.
@@ -152,6 +163,24 @@ export class PastePlan {
     return warnings.some(
       ({column = 0}) =>
         !this.fields[column - 1] || this.#isPasted(this.fields[column - 1].steps[1]),
+    );
+  }
+
+  /** Leaves out the cells of a column that the user's rights do not cover, and says why. */
+  #dropForbidden(member: Member): string[] {
+    const [collection, {name}] = [this.#collection, member];
+    if (describeCollection(collection).key.includes(name)) return [];
+    const first = listFirstStates(collection).get(name);
+    const dropped = this.#lines.filter(
+      ({record, texts}) =>
+        texts.has(name) &&
+        (record
+          ? !mayChange(collection, name)
+          : first && texts.get(name) !== showValue(member, first)),
+    );
+    for (const {texts} of dropped) texts.delete(name);
+    return [...new Set(dropped.map(({record}) => !record))].map((isNew) =>
+      explainColumn(collection, isNew, member),
     );
   }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says which record each pasted row means, and which of its cells it changes.
 import type {Row} from "jotchain/types";
+import {findHolder} from "../registers/derived_values";
 import type {Member} from "../registers/members";
 import {cleanText} from "../texts/unicode";
 import {escapeFormulas} from "../ui/download";
@@ -50,7 +51,7 @@ export function matchRow(
   const isKey = ([{name}]: Cell): boolean => table.key.includes(name);
   const select = (record?: Row<unknown>): Cell[] =>
     cells.filter(([member, text]) => {
-      const shown = table.spell(member, record?.value);
+      const shown = table.spell(member, findHolder(member, record));
       return text !== shown && text !== escapeFormulas(shown);
     });
   const toTexts = (some: Cell[]): Map<string, string> =>

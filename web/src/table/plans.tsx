@@ -3,8 +3,10 @@
 import type {Action} from "jotchain/types";
 import type {VNode} from "preact";
 import {awaitRefusals, saveEach} from "../bulk/save_each";
+import {explainFixedColumn} from "../forms/missing_rights";
 import {describeFailure} from "../forms/refusals";
 import {findUpdate, makeUpdate, warnOfFormerReaders} from "../forms/revisions";
+import {mayChange} from "../registers/rights";
 import {showKey} from "../registers/titles";
 import {findFunction} from "../state/network";
 import {linkToList} from "../state/router";
@@ -27,7 +29,9 @@ export function planUpdate(
   edits: Map<string, unknown>,
 ): Plan {
   const called = findUpdate(collection);
-  if (!called) throw new Error(t.grid.readOnly.roles);
+  const fixed = [...edits.keys()].find((name) => !mayChange(collection, name));
+  if (!called)
+    throw new Error(fixed ? explainFixedColumn(collection, fixed) : t.grid.readOnly.roles);
   return {
     actions: [makeUpdate(called, stored, edits, {shown})],
     warnings: [warnOfSignOffs(collection, stored), warnOfFormerReaders(collection, stored, edits)],

@@ -4,12 +4,18 @@ import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import {sleep} from "jotchain/time";
 import {isSimple, makeCellDraft} from "../forms/cells";
+import {describeNeed, explainFixedColumn} from "../forms/missing_rights";
 import {describeRefusal} from "../forms/refusals";
 import {findCreate, findUpdate} from "../forms/revisions";
+import {nameGenerated} from "../records/actions";
 import {findRefusal} from "../records/offers";
+import {showFormula} from "../registers/derived";
 import {type Member, isSignOff} from "../registers/members";
-import {describeAction, describeCollection, memberOf} from "../state/descriptions";
-import {functions, me} from "../state/network";
+import {propertiesOf, propertyOf} from "../registers/properties";
+import {listFirstStates, mayChange} from "../registers/rights";
+import {showValue} from "../registers/titles";
+import {describeCollection, hasDividedUpdate, memberOf} from "../state/descriptions";
+import {findFunction, me} from "../state/network";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_grid";
@@ -18,13 +24,13 @@ import {lacksOwnKey} from "../widgets/held_keys";
 /** The cursor must rest in a row for this long before the node is asked about it. */
 const REST_SECONDS = 0.3;
 
-function explainMissingRight(collection: string): string {
+/** Says why the user may not change a member of any record. */
+function explainMissingRight(collection: string, {name, label}: Member): string {
   const words = t.grid.readOnly;
-  if (!me.value) return words.signIn;
-  const hasUpdate = functions.value
-    .map(({name}) => describeAction(name))
-    .some((action) => action?.verb === "update" && action.collection === collection);
-  return hasUpdate ? words.roles : words.byActions;
+  if (describeCollection(collection).key.includes(name)) return words.key;
+  if (hasDividedUpdate(collection)) return explainFixedColumn(collection, name);
+  const update = findFunction(nameGenerated(collection, "update") ?? "");
+  return update ? describeNeed(t.allowed.changing(label), update.roles) : words.byActions;
 }
 
 /** Returns "" if the user can type into this column, in a new row or in that of a record. */
@@ -32,15 +38,23 @@ export function explainColumn(collection: string, isNew: boolean, member?: Membe
   const words = t.grid.readOnly;
   const {computed, number, key} = describeCollection(collection);
   const name = member?.name ?? "";
-  if (computed.has(name)) return words.computed(String(computed.get(name)));
+  if (computed.has(name) || member?.isDerived) return words.computed(showFormula(collection, name));
   if (number && key.includes(name)) return words.number;
   const called = isNew ? findCreate(collection) : findUpdate(collection);
-  if (!called) return explainMissingRight(collection);
+  if (!me.value) return words.signIn;
+  if (!member) return words.byActions;
+  if (!called) return explainMissingRight(collection, member);
   if (lacksOwnKey(called.name)) return t.held.needsOwnKey;
-  const draft = member && makeCellDraft(called, name, undefined);
+  const draft = makeCellDraft(called, name, undefined);
   if (draft) return isSimple(draft) ? "" : words.needsForm;
   if (key.includes(name)) return words.key;
-  return member && isSignOff(member) ? words.signOff : words.byActions;
+  if (isSignOff(member)) return words.signOff;
+  const first = isNew && listFirstStates(collection).get(name);
+  if (first) return t.allowed.firstState(member.label, showValue(member, first));
+  const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
+  return isTaken && !mayChange(collection, name)
+    ? explainFixedColumn(collection, name)
+    : words.byActions;
 }
 
 /** A value that the user cannot read would be replaced unseen. */

@@ -18,13 +18,20 @@ import type {Editing} from "./editing";
 import {usesInputMethod} from "./input_method";
 import type {Line} from "./lines";
 import {explainValue} from "./read_only";
+import {RowSummary} from "./row_summary";
 import {limitWidth} from "./widths";
 
 export const FAULT_ID = "cell-fault";
 export const HINT_ID = "cell-hint";
 
 /** `isOpen` says for each column whether the user can type into it. */
-export type Columns = {all: TableColumn[]; isOpen: boolean[]; isOpenIfNew: boolean[]};
+export type Columns = {
+  all: TableColumn[];
+  isOpen: boolean[];
+  isOpenIfNew: boolean[];
+  /** The first cell repeats these. */
+  summary: TableColumn[];
+};
 
 export type LineProps = {
   editing: Editing;
@@ -155,6 +162,9 @@ function renderCell(props: LineProps, column: TableColumn, index: number): VNode
         <Entry member={member!} draft={entry.draft} />
       ) : (
         row && renderValue(column, index, row)
+      )}
+      {row && index === 0 && columns.summary.length > 0 && (
+        <RowSummary collection={editing.sheet.collection} row={row} columns={columns.summary} />
       )}
       {(isEdited || (isActive && isOpen && usesInputMethod.value)) && (
         <Editor editing={editing} member={member!} draft={isEdited ? entry.draft : undefined} />

@@ -1,19 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // #records/COLLECTION, #records/COLLECTION/KEY and #views/COLLECTION/NAME show the records of any
-// contract.  #views/COLLECTION//ID is a view that the user has saved in this browser.
+// contract.  #views/COLLECTION//ID is a view that the user has saved.
 import type {Row} from "jotchain/types";
 import type {ListAdditions, RecordAdditions} from "../records/additions";
+import {isHiddenColumn} from "../records/filters";
+import {ReadingNote} from "../records/reading_note";
 import {RecordPage} from "../records/record_page";
+import {withDerived} from "../registers/derived";
 import {listMembers} from "../registers/members";
-import {type SavedView, isHiddenCollection, savedViews} from "../state/descriptions";
+import {type SavedView, isHiddenCollection, memberOf, savedViews} from "../state/descriptions";
 import {collections} from "../state/network";
 import {type OwnView, listOwnViews} from "../state/own_views";
 import {useQuery} from "../state/query";
-import type {PageProps} from "../state/router";
+import {type PageProps, linkToList} from "../state/router";
 import {client} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_grid";
 import "../texts/en_organisations";
 import "../texts/en_register";
-import {NotFound} from "../ui/basics";
+import {labelOf, labelOfView} from "../texts/format";
+import {Heading, NotFound} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {CollectionPage} from "./collection_page";
 
@@ -31,7 +37,12 @@ export function Records<V>(props: RecordsProps<V>) {
     const isKnown =
       collections.value.includes(collection) || listed.some(({name}) => name === collection);
     if (isHiddenCollection(collection) || (!isKnown && id === undefined)) return <NotFound/>;
-    const members = listMembers(collection, listed);
+    const members = withDerived(collection, listMembers(collection, listed));
+    if (view?.where.some((one) => isHiddenColumn(members, memberOf(one, "member")))) return <>
+      <Heading title={labelOfView(view.name)} back={[linkToList(collection), labelOf(collection)]}
+        under={t.grid.views.needsPrivate}/>
+      <ReadingNote collection={collection}/>
+    </>;
     return id === undefined ? <CollectionPage {...{collection, members, view, own}} added={list}/>
       : <RecordPage {...{collection, id, members, listed}} add={record}/>;
   }}</Loaded>;

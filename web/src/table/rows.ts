@@ -34,6 +34,8 @@ export type LoadedRows = {
   height: number;
   /** The number of records whose computed members follow an earlier formula. */
   outdated: number;
+  /** The number of records that are left out, because a filter lacks their value. */
+  undecided: number;
 };
 /** The first and the last line. */
 export type Span = [number, number];
@@ -69,7 +71,13 @@ function listChunks(sections: Section[], spans: Span[]): Map<string, [Section, n
   return chunks;
 }
 
-type Part = {records: Row<unknown>[]; total: number; height: number; outdated?: number};
+type Part = {
+  records: Row<unknown>[];
+  total: number;
+  height: number;
+  outdated?: number;
+  undecided?: number;
+};
 
 async function readPart(
   list: ShownList,
@@ -229,6 +237,7 @@ export class Rows {
           chunks,
           total: grouped?.count ?? parts.at(0)?.total ?? 0,
           outdated: parts.at(0)?.outdated ?? 0,
+          undecided: (grouped ?? parts.at(0))?.undecided ?? 0,
           height: Math.min(grouped?.height ?? Infinity, ...parts.map(({height}) => height)),
         };
   }

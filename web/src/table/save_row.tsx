@@ -8,13 +8,16 @@ import {listCreatedKeys} from "jotchain/outcome";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {CallSheet, describeCreation} from "../forms/call";
+import {warnOfLeftOut} from "../forms/left_out";
 import {findObstacle} from "../forms/readers";
 import {describeFailure, findRefusedMember, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, warnOfFormerReaders} from "../forms/revisions";
 import {compareWithStoredKeys, warnOfLookAlikes} from "../forms/typed_keys";
+import {resolveNames} from "../forms/typed_names";
 import {isSame} from "../records/differences";
 import {stepsOf} from "../records/steps";
 import {listMembers} from "../registers/members";
+import {listFirstStates} from "../registers/rights";
 import {scopeOf} from "../registers/scope";
 import {makeTitle, readTitles, showValue} from "../registers/titles";
 import {type Change, findChange, save} from "../state/changes";
@@ -26,7 +29,7 @@ import {t} from "../texts";
 import "../texts/en_grid";
 import {labelOf} from "../texts/format";
 import {showDialog} from "../widgets/sheet";
-import {type AddReason, confirmWrite, warnOfSignOffs} from "./confirm";
+import {type AddReason, type Question, warnOfSignOffs} from "./confirm";
 import {type RowEdit, editsOf, isChanged} from "./edits";
 import type {BothForms} from "./plans";
 
@@ -34,6 +37,8 @@ const ATTEMPTS_MAX = 3;
 
 /** The cells already say what is wrong. */
 class MarkedError extends Error {}
+/** The record already has all values of the row. */
+class UnchangedError extends Error {}
 
 const collectionOf = ({called}: RowEdit): string => scopeOf(called).name;
 
@@ -72,7 +77,16 @@ export function openCreation(called: LedgerFunction, record?: object, onSent?: (
 }
 
 const recordOf = (edit: RowEdit): object =>
-  Object.fromEntries([...edit.values].filter(([, value]) => value !== undefined));
+  Object.fromEntries(
+    [...listFirstStates(collectionOf(edit)), ...edit.values].filter(
+      ([, value]) => value !== undefined,
+    ),
+  );
+
+/** Runs just before the row is signed, so that rows keep their order and can wait for the node. */
+async function resolveReferences(edit: RowEdit): Promise<void> {
+  await Promise.all([...edit.cells.value.values()].map(({draft}) => resolveNames(draft)));
+}
 
 async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
   const [collection, {called}] = [collectionOf(edit), edit];
@@ -80,14 +94,18 @@ async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
     if (warnOfLookAlikes(draft, await compareWithStoredKeys(draft), [collection]))
       throw new MarkedError();
   }
-  const record = recordOf(edit);
+  const description = describeCreation(called, collection, recordOf(edit));
   const readers = isRestricted(called.params) && {[READERS]: []};
-  const change = await save(
-    addReason({action: called.name, record, ...readers}),
-    describeCreation(called, collection, record),
-    [called],
-  );
+  async function makeActions(): Promise<Action[]> {
+    await resolveReferences(edit);
+    const record = recordOf(edit);
+    // A reference can be the key, to which the description links.
+    Object.assign(description, describeCreation(called, collection, record));
+    return [addReason({action: called.name, record, ...readers})];
+  }
+  const change = await save(makeActions, description, [called]);
   rememberCreation(collection, change);
+  void warnOfLeftOut(collection, change);
   return awaitBlock(change);
 }
 
@@ -129,12 +147,14 @@ async function update(
   let before: unknown;
   async function makeActions(): Promise<Action[]> {
     await earlier?.waitUntilSaved();
+    await resolveReferences(edit);
     const {stored, shown} = await readBothForms(collection, key);
     await markConflicts(edit, (before = shown));
     const warning = warnOfSignOffs(collection, shown);
     if (warning && warning !== warnOfSignOffs(collection, seen)) throw new Error(warning);
     // A cell that was only opened keeps its stored private value.
     const edits = [...edit.values].filter(([name, value]) => !isSame(value, memberOf(shown, name)));
+    if (!edits.length) throw new UnchangedError();
     return [addReason(makeUpdate(edit.called, stored, new Map(edits), {shown}))];
   }
   const title = t.forms.corrected(titleOf(edit));
@@ -176,18 +196,27 @@ export function continueInForm(edit: RowEdit): void {
   openCreation(edit.called, record, () => editsOf(collectionOf(edit)).remove(edit));
 }
 
-/** Returns false if the row was refused after it was sent.  `seen` is the record on the screen. */
-export async function saveRow(edit: RowEdit, seen: unknown): Promise<boolean> {
-  const [collection, {called}] = [collectionOf(edit), edit];
-  const edits = editsOf(collection);
-  const addReason = await confirmWrite({
-    functions: [called],
-    title: edit.row ? t.forms.correctTitle(titleOf(edit)) : titleOf(edit),
-    warnings: !edit.row
-      ? []
-      : [warnOfSignOffs(collection, seen), warnOfFormerReaders(collection, seen, edit.values)],
-  });
-  if (!addReason) return true;
+/** Returns what the user may have to confirm before these rows are saved. */
+export function askAbout(rows: RowEdit[]): Question {
+  const [first] = rows;
+  const collection = collectionOf(first);
+  const title = first.row ? t.forms.correctTitle(titleOf(first)) : titleOf(first);
+  return {
+    functions: [...new Set(rows.map(({called}) => called))],
+    title: rows.length > 1 ? t.grid.held.title(rows.length) : title,
+    warnings: rows
+      .filter(({row}) => row)
+      .flatMap(({seen, values}) => [
+        warnOfSignOffs(collection, seen),
+        warnOfFormerReaders(collection, seen, values),
+      ]),
+  };
+}
+
+/** Returns false if the row was refused. */
+export async function saveRow(edit: RowEdit, addReason: AddReason): Promise<boolean> {
+  const {called, seen} = edit;
+  const edits = editsOf(collectionOf(edit));
   edits.markSent(edit);
   try {
     // A new version could publish a value that was private when the user typed it.
@@ -200,6 +229,10 @@ export async function saveRow(edit: RowEdit, seen: unknown): Promise<boolean> {
     edits.markSaved(edit, height);
     return true;
   } catch (error) {
+    if (error instanceof UnchangedError) {
+      edits.remove(edit);
+      return true;
+    }
     if (!(error instanceof MarkedError))
       markFault(edit, describeFailure(error), findRefusedMember(error));
     edits.reopen(edit);

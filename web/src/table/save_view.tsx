@@ -1,19 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-// Keeps the arrangement of a list under a name: in this browser, or as a view of the register.
+// Keeps the arrangement of a list under a name: for the user, or as a view of the register.
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {isDeclared} from "../state/descriptions";
+import {describeError} from "../state/errors";
 import {type View, setView} from "../state/list_views";
 import {hasRole} from "../state/network";
-import {type OwnView, addressOfOwnView, listOwnViews, setOwnViews} from "../state/own_views";
+import {type OwnView, addressOfOwnView, listOwnViews} from "../state/own_views";
 import {linkTo, linkToList, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {cleanText} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import {Field} from "../ui/field";
-import {Sheet} from "../widgets/sheet";
-import {keepPublic, writeView} from "./list_address";
+import {Sheet, showDialog} from "../widgets/sheet";
+import {keepPrivate} from "./list_address";
+import {deleteOwnView, storeOwnView} from "./private_views";
 import type {ShownList} from "./shown_list";
 
 const NAME_CHARACTERS_MAX = 60;
@@ -21,26 +23,30 @@ const NAME_CHARACTERS_MAX = 60;
 type Props = {list: ShownList; chosen: View; own?: OwnView; onSaved: () => void};
 
 /** A view with the same name is replaced. */
-function saveOwnView({list, chosen, onSaved}: Props, name: string): void {
+async function saveOwnView({list, chosen, own, onSaved}: Props, name: string): Promise<void> {
   const {collection, members, view} = list;
-  const all = listOwnViews();
-  const old = all.find((one) => one.collection === collection && one.name === name);
-  const saved = {
-    id: old?.id ?? Date.now().toString(36),
-    collection,
-    name,
-    base: view?.name ?? "",
-    query: writeView(chosen, members),
-  };
-  setOwnViews(old ? all.map((one) => (one === old ? saved : one)) : [...all, saved]);
+  const old = [own, ...listOwnViews()].find(
+    (one) => one?.collection === collection && one.name === name,
+  );
+  const saved = {id: old?.id ?? Date.now().toString(36), collection, name, base: view?.name ?? ""};
+  await storeOwnView(saved, chosen, members);
   onSaved();
   setView(addressOfOwnView(saved).join("/"), undefined);
   navigate(linkTo(...addressOfOwnView(saved)));
 }
 
-export function removeOwnView({id, collection}: OwnView): void {
-  setOwnViews(listOwnViews().filter((view) => view.id !== id));
-  navigate(linkToList(collection));
+export async function removeOwnView(own: OwnView): Promise<void> {
+  try {
+    await deleteOwnView(own);
+    setView(addressOfOwnView(own).join("/"), undefined);
+    navigate(linkToList(own.collection));
+  } catch (error) {
+    showDialog(
+      <Sheet title={t.grid.views.remove}>
+        <Note kind="bad" title={describeError(error)} />
+      </Sheet>,
+    );
+  }
 }
 
 export function SaveViewSheet(props: Props): VNode {
@@ -50,15 +56,17 @@ export function SaveViewSheet(props: Props): VNode {
     own,
   } = props;
   const [error, setError] = useState("");
-  const filters = keepPublic(chosen.filters, members);
+  const {filters} = chosen;
+  const isOnNode = keepPrivate(filters, members).length > 0;
   const words = t.grid.views;
   async function submit(form: HTMLFormElement): Promise<boolean> {
     const answers = new FormData(form);
     const name = cleanText(String(answers.get("name")));
     setError(name ? "" : t.forms.missing(words.name));
-    if (name && answers.get("for") !== "all") saveOwnView(props, name);
+    if (name && answers.get("for") !== "all") await saveOwnView(props, name);
     else if (name) {
-      (await import("../designer/propose_view")).proposeView({
+      const {proposeView} = await import("../designer/propose_view");
+      await proposeView({
         collection,
         name,
         filters,
@@ -88,7 +96,7 @@ export function SaveViewSheet(props: Props): VNode {
           <legend>{words.forWhom}</legend>
           <label class="tickbox">
             <input type="radio" name="for" defaultChecked />
-            {words.forMe}
+            {isOnNode ? words.forMeOnNode : words.forMe}
           </label>
           <label class="tickbox">
             <input type="radio" name="for" value="all" />
@@ -96,11 +104,14 @@ export function SaveViewSheet(props: Props): VNode {
           </label>
         </fieldset>
       ) : (
-        <p>{words.onlyHere}</p>
+        !isOnNode && <p>{words.onlyHere}</p>
       )}
-      {(chosen.q || filters.length < chosen.filters.length) && (
-        <Note kind="lock" title={words.leftOut} />
+      {isOnNode && (
+        <Note kind="lock" title={words.onNode}>
+          {words.erasable}
+        </Note>
       )}
+      {chosen.q && <Note kind="lock" title={words.leftOut} />}
     </Sheet>
   );
 }

@@ -1,24 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 // The line below the grid: which rows are shown, what is not saved, and what the cell accepts.
 import type {VNode} from "preact";
+import {needsReason} from "../forms/reason";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {asSentence, formatNumber} from "../texts/format";
-import {Button, Icon} from "../ui/basics";
+import {Button, Icon, Note} from "../ui/basics";
+import {hasColumnMenu} from "./column_menu";
 import type {Editing} from "./editing";
 import type {RowEdit} from "./edits";
 import {HINT_ID} from "./record_line";
 import {ROWS_MAX} from "./rows";
 import type {Viewport} from "./viewport";
+import type {Worksheet} from "./worksheet";
 
 type Props = {editing: Editing; viewport: Viewport; onMove: () => void};
+
+/** A filter leaves out the records whose values it cannot read, and some of them may match. */
+function describeCount({rows}: Worksheet): string {
+  const {total = 0, undecided} = rows.loaded.value ?? {};
+  if (!undecided) return t.register.records(total);
+  return total > 0 ? t.home.atLeast(t.register.records(total)) : "";
+}
 
 function describeRange({editing: {sheet}, viewport: {first, count}}: Props): string {
   const [lines, total] = [sheet.lines.value, sheet.rows.loaded.value?.total ?? 0];
   const [above, upTo] = [first, first + count].map((line) => lines.countRowsAbove(line));
   const range =
     above === upTo
-      ? t.register.records(total)
+      ? describeCount(sheet)
       : t.table.range(formatNumber(above + 1), formatNumber(upTo), formatNumber(total));
   return total > ROWS_MAX ? `${range}. ${t.grid.onlyFirst(formatNumber(ROWS_MAX))}` : range;
 }
@@ -28,6 +38,8 @@ function findHint(editing: Editing): string {
   const draft = editing.editor.value?.cell.draft;
   if (draft) return draft.collection ? asSentence(t.forms.search) : asSentence(draft.limits);
   if (cursor.corner.value) return t.grid.selectedCells(range.rowCount, range.columnCount);
+  if (line.kind === "header" && hasColumnMenu(range.list, cursor.at.value.column))
+    return t.column.menuHint;
   return editing.obstacle || (line.kind === "new" ? t.grid.newRowHint : "");
 }
 
@@ -42,11 +54,34 @@ function goTo({editing, onMove}: Props, edit: RowEdit): void {
   onMove();
 }
 
+export function HeldRows({editing}: {editing: Editing}): VNode {
+  const {held} = editing.sheet.edits;
+  const words = t.grid.held;
+  const need = held.some(({called}) => needsReason(called)) ? words.reason : words.confirmation;
+  const button = (
+    <Button class="main" onClick={() => editing.saveHeld()}>
+      {need.action}
+    </Button>
+  );
+  return (
+    <div class="held-rows unprinted" role="status" onMouseDown={(event) => event.preventDefault()}>
+      {held.length > 0 && (
+        <Note kind="warn" title={t.grid.unsaved(held.length)} buttons={button}>
+          {need.advice}
+        </Note>
+      )}
+    </div>
+  );
+}
+
 export function StatusBar(props: Props): VNode {
   const {editing} = props;
   const own = editing.rowEdit;
   // Beside the fault of another row, the buttons of this one would seem to mean that row.
-  const others = own ? [] : editing.sheet.edits.open.value;
+  const others = own ? [] : editing.sheet.edits.open.value.filter(({isHeld}) => !isHeld.value);
+  function save(): void {
+    if (editing.save() === undefined) void editing.saveHeld();
+  }
   function discard(): void {
     editing.close();
     editing.cancel();
@@ -56,7 +91,7 @@ export function StatusBar(props: Props): VNode {
     <div class="pages" onMouseDown={(event) => event.preventDefault()}>
       <p>{describeRange(props)}</p>
       <p role="status" class="visually-hidden">
-        {t.register.records(editing.sheet.rows.loaded.value?.total ?? 0)}
+        {describeCount(editing.sheet)}
       </p>
       <p role="status" class="error">
         {others.length > 0 && (
@@ -68,7 +103,7 @@ export function StatusBar(props: Props): VNode {
       {others.length > 0 && <Button onClick={() => goTo(props, others[0])}>{t.grid.show}</Button>}
       {own && (
         <>
-          <Button onClick={() => editing.save()}>{t.grid.saveRow}</Button>
+          <Button onClick={save}>{t.grid.saveRow}</Button>
           <Button onClick={discard}>{t.grid.discard}</Button>
         </>
       )}

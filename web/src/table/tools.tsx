@@ -3,7 +3,7 @@
 import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {openCall} from "../forms/call";
-import {findCreate} from "../forms/revisions";
+import {findCreate, findUpdate} from "../forms/revisions";
 import {listAdding} from "../records/actions";
 import type {ListAdditions} from "../records/additions";
 import {AsOfButton} from "../records/days";
@@ -11,7 +11,7 @@ import {reportFailure} from "../records/failure";
 import {StatementButton} from "../records/statement";
 import {stepsOf} from "../records/steps";
 import type {Direction} from "../records/undo_stacks";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, hasDividedUpdate} from "../state/descriptions";
 import {offlineSince} from "../state/events";
 import {hasRole, mayCall} from "../state/network";
 import type {OwnView} from "../state/own_views";
@@ -42,11 +42,12 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
   const adding = listAdding(collection).filter(({name}) => mayCall(name) && isOffered(added, name));
   const create = adding.find((called) => called === findCreate(collection));
   const main = create ?? (adding.length === 1 ? adding[0] : undefined);
+  const imported = create ?? (hasDividedUpdate(collection) && findUpdate(collection));
   return (
     <>
       <Menu label={t.navigation.more} icon="dots" class="compact">
-        {create && (
-          <Button icon="import" href={linkTo("import", create.name)}>
+        {imported && (
+          <Button icon="import" href={linkTo("import", imported.name)}>
             {t.navigation.import}
           </Button>
         )}
@@ -123,7 +124,8 @@ export function GroupMenu({list, onChoose}: GroupProps): VNode | null {
 
 /** Entries that are not sent are the newest step. */
 async function reverse(sheet: Worksheet, direction: Direction): Promise<void> {
-  const unsent = direction === "undo" && sheet.edits.findOpen(sheet.line.id);
+  const unsent =
+    direction === "undo" && (sheet.edits.findOpen(sheet.line.id) ?? sheet.edits.held.at(-1));
   if (unsent) return sheet.edits.remove(unsent);
   await sheet.settle();
   if (offlineSince.value) throw new Error(t.errors.noAnswer);

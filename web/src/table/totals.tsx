@@ -12,6 +12,7 @@ import {formatNumber} from "../texts/format";
 import {formatDecimalIn} from "../texts/locale_spelling";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
+import {isKnown} from "./chart/points";
 import {isComparable, isDayOrTime} from "./groups";
 
 export function listTotalKinds(member?: Member): readonly TotalKind[] {
@@ -35,7 +36,7 @@ export function findTotals(members: Member[], chosen: View["totals"]): Map<strin
 
 export function showTotal(member: Member, kind: TotalKind, totals: MemberTotals): string {
   const value = totals[kind];
-  if (value === undefined) return "–";
+  if (!isKnown(totals, kind)) return "–";
   if (kind === "mean") return formatDecimalIn(t.locale, String(value));
   return typeof value === "number" && (kind === "sum" || kind === "count")
     ? formatNumber(value)
@@ -47,8 +48,13 @@ type TotalProps = {member: Member; kind: TotalKind; totals?: MemberTotals};
 export const Total = ({member, kind, totals}: TotalProps): VNode => (
   <>
     <small>{t.grid.totalKinds[kind]}</small> {totals && showTotal(member, kind, totals)}
-    {!!totals?.lacking && <small> {t.grid.lacking(formatNumber(totals.lacking))}</small>}
-    {!!totals?.missing && (
+    {!!totals?.lacking && (
+      <small>
+        {" "}
+        {totals.count > 0 ? t.grid.lacking(formatNumber(totals.lacking)) : t.grid.allLacking}
+      </small>
+    )}
+    {!!totals?.missing && (totals.count > 0 || !totals.lacking) && (
       <small title={t.grid.whyMissing}> {t.grid.missing(formatNumber(totals.missing))}</small>
     )}
   </>

@@ -5,11 +5,11 @@
 // these revisions, so the contract refuses it after any other write.  The user's own undo of a
 // later step is such a write too.  But it leaves the record as it was, so its revision counts
 // as the earlier one.
-import {findDigests} from "jotchain/disclosures";
+import {findDigests, isSealed} from "jotchain/disclosures";
 import type {LoggedChange} from "jotchain/types";
 import type {VNode} from "preact";
 import {findUpdate, makeUpdate, revisionOf} from "../forms/revisions";
-import {findDifferences} from "../records/differences";
+import {findDifferences, isSame} from "../records/differences";
 import {reportFailure} from "../records/failure";
 import {findErased} from "../records/fates";
 import {readVersions} from "../records/history";
@@ -18,7 +18,9 @@ import {planRecreation, planRestore} from "../records/restore";
 import {stepsOf} from "../records/steps";
 import type {Direction, Reversal, Step, Write} from "../records/undo_stacks";
 import {listMembers} from "../registers/members";
+import {isEmptyList} from "../registers/schema";
 import {readTitles} from "../registers/titles";
+import {memberOf} from "../state/descriptions";
 import {VALUES_ONLY, readRecords} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
@@ -62,12 +64,20 @@ function planDeletion(collection: string, key: string, {stored}: BothForms): Pla
 }
 
 async function planReturn(collection: string, {key, before}: Write, now: Present): Promise<Plan> {
-  const differences = findDifferences(now.shown, before, listMembers(collection));
+  // A change of roles can have opened or hidden values that the step has not touched.
+  const differences = findDifferences(now.shown, before, listMembers(collection)).filter(
+    ({name, after}) => !isSame(after, memberOf(now.stored, name)),
+  );
   const erased =
     !now.log && differences.some(({member}) => member.isPrivate)
       ? await findErased(collection, key, revisionOf(before))
       : new Set<string>();
-  const lost = differences.find(({name, after}) => erased.has(name) || findDigests(after).length);
+  const lost = differences.find(
+    ({name, after}) =>
+      erased.has(name) ||
+      findDigests(after).length ||
+      (after !== undefined && !isEmptyList(after) && isSealed(memberOf(now.shown, name))),
+  );
   if (lost) throw new Error(t.grid.cannotReturn(lost.member.label));
   return planUpdate(collection, now, new Map(differences.map(({name, after}) => [name, after])));
 }

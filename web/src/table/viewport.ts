@@ -8,6 +8,9 @@ import type {Worksheet} from "./worksheet";
 /** `first` is the top line, and `count` the number of those that fit. */
 export type Viewport = {first: number; count: number; linePixels: number};
 
+/** Beyond the column of ticks, a phone shows only the end of the first column. */
+const TICKS_PIXELS = 36;
+
 const heightOf = (scroller: HTMLElement, selector: string): number =>
   scroller.querySelector<HTMLElement>(selector)?.offsetHeight ?? 0;
 
@@ -31,6 +34,7 @@ export function useViewport(scroller: RefObject<HTMLElement | null>, sheet: Work
     function update(): void {
       const now = measure(element);
       Object.assign(sheet.place, {top: element.scrollTop, left: element.scrollLeft});
+      element.toggleAttribute("data-scrolled", element.scrollLeft > TICKS_PIXELS);
       setViewport((old) =>
         old.first === now.first && old.count === now.count && old.linePixels === now.linePixels
           ? old

@@ -9,6 +9,19 @@ type Piece = string | {english: string};
 
 export const asEnglish = (text: string): CodedText => ({code: "english", text, values: []});
 
+/** Wraps a text that is in the user's language already. */
+export const asTranslated = (text: string): CodedText => ({code: "sequence", text, values: [text]});
+
+/** Returns the same sentence about other values. */
+export function replaceValues(coded: CodedText, values: CodedText["values"]): CodedText {
+  const texts = values.map((value) => (typeof value === "string" ? value : value.text));
+  const text =
+    coded.code === "sequence"
+      ? texts.join(" ")
+      : coded.wording?.replaceAll("{}", () => texts.shift() ?? "");
+  return {...coded, text: text ?? coded.text, values};
+}
+
 export const joinTexts = (values: CodedText[]): CodedText => ({
   code: "sequence",
   text: values.map(({text}) => text).join(" "),

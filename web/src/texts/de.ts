@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Texts} from ".";
 import accountTexts from "./de_account";
+import allowedTexts from "./de_allowed";
 import auditTexts from "./de_audit";
 import backupTexts from "./de_backups";
+import columnTexts from "./de_columns";
 import incidentTexts from "./de_incidents";
 import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
@@ -15,14 +17,17 @@ import organisationTexts from "./de_organisations";
 import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
 import nodeSentences from "./de_sentences";
+import rightTexts from "./de_rights";
 import signOnTexts from "./de_sign_on";
 import statementTexts from "./de_statement";
 import transferTexts from "./de_transfer";
 
 const texts: Texts = {
   ...accountTexts,
+  ...allowedTexts,
   ...auditTexts,
   ...backupTexts,
+  ...columnTexts,
   ...incidentTexts,
   ...designerTexts,
   ...fileTexts,
@@ -34,6 +39,7 @@ const texts: Texts = {
   ...organisationTexts,
   ...pageTexts,
   ...registerTexts,
+  ...rightTexts,
   ...signOnTexts,
   ...statementTexts,
   ...transferTexts,
@@ -56,6 +62,7 @@ const texts: Texts = {
 
   common: {
     inSentence: (label) => label,
+    entryIn: (table) => `Eintrag in „${table}“`,
     somebody: "Jemand",
     save: "Speichern",
     cancel: "Abbrechen",
@@ -88,6 +95,7 @@ const texts: Texts = {
     more: "Mehr",
     home: "Start",
     records: "Register",
+    rights: "Rechte",
     work: "Arbeit",
     import: "Import",
     functions: "Funktionen",
@@ -98,6 +106,7 @@ const texts: Texts = {
     design: "Neues Register",
     notarise: "Dateien nachweisen",
     "change-log": "Änderungsprotokoll",
+    reads: "Leseprotokoll",
     "as-of": "Stichtag",
     guide: "Anleitung",
     documentation: "Dokumentation (Englisch)",
@@ -154,7 +163,7 @@ const texts: Texts = {
     clock: "Die Uhr dieses Knotens scheint falsch zu gehen. Sagen Sie es der Person, die ihn " +
       "betreibt.",
     aloneAdvice: "Fällt die Festplatte dieses Knotens aus, gehen private Werte verloren. " +
-      "Sagen Sie es der Person, die ihn betreibt.",
+      "Legen Sie eine Sicherung an.",
   },
 
   private: {
@@ -162,11 +171,8 @@ const texts: Texts = {
     deleted: "gelöscht",
     erased: "gelöscht",
     notDelivered: (by) => `von ${by} noch nicht geliefert`,
-    hiddenTitle: (collection) => `${collection}: Private Werte sind für Sie verborgen.`,
-    askAdmin: (admins) => `Um sie zu lesen, fragen Sie einen Admin: ${admins}.`,
-    notSearched:
-      "Namen und andere private Werte, die Ihnen verborgen sind, wurden nicht durchsucht.",
-    nodeLacks: "Dieser Knoten darf sie nicht lesen oder ist noch nicht auf dem neuesten Stand.",
+    erasedView: "Ansicht ohne Namen",
+    notSearched: "Werte, die Ihnen verborgen sind, wurden nicht durchsucht.",
   },
 
   table: {
@@ -186,6 +192,7 @@ const texts: Texts = {
   },
 
   home: {
+    atLeast: (count) => `mindestens ${count}`,
     search: "Alles durchsuchen",
     searchHint: "Name, ID, Person, Seite…",
     searchAdvice: "Prüfen Sie die Schreibweise oder suchen Sie nach einer ID.",
@@ -194,6 +201,7 @@ const texts: Texts = {
     pages: "Seiten",
     showAll: (count: number) => `Alle ${count} anzeigen`,
     visitorAdvice: "Sie können lesen, was öffentlich ist.",
+    tables: "Tabellen",
     attention: "Zu erledigen",
     waiting: (count, written) =>
       `${written} ${count === 1 ? "Datensatz wartet" : "Datensätze warten"}.`,
@@ -216,7 +224,7 @@ const texts: Texts = {
     design: "Mit einer Tabelle beginnen",
     designAdvice: "Aus jedem Blatt wird eine Tabelle mit Formularen. Die Zeilen werden importiert.",
     askForRegister: (admins) => `Ein Admin kann eines aus einer Tabelle anlegen: ${admins}.`,
-    activity: "Letzte Aktivitäten",
+    activity: "Letzte Änderungen",
     didWith: {
       create: (collection) => `hat in „${collection}“ einen Eintrag angelegt`,
       update: (collection) => `hat in „${collection}“ einen Eintrag korrigiert`,

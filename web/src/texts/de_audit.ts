@@ -2,6 +2,54 @@
 import type {AuditTexts} from "./en_audit";
 
 const texts: AuditTexts = {
+  reads: {
+    link: "Wer hat das gelesen?",
+    ofRecord: (record) => `Wer ${record} gelesen hat`,
+    ofData: "Wer diese Daten gelesen hat",
+    purpose: (name) => `Die Personen, denen dieser Knoten von ${name} private Werte gegeben hat.`,
+    notForYou:
+      "Das Leseprotokoll sieht nur die Leitung der Organisation dieses Knotens. Gehört er zu " +
+      "keiner, sehen es die Administratoren.",
+    notice:
+      "Dieses Protokoll ist eine Auskunft des Betreibers dieses Knotens und kein Beweis. Andere " +
+      "Knoten, Kopien in PostgreSQL und öffentliche Spalten erfasst es nicht.",
+    rules: (days, zone) =>
+      `Es fasst Wiederholungen binnen zehn Minuten zusammen und bewahrt Zugriffe ${days} Tage ` +
+      `auf. Uhrzeiten gelten in ${zone}.`,
+    begins: (day) => `Es beginnt am ${day}.`,
+    gaps: (count) =>
+      `Das Protokoll hat Lücken. Nicht erfasste oder beschädigte Zugriffe: ${count}.`,
+    none: "Das Protokoll enthält keinen solchen Zugriff.",
+    count: (count) => (count === 1 ? "1 Zugriff" : `${count} Zugriffe`),
+    newest: (count) => `Die neuesten ${count} Zugriffe`,
+    older: "Frühere Zugriffe zeigen",
+    tooManyToPrint: (count) =>
+      `Es lassen sich höchstens ${count} Zugriffe drucken. Wählen Sie einen kürzeren Zeitraum.`,
+    columns: "Spalten",
+    way: "Weg",
+    anyRecord: "kann jeden Eintrag umfasst haben",
+    andMore: (count) => `und ${count} weitere`,
+    callers: {
+      operator: "Der Betreiber des Knotens",
+      visitor: "Ein Gast mit dem Schlüssel der Datei",
+    },
+    parts: {"@reason": "Gründe", "@earlier": "frühere Werte oder Gründe"},
+    ways: {
+      list: "Liste",
+      record: "Einzelner Eintrag",
+      history: "Verlauf",
+      change_log: "Änderungsprotokoll",
+      derived: "Ergebnis einer Formel",
+      totals: "Summen oder Gruppen",
+      file: "Abruf einer Datei",
+      saved_view: "Gespeicherter Filter",
+      export: "Export",
+      statement: "Prüfauszug",
+      check: "Prüfung eines Imports oder einer Änderung",
+      resubmission: "Eigene verlorene Änderung",
+      backup: "Verschlüsselte Sicherung",
+    },
+  },
   audit: {
     asOf: "Stichtag…",
     asOfTitle: "Einen früheren Tag zeigen",

@@ -18,7 +18,7 @@ const texts: DesignerTexts = {
     privateAdvice:
       "Private Werte liest nur, wen Sie unten wählen, und sie lassen sich löschen. " +
       "Lassen Sie persönliche Daten privat. Eine öffentliche Spalte können alle Teilnehmer " +
-      "lesen, und ihre Werte bleiben dauerhaft. Nur sie kann bis zu 64 Werte zur Auswahl anbieten.",
+      "lesen, und ihre Werte bleiben dauerhaft.",
     leaveSheetOut: "Dieses Blatt auslassen",
     name: "Name",
     examples: "Beispiele",
@@ -33,6 +33,7 @@ const texts: DesignerTexts = {
       date: "Datum",
       bool: "Ja oder nein",
       choice: "Auswahl",
+      table: "Tabelle von Namen",
       file: "Datei",
       time: "Datum und Uhrzeit",
       organisation: "Organisation",
@@ -63,7 +64,7 @@ const texts: DesignerTexts = {
     staysText: "Deshalb bleibt die Spalte Text.",
     missedKey: (column) => `„${column}“ ist nicht der Schlüssel.`,
     missedKeyAdvice:
-      "Korrigieren Sie Ihre Datei, und wählen Sie sie erneut. Oder machen Sie " +
+      "Das ist in Ordnung, wenn sich Werte wiederholen oder fehlen dürfen. Sonst machen Sie " +
       "diese Spalte zum Schlüssel, und korrigieren Sie ihre Zeilen beim Import.",
     repeats: (row, other) => `Zeile ${row} wiederholt Zeile ${other}.`,
     lacks: (row) => `Zeile ${row} hat keinen gültigen Wert.`,
@@ -91,8 +92,14 @@ const texts: DesignerTexts = {
     access: "Wer schreiben und lesen darf",
     everyoneReads: "Die öffentlichen Spalten können alle lesen, die Zugang zum Netzwerk haben.",
     role: "Rolle derer, die schreiben",
+    ownRoles: "Eigene Rollen für einzelne Tabellen",
+    ownRolesAdvice:
+      "Tabellen mit derselben Rolle bilden eine Gruppe. Ein leeres Feld steht für die Rolle oben.",
+    roleIn: (table) => `Rolle für ${table}`,
+    staffLater: "Die Leitung gibt die Rolle dann mit „Personen“ in ihrer Zeile an das Personal.",
     who: "Wer",
     rights: {
+      hold: "Erhält die neue Rolle",
       write: "Schreibt",
       sign: "Zeichnet ab",
       erase: "Löscht private Werte",
@@ -113,6 +120,15 @@ const texts: DesignerTexts = {
     keysArePublic:
       "Schlüssel und Verweise müssen öffentlich sein, ebenso die Namen der Tabellen und Spalten.",
     confirmPublic: "Diese Spalten dürfen dauerhaft öffentlich sein",
+    confirmLists: ", ebenso diese Listen",
+    listsArePublic:
+      "Auch diese Auswahllisten sind öffentlich und lassen sich nicht löschen. Was in einer " +
+      "privaten Spalte gewählt ist, bleibt privat. Wählen Sie für Personen den Typ " +
+      "„Tabelle von Namen“ oder „Text“.",
+    listTable:
+      "Diese Auswahlliste wird zu einer Tabelle. Ihre Namen sind privat und lassen sich löschen. " +
+      "Andere Tabellen verweisen mit einer öffentlichen Nummer darauf.",
+    leftBehind: "Prüfen Sie, wie dieses Blatt gelesen wird.",
     create: "Anlegen und importieren",
     propose: "Register vorschlagen",
     download: "Quelltext herunterladen",
@@ -160,15 +176,12 @@ const texts: DesignerTexts = {
     version: (version) => `Version ${version}`,
     notDeclared:
       "Dieser Vertrag deklariert seine Spalten nicht. Er lässt sich nur im Quelltext ändern.",
-    remove: "Entfernen",
-    addColumn: "Spalte hinzufügen",
     newName: "Name der Spalte",
     decimals: "Stellen",
     choices: "Auswahl, ein Wert je Zeile",
     oldRecordsGet: "Wert in alten Einträgen",
     noValue: "keiner",
     differences: "Was sich ändert",
-    programs: "Programme, die sich mit ändern",
     isOld: "Eine frühere Version von jotchain hat dieses Register erstellt.",
     correctOld:
       "Seine nächste Version behebt auch bekannte Fehler in seinen Rechten. Sie können " +
@@ -186,31 +199,35 @@ const texts: DesignerTexts = {
     number: "Jedem Eintrag eine laufende Nummer geben",
     numberAdvice: "Sie ist der Schlüssel. Keine Spalte muss dann die Zeilen unterscheiden.",
     numberLabel: "Nr.",
+    lostFormulas: "Diese Spalten behalten ihre jetzigen Werte und werden nicht mehr berechnet:",
     workbookFormulas: {
       formula_computed: () => "wird bei jeder Änderung berechnet.",
       formula_hard: () => "wird zu Werten, weil ein Register das nicht berechnen kann.",
-      formula_differs: ({row}) => `wird zu Werten, weil Zeile ${row} ein anderes Ergebnis hat.`,
+      formula_differs: ({row}) =>
+        `wird zu Werten, weil Zeile ${row} ein anderes Ergebnis hat. „Berechnet“ ignoriert es.`,
       formula_protocol: () => "wird zu Werten, weil Formeln Protokollversion 3 brauchen.",
-      formula_private: ({inputs}) =>
-        `wird zu Werten. Machen Sie ${inputs} öffentlich, damit das Register rechnet.`,
+      formula_inputs: ({inputs}) =>
+        `wird zu Werten, weil diese Spalten Text sind oder weggelassen werden: ${inputs}.`,
+      formula_derived: () => "wird bei jedem Lesen berechnet.",
+      today: () => "Das hängt vom Tag ab, daher wurden die Ergebnisse der Datei nicht verglichen.",
+      decimals: ({decimals}) => `Die Ergebnisse werden auf ${decimals} Nachkommastellen gerundet.`,
+      count: ({count, row}) =>
+        `Abweichende Zellen werden ignoriert: ${count}, die erste in Zeile ${row}.`,
+      total: ({total}) =>
+        `Ihre Summe weicht daher um ${String(total).replace(".", ",")} von der in der Datei ab.`,
       formula_declined: () => "wird zu Werten.",
     },
     omissions: {
+      only_lists: "Dieses Blatt enthält nur Auswahllisten.",
       hidden_sheet: "Dieses Blatt ist ausgeblendet.",
       too_many_sheets: "Ein Register kann 15 Blätter haben.",
       too_many_columns: "Dieses Blatt hat mehr als 64 Spalten.",
     },
-    addChoice: "Auswahl ergänzen",
-    addFormula: "Berechnete Spalte hinzufügen",
     addView: "Ansicht hinzufügen",
     addCheck: "Prüfung hinzufügen",
     addSignOff: "Abzeichnung hinzufügen",
     addList: "Tabelle hinzufügen",
-    changeFormula: "Formel ändern",
     additions: {
-      add: "Neue Spalte",
-      add_choice: "Weitere Werte",
-      compute: "Berechnete Spalte",
       add_check: "Neue Prüfung",
       add_sign_off: "Neue Abzeichnung",
       add_view: "Neue Ansicht",
@@ -250,19 +267,9 @@ const texts: DesignerTexts = {
       add: "Bedingung hinzufügen",
       number: (number) => `Bedingung ${number}`,
       remove: (number) => `Bedingung ${number} entfernen`,
+      noSecrets:
+        "Alle Bedingungen müssen gelten. Sie sind öffentlich und vergleichen eine private Spalte deshalb nur mit einer Auswahl, null oder heute. Eine berechnete Zahl darf auch eine Grenze haben.",
       onlyPublic: "Alle Bedingungen müssen gelten. Sie können nur öffentliche Spalten verwenden.",
-    },
-    formula: {
-      left: "Spalte",
-      sign: "Rechnung",
-      numberSigns: {"+": "plus", "-": "minus", "*": "mal", "/": "geteilt durch"},
-      dateSigns: {"+": "plus Tage", "-": "minus Tage oder Datum", months: "plus Monate"},
-      right: "Mit",
-      aNumber: "einer festen Zahl",
-      number: "Zahl",
-      advice:
-        "Das Ergebnis ist öffentlich. Die Anwendung schreibt danach jeden Eintrag neu. Ändert " +
-        "sich sein Ergebnis, verliert er seine Abzeichnungen.",
     },
     view: {
       name: "Name der Ansicht",
@@ -277,33 +284,82 @@ const texts: DesignerTexts = {
       propose: "Ansicht zum Register hinzufügen",
       isPublic:
         "Alle erhalten diese Ansicht. Ihr Name und die Werte ihrer Filter werden öffentlich.",
-      privateFilter: (labels) =>
-        "Eine Ansicht des Registers ist öffentlich und kann deshalb " +
-        `nicht nach ${labels} filtern. Entfernen Sie diesen Filter.`,
     },
     refusals: {
       no_label: "Geben Sie einen Namen an.",
       view_taken: "Eine andere Ansicht heißt schon so. Wählen Sie einen anderen Namen.",
       bad_condition: "Vervollständigen Sie jede Bedingung.",
-      private_condition: "Eine Bedingung kann nur öffentliche Spalten verwenden.",
-      bad_formula:
-        "Eine Formel rechnet mit Zahlen oder zählt ganze Tage oder Monate zu einem Datum.",
+      private_condition: "Eine Prüfung kann nur öffentliche Spalten verwenden.",
+      private_literal:
+        "Eine Ansicht für alle bleibt öffentlich und darf keinen privaten Wert nennen. Entfernen Sie diesen Filter, oder speichern Sie die Ansicht nur für sich.",
+      no_choice: "Die Spalte hat diesen Wert nicht mehr.",
+      choice_taken: "Ein anderer Wert heißt oder hieß so. Wählen Sie einen anderen Namen.",
+      last_choice: "Mindestens ein Wert muss zur Auswahl bleiben.",
+      default_choice: "Neue Einträge erhalten diesen Wert. Er muss deshalb zur Auswahl bleiben.",
+      bad_length: "Die Länge muss zwischen 1 und 10.000 Zeichen liegen.",
+      shorter_text:
+        "Einträge können längere Texte haben. Ändern Sie zum Kürzen den Typ der Spalte.",
+      formula_incomplete:
+        "Die Formel endet zu früh. Es fehlt ein Wert, eine Klammer oder ein Anführungszeichen.",
+      formula_syntax: "Die Formel ist ab hier nicht lesbar: $1",
+      formula_column:
+        'Keine Spalte heißt $1. Setzen Sie Namen mit Rechenzeichen in [Klammern] und Texte in "Anführungszeichen".',
+      formula_whole_column:
+        "$1 kann keine ganze Spalte dieser Tabelle auswerten. Das tut die Zeile unter der Tabelle. Nennen Sie mehrere Werte wie in $1(Gebühr; Steuer) oder verweisende Einträge wie in $1(Zahlungen.Betrag).",
+      formula_choice:
+        '"$1" steht in dieser Spalte nicht zur Auswahl. Schreiben Sie einen dieser Werte: $2',
+      formula_conditional:
+        'Nennen Sie statt $1 eine Tabelle, die auf diese verweist, etwa SUMME(Zahlungen.Betrag WHERE Art = "Karte") oder ANZAHL(Zahlungen). MIN und MAX schreiben Sie wie SUMME.',
+      formula_look_up:
+        "Schreiben Sie statt $1 die Spalte, die auf die andere Tabelle verweist, einen Punkt und die gesuchte Spalte, etwa Kurs.Preis.",
+      formula_mean:
+        "Teilen Sie statt $1 eine Summe, etwa SUMME(Zahlungen.Betrag) / ANZAHL(Zahlungen). Den Mittelwert einer ganzen Spalte zeigt die Zeile unter der Tabelle.",
+      formula_join:
+        "Eine Formel kann Texte nicht mit $1 verbinden. Geben Sie jedem Text eine eigene Spalte. Bedingungen verbinden Sie mit UND(Gebühr > 0; Frist < HEUTE()).",
+      formula_function: "Ein Register kennt die Funktion $1 nicht. Es kennt diese: $2",
+      formula_count:
+        "ANZAHL braucht eine Tabelle, deren Einträge auf diese verweisen, etwa ANZAHL(Zahlungen). Eine ganze Spalte zählt die Zeile unter der Tabelle.",
+      formula_table:
+        "$1 ist eine Tabelle. Schreiben Sie sie in SUMME, ANZAHL, MIN oder MAX, oder beginnen Sie mit der Spalte, die auf sie verweist.",
+      formula_reference: "$1 ist kein Verweis auf eine Tabelle dieses Registers.",
+      formula_unlinked: "Keine Spalte von $1 verweist auf diese Tabelle.",
+      formula_by: "Geben Sie an, welche Spalte auf diese Tabelle verweist, etwa mit BY [$1].",
+      formula_datedif: 'DATEDIF braucht zwei Datumswerte und danach "Y", "M" oder "D".',
+      formula_number: "Schreiben Sie die Zahl $1 mit höchstens 15 Ziffern und ohne Tausenderpunkt.",
+      formula_values:
+        "Die Werte bei „$1“ passen nicht dazu. Prüfen Sie ihre Anzahl, und ob Zahlen, Datumswerte und Texte vermischt sind.",
+      formula_digits: "Runden Sie auf eine feste Zahl von Stellen zwischen -9 und 9.",
+      formula_result: "Eine Formel muss eine Zahl, ein Datum, einen Text oder Ja/Nein ergeben.",
+      formula_long: "Die Formel ist zu lang. Verlegen Sie einen Teil in eine weitere Spalte.",
+      formula_circle:
+        "Die Formel braucht ihr eigenes Ergebnis oder eine Kette von mehr als 16 Formeln.",
+      formula_input:
+        "Die Formel von $1 verwendet diese Spalte. Ändern oder entfernen Sie zuerst diese Formel.",
       conversion_open:
         "In dieser Tabelle wird schon ein Typ geändert. Schließen Sie das zuerst ab.",
       bad_conversion: "Die Spalte kann diesen Typ nicht erhalten.",
+      has_steps: "Die Spalte hat Schritte. Entfernen Sie diese zuerst unter „Rechte“.",
+      decides_reading:
+        "Die Spalte bestimmt, welche Einträge eine Rolle sieht. Ändern Sie das zuerst unter „Rechte“.",
+      choice_of_step:
+        "Ein Schritt führt zu diesem Wert, oder neue Einträge beginnen damit. Ändern Sie zuerst die Schritte unter „Rechte“.",
+      bad_step: "Ein Schritt muss zu einem anderen Zustand führen.",
+      no_role: "Geben Sie dieses Recht 1 bis 16 Rollen. Allen lässt es sich nicht geben.",
+      right_of_everyone: "Alle haben dieses Recht. Entziehen Sie es zuerst allen.",
+      last_eraser:
+        "Jemand muss private Werte löschen können. Geben Sie dieses Recht zuerst einer anderen Rolle.",
+      several_rights: "Dafür gibt es im Quelltext mehrere Regeln. Es lässt sich nur dort ändern.",
       no_update:
         "In diesem Register lässt sich nicht jeder Eintrag korrigieren, also auch nicht " +
         "umwandeln. Der Typ lässt sich nur im Quelltext ändern.",
       member_used:
         "Der Typ lässt sich nicht ändern, solange diese Teile des Registers die " +
-        "Spalte verwenden. Ansichten, Prüfungen und berechnete Spalten entfernen Sie unter " +
-        "„Register ändern“, alles andere nur im Quelltext.",
+        "Spalte verwenden. Ansichten und Prüfungen entfernen Sie unter " +
+        "„Register ändern“, Formeln in ihrer Überschrift, alles andere nur im Quelltext.",
     },
     recompute: {
       keepOpen: "Lassen Sie diesen Tab offen. Sonst bietet die Tabelle später den Rest an.",
       title: "Neu berechnen",
-      outdated: (count, list) =>
-        `Einträge in ${list}, die den Formeln noch nicht folgen: ${count}.`,
       saved: (count, list) =>
         count === "1"
           ? `1 Eintrag in ${list} ist neu berechnet.`
@@ -314,8 +370,8 @@ const texts: DesignerTexts = {
     conversion: {
       title: "Typ ändern",
       steps: ["Neuer Typ", "Umwandeln", "Abschluss"],
-      isFixed: "Der Typ dieser Spalte lässt sich nicht ändern.",
       newType: "Neuer Typ",
+      onlyPublic: (type) => `${type}, aber öffentlich`,
       onlyPrivate: (type) => `${type}, aber privat`,
       oldLabel: (label) => `${label.slice(0, 70)} (alt)`,
       isRequired: (label) => `${label.slice(0, 50)} braucht einen Wert`,
@@ -341,7 +397,7 @@ const texts: DesignerTexts = {
       severalRecords: (list) => `In ${list} gibt es mehrere solche Einträge.`,
       moreLines: (count) => `Weitere Werte, die nach und nach erscheinen: ${count}.`,
       correctionsWait:
-        "Ihre Korrekturen werden beim Umwandeln gespeichert. Wenn Sie die Seite " +
+        "Ihre Korrekturen werden beim Umwandeln gespeichert. Wenn Sie den Dialog " +
         "vorher schließen, fragt sie erneut danach.",
       othersLater: (count) =>
         `Einträge, die Sie nicht lesen oder ändern können: ${count}. ` +
@@ -368,7 +424,8 @@ const texts: DesignerTexts = {
       },
       confirm: "Ich habe das gelesen und will die Änderung",
       begin: "Typ ändern",
-      comeBack: "Sie können die Seite schließen. Die Änderung geht hier weiter, in jedem Browser.",
+      comeBack:
+        "Sie können dies schließen. Die Änderung geht über der Tabelle weiter, in jedem Browser.",
       keepOpen: "Die Einträge werden umgewandelt. Nach einer Unterbrechung geht es hier weiter.",
       twoColumns:
         "Bis dahin erfassen Filter, Gruppen und Summen entweder die alten oder die neuen Werte.",
@@ -377,9 +434,9 @@ const texts: DesignerTexts = {
       convert: (count) => (count === "1" ? "1 Eintrag umwandeln" : `${count} Einträge umwandeln`),
       othersLeft: (count) => `Einträge, die auf andere warten: ${count}.`,
       owners: (names) => `Sie gehören ${names}.`,
-      othersAdvice: "Wer sie lesen, korrigieren oder löschen darf, muss diese Seite öffnen.",
+      othersAdvice: "Wer sie lesen, korrigieren oder löschen darf, muss die Änderung fortsetzen.",
       allConverted: "Alle Einträge sind umgewandelt.",
-      adminEnds: "Ein Admin entfernt nun auf dieser Seite die alte Spalte.",
+      adminEnds: "Ein Admin entfernt nun die alte Spalte.",
       finish: "Alte Spalte entfernen",
       done: "Der Typ ist geändert.",
     },

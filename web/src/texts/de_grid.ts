@@ -9,6 +9,17 @@ const texts: GridTexts = {
     discard: "Verwerfen",
     show: "Zeigen",
     unsaved: (count) => `${count} ${count === 1 ? "Zeile ist" : "Zeilen sind"} nicht gespeichert.`,
+    held: {
+      title: (count) => `${count} Zeilen speichern`,
+      reason: {
+        action: "Grund angeben…",
+        advice: "Machen Sie weiter, oder geben Sie mit Strg+Eingabe einen Grund für alle an.",
+      },
+      confirmation: {
+        action: "Prüfen…",
+        advice: "Machen Sie weiter, oder öffnen Sie mit Strg+Eingabe die Warnung dazu.",
+      },
+    },
     leaveUnsaved: "Einige Zeilen sind nicht gespeichert. Diese Tabelle verlassen?",
     conflict: (label, value) =>
       `Jemand hat ${label} soeben ` +
@@ -59,6 +70,19 @@ const texts: GridTexts = {
       `Der frühere Wert von ${label} ist gelöscht, oder Sie können ihn nicht lesen.`,
     mayNotDelete: "Mit Ihren Rollen dürfen Sie ihn nicht löschen.",
 
+    chart: {
+      title: "Diagramm",
+      bar: "Balken",
+      line: "Linie",
+      measure: "Was das Diagramm zeigt",
+      records: "Anzahl der Einträge",
+      caption: (measure, group) => `${measure} nach ${group}`,
+      incomplete: "unvollständig",
+      legend: "* Dieses Ergebnis ist unvollständig. Werte fehlen, oder Sie dürfen sie nicht lesen.",
+      tooMany: (max) =>
+        `Ein Diagramm zeigt höchstens ${max} Gruppen, Monate oder Jahre. Filtern Sie, oder gruppieren Sie anders.`,
+    },
+
     groupBy: "Gruppieren",
     noGroups: "Keine Gruppen",
     periods: {month: (label) => `${label} (Monat)`, year: (label) => `${label} (Jahr)`},
@@ -69,6 +93,7 @@ const texts: GridTexts = {
     lostFilter: (label) => `Der Filter für ${label} gilt nicht mehr. Die Liste erscheint ohne ihn.`,
     missing: (count) => `unvollständig: ${count} ${count === "1" ? "fehlt" : "fehlen"}`,
     whyMissing: "Diese Werte sind gelöscht, nicht neu berechnet oder noch nicht umgewandelt.",
+    allLacking: "für Sie verborgen",
     lacking: (count) => `ohne ${count}, die Sie nicht lesen können`,
 
     views: {
@@ -79,7 +104,12 @@ const texts: GridTexts = {
       forMe: "Nur ich, in diesem Browser",
       forAll: "Alle: für das Register vorschlagen",
       onlyHere: "Dieser Browser merkt sich die Ansicht für Sie.",
-      leftOut: "Die Suche und die Filter privater Spalten gehören nicht zur Ansicht.",
+      leftOut: "Die Suche gehört nicht zur Ansicht.",
+      forMeOnNode: "Nur ich, in jedem Browser",
+      onNode: "Der Knoten speichert Ihre eigene Ansicht, weil sie eine private Spalte filtert.",
+      erasable: "Wird der Wert eines Filters gelöscht, verliert die Ansicht ihn und ihren Namen.",
+      needsPrivate:
+        "Diese Ansicht wählt nach privaten Werten aus und kann Ihnen deshalb nichts zeigen.",
       remove: "Diese Ansicht entfernen",
     },
   },

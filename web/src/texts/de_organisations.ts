@@ -7,20 +7,17 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   staff: {
     notForYou: (organisations) => `nur für ${organisations}`,
     otherNode: "Dieser Knoten gehört nicht Ihrer Organisation. Melden Sie sich an Ihrem an.",
-    onlyStaff: "Nur das Personal der Organisationen, für die sie bestimmt sind, kann sie lesen.",
     cutOff:
       "Das Netzwerk weist diesen Knoten ab. Sie sehen alte Einträge, und Änderungen werden " +
       "nicht gespeichert. Fragen Sie einen Admin, ob Ihre Organisation gesperrt ist.",
-    askManager: (managers) => `Die Leitung Ihrer Organisation kann es erlauben: ${managers}.`,
     unconfirmed: "Die Admins haben für Ihre Organisation eine Leitung eingesetzt",
     needsConfirmation:
       "Die bisherige Leitung oder der Betreiber des Knotens muss die Einsetzung bestätigen.",
     needsAnswer: "Die bisherige Leitung muss das binnen 7 Tagen bestätigen oder ablehnen.",
     appointee: (id) => `Die Admins haben Sie als Leitung von ${id} eingesetzt`,
     did: {
-      "contract.register": "hat einen Vertrag registriert",
+      "contract.register": "hat ein Register angelegt oder geändert",
       "contract.retire": "hat einen Vertrag stillgelegt",
-      "contract.upload": "hat einen Teil eines Vertrags hochgeladen",
       "organisation.accept": "hat die Leitung übernommen",
       "organisation.appoint": "hat eine Leitung eingesetzt",
       "organisation.cancel": "hat eine Einsetzung abgelehnt",
@@ -231,7 +228,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       contract_takeover: "Das betrifft Funktionen außerhalb des Vertrags.",
       stops_network: "Das Netzwerk bliebe stehen.",
       contract_faults: "Dieser Vertrag hat bekannte Fehler.",
-      contract_roles: "Eine Rolle öffnet die Einträge aller Organisationen.",
+      contract_roles: "Prüfen Sie, wer diese Rolle hat.",
       contract_readers: "Bisher private Angaben können mehr Leser bekommen.",
       appointment: "Das setzt eine Leitung von außen ein.",
     },

@@ -115,7 +115,10 @@ const texts: PageTexts = {
       several_fields: ({column}) => `Was bedeutet die Spalte „${column}“?`,
       join: ({label}) => `Welche Spalten ergeben „${label}“?`,
       time_zone_of_times: ({label}) => `In welcher Zeitzone stehen die Zeiten in „${label}“?`,
-      not_a_time: ({label}) => `„${label}“ muss ein Tag mit Uhrzeit sein, etwa 31.12.2027 14:30.`,
+      not_a_time: ({label, cause}) =>
+        `„${label}“ muss ein Tag mit Uhrzeit sein, etwa 31.12.2027 14:30.` +
+        (cause === "range" ? " Ein Zeitraum ist nicht möglich." : "") +
+        (cause === "fraction" ? " Entfernen Sie den Bruchteil der Sekunde." : ""),
       skipped_time: ({label}) =>
         `„${label}“ ist eine Uhrzeit, die es wegen der Zeitumstellung nicht gibt.`,
       repeated_time: ({label}) =>
@@ -138,6 +141,31 @@ const texts: PageTexts = {
       repeated_header: ({row}) => `Zeile ${row} wiederholt die Kopfzeile und wird übersprungen.`,
       footer_row: ({row}) =>
         `Zeile ${row} sieht wie eine Summe oder Fußnote aus und wird übersprungen.`,
+      formula_rows: ({row, count}) =>
+        `Zeilen, die nur Formeln haben, werden übersprungen: ${count} ab Zeile ${row}.`,
+      beside_table: ({cell}) => `Die Zellen neben der Tabelle, ab ${cell}, werden übersprungen.`,
+      left_comments: ({places}) => `Kommentare werden nicht übernommen: ${places}.`,
+      left_links: ({places}) => `Die Adressen von Links werden nicht übernommen: ${places}.`,
+      left_drawings: ({places}) => `Bilder und Diagramme werden nicht übernommen: ${places}.`,
+      left_validations: ({places}) => `Gültigkeitsregeln werden nicht übernommen: ${places}.`,
+      left_formats: ({places}) => `Bedingte Formate werden nicht übernommen: ${places}.`,
+      left_drop_downs: ({columns}) => `Diese Auswahllisten werden nicht übernommen: ${columns}.`,
+      second_table: ({row}) =>
+        `In Zeile ${row} beginnt vielleicht eine andere Tabelle. ` +
+        "Ihre Zeilen werden Einträge, wenn Sie sie nicht in ein eigenes Blatt verschieben.",
+      further_rows: ({count}) =>
+        `${count} weitere Zeilen werden übersprungen oder sind fehlerhaft. Der Import nennt sie.`,
+      number_taken: ({key}) =>
+        `Das Register hat die Nummer ${key} vergeben, vielleicht für einen anderen Eintrag. ` +
+        "Um die Zeile hinzuzufügen, leeren Sie ihre Nummer.",
+      unknown_name: ({label}) =>
+        `„${label}“ ist nicht der Name genau eines Eintrags, den Sie lesen können. ` +
+        "Legen Sie den Eintrag an, oder schreiben Sie seinen Schlüssel.",
+      repeated_name: ({label, table}) =>
+        `„${label}“ enthält einen Namen, den mehrere Zeilen in „${table}“ haben. ` +
+        "Schreiben Sie stattdessen den Schlüssel.",
+      may_be_range: ({label}) =>
+        `„${label}“ ist vielleicht ein Zeitraum. Eine Uhrzeit liest sein Ende als Abstand zu UTC.`,
       no_rows: () => "Die Datei hat unter den Namen der Spalten keine Zeilen.",
       hidden_column: ({label}) => `„${label}“ stammt aus einer ausgeblendeten Spalte.`,
       too_many_cells: ({cells, columns}) =>
@@ -178,7 +206,9 @@ const texts: PageTexts = {
       may_be_list: ({label}) => `„${label}“ ist vielleicht eine Liste aus zwei Zahlen.`,
       truth_word: ({label}) => `„${label}“ ist vielleicht ein Kürzel und nicht Ja oder Nein.`,
       time_of_day: ({label}) => `„${label}“ hat eine Uhrzeit, die ein Datum nicht behält.`,
-      percent: ({label}) => `„${label}“ ist ein Prozentwert. Eine Zahl speichert 12,5 % als 0,125.`,
+      percent: ({label}) =>
+        `„${label}“ ist ein Prozentwert. Eine Zahl speichert 12,5 % als 0,125, ` +
+        "außer wenn der Name der Spalte (%) enthält.",
       shown_code: ({label}) => `„${label}“ hat führende Nullen, die eine Zahl nicht behält.`,
       was_deleted: () => "Jemand hat diesen Eintrag gelöscht, seit Ihre Datei exportiert wurde.",
       keeps_private: ({label}) =>
@@ -362,14 +392,16 @@ const texts: PageTexts = {
       cells: [
         "In der Tabelle arbeiten",
         "Gehen Sie zu einer Zelle, und tippen Sie. Beim Verlassen der Zeile wird sie gespeichert.",
+        "Zeilen, die einen Grund brauchen, warten. Strg+Eingabe speichert alle mit einem Grund.",
         "Die letzte Zeile legt einen Eintrag an. Die Leertaste öffnet einen Eintrag.",
         "Strg+Z macht eine Änderung rückgängig. Der Verlauf zeigt beides.",
       ],
       filter: [
         "Datensätze finden",
         "Öffnen Sie die Tabelle oder eine Ansicht darunter im Menü.",
-        "Wählen Sie Filter, Spalte und Bedingung. Ein Klick auf eine Überschrift sortiert.",
+        "Wählen Sie Filter, Spalte und Bedingung. Überschriften sortieren, ihr Pfeil blendet aus.",
         "Spalten und Gruppieren ordnen die Tabelle. Als Ansicht gespeichert, steht sie im Menü.",
+        "In einer gruppierten Tabelle zeigt Diagramm die Summen als Balken oder Linie.",
       ],
       several: [
         "Mehrere Datensätze ändern",
@@ -381,7 +413,13 @@ const texts: PageTexts = {
         "Register anlegen oder ändern",
         "Wählen Sie Neues Register und dann eine Tabelle.",
         "Prüfen Sie Namen und Typen, und entscheiden Sie, was öffentlich ist.",
-        "Später wählen Sie über einer seiner Tabellen Mehr und Register ändern.",
+        "Ansichten, Prüfungen und weitere Tabellen finden Sie unter Mehr und Register ändern.",
+      ],
+      columns: [
+        "Spalte ergänzen oder ändern",
+        "Wählen Sie den Pfeil in ihrer Überschrift oder + hinter der letzten.",
+        "Eine Spalte vom Typ Formel rechnet, etwa Betrag - SUMME(Zahlungen.Betrag).",
+        "Lesen Sie, was sich ändert, und übernehmen Sie es.",
       ],
       correct: [
         "Datensatz korrigieren",

@@ -4,6 +4,8 @@ import type {RegisterTexts} from "./en_register";
 const texts: RegisterTexts = {
   register: {
     change: "Register ändern",
+    undecidedView: "Diese Ansicht hängt von Werten ab, die Sie nicht sehen können",
+    printedOn: (day) => `Gedruckt am ${day}`,
     emptyView: "Diese Ansicht enthält gerade keine Einträge",
     entries: (count) => `${count} ${count === 1 ? "Eintrag" : "Einträge"}`,
     records: (count) => `${count} ${count === 1 ? "Eintrag" : "Einträge"}`,
@@ -13,8 +15,6 @@ const texts: RegisterTexts = {
     remembered: "Dieser Browser merkt sich Ihre Auswahl.",
     allColumns: "Alle zeigen",
 
-    showReferring: (label) => `Einträge zeigen mit ${label}`,
-    moreMatch: "Es gibt weitere Treffer. Geben Sie mehr vom Namen ein.",
     filter: "Filter",
     filters: "Filter",
     removeFilter: (label) => `Filter für ${label} entfernen`,
@@ -73,6 +73,10 @@ const texts: RegisterTexts = {
     othersErase: "Ihre Rollen erlauben Ihnen das nicht.",
     deleteAndErase: "Samt privaten Werten löschen",
     deleteAndEraseTitle: (what) => `${what} samt privaten Werten löschen?`,
+    changesTotals: "Das Löschen von Zahlen ändert Summen und Salden.",
+    erasesNumbers: (columns) =>
+      `Das betrifft ${columns}. Diese Zahlen fehlen dann in Summen, und Formeln mit ihnen haben ` +
+      "kein Ergebnis. Lassen Sie aus, was Sie für die Buchhaltung aufbewahren müssen.",
     erasesEarlier:
       "Das löscht auch die früheren Werte und die privaten Gründe aller Änderungen. " +
       "Dazu gehören die Werte unter früheren Namen einer Spalte und die Gründe für Änderungen " +

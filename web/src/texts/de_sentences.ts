@@ -3,6 +3,13 @@
 import type {NodeSentences} from "./coded_text";
 
 const texts: NodeSentences = {
+  "ability.read": "$1 lesen",
+  "ability.read_all": "alle privaten Spalten lesen",
+  "ability.update": "$1 ändern",
+  "ability.update_all": "alle Spalten außer denen mit Schritten ändern",
+  "ability.step": "$1 von $2 auf $3 setzen",
+  "ability.create": "Einträge mit beliebigem Wert in $1 anlegen",
+
   "action.retired": "Die Aktion $1 wird stillgelegt.",
   "action.new": "Die Aktion $1 ist neu. Sie ist für $2 und verwendet $3.",
   "action.callers": "Die Aktion $1 ist für $2 statt für $3.",
@@ -47,6 +54,12 @@ const texts: NodeSentences = {
   "certificate.missing":
     "Die Bescheinigung für $1 fehlt, niemand könnte also die ausgestellten zurückziehen oder " +
     "veröffentlichen. Behalten Sie sie, notfalls mit einer Rolle, die niemand hat.",
+
+  "choice.added": "$1 erhält die Auswahl $2.",
+  "choice.removed": "$1 verliert die Auswahl $2.",
+  "choice.order": "$1 zeigt die Auswahl in anderer Reihenfolge.",
+  "choice.retired": "$1 bietet $2 nicht mehr an. Einträge mit diesem Wert behalten ihn.",
+  "choice.restored": "$1 bietet $2 wieder an.",
 
   "collection.removed":
     "Die Tabelle $1 wird nicht mehr verwendet. Ihre Einträge bleiben, aber keine spätere Version " +
@@ -96,6 +109,10 @@ const texts: NodeSentences = {
     "Zeile $1 des Quelltexts lässt sich nur von Hand korrigieren („$2“).",
 
   "formula.removed": "$1 wird nicht mehr berechnet. Die Einträge behalten die letzten Werte.",
+  "derived.new":
+    "$1 wird beim Lesen als `$2` berechnet und nicht gespeichert. Prüfauszüge und Abzeichnungen umfassen nur die Eingabewerte.",
+  "derived.removed": "$1 wird nicht mehr beim Lesen berechnet.",
+  "derived.decimals": "$1 wird auf $2 Nachkommastellen gerundet.",
   "formula.changed": "$1 wird als `$2` statt als `$3` berechnet.",
   "formula.new": "$1 wird als `$2` berechnet.",
   "formula.replaces_values": "Das ersetzt die gespeicherten Werte.",
@@ -125,6 +142,10 @@ const texts: NodeSentences = {
     "vorher.",
   "member.new": "$1 ist neu und $2.",
   "member.type": "$1 erhält einen anderen Typ oder andere Grenzen.",
+  "member.length_max": "$1 fasst bis zu $2 Zeichen statt $3.",
+  "member.length_min": "$1 braucht mindestens $2 Zeichen statt $3.",
+  "member.number_max": "$1 erlaubt Zahlen bis $2 statt bis $3.",
+  "member.number_min": "$1 erlaubt Zahlen ab $2 statt ab $3.",
   "member.required": "$1 wird zur Pflichtangabe.",
   "member.optional": "$1 wird freiwillig.",
   "member.audience_changed": "$1 wird $2. Bisher: $3.",
@@ -169,10 +190,20 @@ const texts: NodeSentences = {
     "Stimmen Sie nicht zu: Der Vertrag $1 könnte vorhandene Einträge unbrauchbar machen, sodass " +
     "keine Aktion sie mehr lesen, korrigieren oder löschen kann. $2",
   "review.takeover":
-    "Der Vertrag $1 übernimmt Namen oder Tabelleen, die andere Funktionen verwendet haben. Er " +
+    "Der Vertrag $1 übernimmt Namen oder Tabellen, die andere Funktionen verwendet haben. Er " +
     "wandelt deren Einträge nicht um.",
   "review.new_readers": "Neue Werte können mehr Lesende haben als bisher die privaten.",
 
+  "rights.added": "In der Tabelle $1 gilt für $2 dieses Recht: $3.",
+  "rights.removed": "In der Tabelle $1 entfällt für $2 dieses Recht: $3.",
+  "rights.condition": "Es betrifft Einträge mit `$1`.",
+  "rights.reason": "Dieses Recht verlangt einen Grund.",
+  "rights.own_key": "Dieses Recht verlangt einen eigenen Schlüssel.",
+  "rights.first_state": "In der Tabelle $1 ändert sich $2 nur durch Schritte und beginnt mit $3.",
+  "rights.no_steps": "In der Tabelle $1 hat $2 keine Schritte mehr.",
+  "rights.labels": "Die Beschriftungen der Schritte von $1 ändern sich.",
+
+  "role.reads": "Mit der Rolle $1 kann ein Wallet private Werte lesen, auch schon vorhandene.",
   "role.no_holders": "Kein Wallet hat sie.",
   "role.holders": "Diese Wallets haben sie schon: $1.",
   "role.any_owner": "Mit der Rolle $1 kann ein Wallet die Einträge aller Organisationen ändern.",

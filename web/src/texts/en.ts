@@ -19,6 +19,7 @@ const texts = {
 
   common: {
     inSentence: (label: string) => label.replace(/^.(?=[a-z])/, (first) => first.toLowerCase()),
+    entryIn: (table: string) => `entry in “${table}”`,
     somebody: "Somebody",
     save: "Save",
     cancel: "Cancel",
@@ -51,6 +52,7 @@ const texts = {
     more: "More",
     home: "Home",
     records: "Records",
+    rights: "Rights",
     work: "Work",
     import: "Import",
     functions: "Functions",
@@ -61,6 +63,7 @@ const texts = {
     design: "New register",
     notarise: "Notarise",
     "change-log": "Change log",
+    reads: "Log of reads",
     "as-of": "As of",
     guide: "Guide",
     documentation: "Documentation",
@@ -113,7 +116,7 @@ const texts = {
       "Tell the person who runs it. Your changes wait until it is back.",
     disk: "The disk of this node is full. Tell the person who runs it.",
     clock: "The clock of this node seems to be wrong. Tell the person who runs it.",
-    aloneAdvice: "Private values are lost if this node’s disk fails. Tell the person who runs it.",
+    aloneAdvice: "Private values are lost if this node’s disk fails. Make a backup.",
   },
 
   private: {
@@ -121,10 +124,8 @@ const texts = {
     deleted: "deleted",
     erased: "erased",
     notDelivered: (by: string) => `not delivered by ${by} yet`,
-    hiddenTitle: (collection: string) => `${collection}: private values are hidden from you.`,
-    askAdmin: (admins: string) => `To read them, ask an admin: ${admins}.`,
-    notSearched: "Names and other private values that are hidden from you were not searched.",
-    nodeLacks: "This node may not read them, or has not caught up with another office yet.",
+    erasedView: "Unnamed view",
+    notSearched: "The values that are hidden from you were not searched.",
   },
 
   table: {
@@ -144,6 +145,7 @@ const texts = {
   },
 
   home: {
+    atLeast: (count: string) => `at least ${count}`,
     search: "Search everything",
     searchHint: "Name, ID, person, page…",
     searchAdvice: "Check the spelling, or search for an ID. Accents do not matter.",
@@ -152,6 +154,7 @@ const texts = {
     pages: "Pages",
     showAll: (count: number) => `Show all ${count}`,
     visitorAdvice: "You can read what is public.",
+    tables: "Tables",
     attention: "Needs attention",
     nothingToDo: "Nothing needs your attention.",
     waiting: (count: number, written: string) =>
@@ -173,7 +176,7 @@ const texts = {
     design: "Start from a spreadsheet",
     designAdvice: "Each sheet of a workbook becomes a table with forms. Its rows are imported.",
     askForRegister: (admins: string) => `An admin can make one from a spreadsheet: ${admins}.`,
-    activity: "Recent activity",
+    activity: "Recent changes",
     didWith: {
       create: (collection: string) => `added to ${collection}`,
       update: (collection: string) => `corrected a record in ${collection}`,
@@ -198,18 +201,15 @@ const texts = {
   staff: {
     notForYou: (organisations: string) => `only for ${organisations}`,
     otherNode: "This node does not belong to your organisation. Sign in on a node of yours.",
-    onlyStaff: "Only the staff of the organisations that they are for can read them.",
     cutOff: "The network refuses this node. You see old records, and changes are not saved. " +
       "Ask an admin whether your organisation is suspended.",
-    askManager: (managers: string) => `A manager of your organisation can allow it: ${managers}.`,
     unconfirmed: "The admins have appointed a manager for your organisation",
     needsConfirmation: "Another manager or the operator of the node must confirm the appointment.",
     needsAnswer: "A manager must confirm or reject this within 7 days.",
     appointee: (id: string) => `The admins have appointed you as a manager of ${id}`,
     did: {
-      "contract.register": "registered a contract",
+      "contract.register": "created or changed a register",
       "contract.retire": "retired a contract",
-      "contract.upload": "uploaded a part of a contract",
       "organisation.accept": "took office as a manager",
       "organisation.appoint": "appointed a manager",
       "organisation.cancel": "rejected an appointment",

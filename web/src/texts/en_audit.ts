@@ -4,6 +4,56 @@ import en from "./en";
 import "./en_register";
 
 const texts = {
+  reads: {
+    link: "Who has read this?",
+    ofRecord: (record: string): string => `Who has read ${record}`,
+    ofData: "Who has read this data",
+    purpose: (name: string): string =>
+      `The people to whom this node of ${name} has given private values.`,
+    notForYou:
+      "The log of reads is only for the managers of this node's organisation, or for the " +
+      "administrators if it has none.",
+    notice:
+      "This log is the word of the operator of this node, and no proof. It leaves out other " +
+      "nodes, copies in PostgreSQL and public columns.",
+    rules: (days: string, zone: string): string =>
+      `It joins repeats within ten minutes, and keeps a read for ${days} days. Times are in ${zone}.`,
+    begins: (day: string): string => `It begins on ${day}.`,
+    gaps: (count: string): string => `The log has gaps. Unrecorded or damaged reads: ${count}.`,
+    none: "The log has no such read.",
+    count: (count: number): string => (count === 1 ? "1 read" : `${count} reads`),
+    newest: (count: number): string => `The newest ${count} reads`,
+    older: "Show earlier reads",
+    tooManyToPrint: (count: string): string =>
+      `At most ${count} reads can be printed. Choose a shorter period.`,
+    columns: "Columns",
+    way: "Way",
+    anyRecord: "may have included any record",
+    andMore: (count: string): string => `and ${count} more`,
+    callers: {
+      operator: "The operator of the node",
+      visitor: "A visitor with the key of the file",
+    } as Record<string, string>,
+    parts: {"@reason": "reasons", "@earlier": "earlier values or reasons"} as Record<
+      string,
+      string
+    >,
+    ways: {
+      list: "List",
+      record: "Single record",
+      history: "History",
+      change_log: "Change log",
+      derived: "Result of a formula",
+      totals: "Totals or groups",
+      file: "Download of a file",
+      saved_view: "Saved filter",
+      export: "Export",
+      statement: "Statement",
+      check: "Check of an import or a change",
+      resubmission: "Own change that was lost",
+      backup: "Encrypted backup",
+    } as Record<string, string>,
+  },
   audit: {
     asOf: "As of…",
     asOfTitle: "Show an earlier day",

@@ -21,7 +21,7 @@ const texts = {
     privateAdvice:
       "Only those whom you choose below can read private values, and they can be " +
       "erased. Keep personal data private. All participants can read a public column, and its " +
-      "values are permanent. Only a public column can offer choices, up to 64.",
+      "values are permanent.",
     leaveSheetOut: "Leave this sheet out",
     name: "Name",
     examples: "Examples",
@@ -36,6 +36,7 @@ const texts = {
       date: "Date",
       bool: "Yes or no",
       choice: "Choice",
+      table: "Table of names",
       file: "File",
       time: "Date and time",
       organisation: "Organisation",
@@ -66,8 +67,8 @@ const texts = {
     staysText: "So the column stays text.",
     missedKey: (column: string): string => `“${column}” is not the key.`,
     missedKeyAdvice:
-      "Correct your file and choose it again. Or make that column the key, and " +
-      "correct its rows during the import.",
+      "That is fine if its values may repeat or be missing. Otherwise make that column the " +
+      "key, and correct its rows during the import.",
     repeats: (row: number, other: number): string => `Row ${row} repeats row ${other}.`,
     lacks: (row: number): string => `Row ${row} has no valid value.`,
     incomplete: "Answer the questions above, and give each sheet a key.",
@@ -94,8 +95,18 @@ const texts = {
     access: "Who may write and read",
     everyoneReads: "All participants can read the public columns.",
     role: "Role of those who write",
+    ownRoles: "Different roles for some tables",
+    ownRolesAdvice: "Tables with the same role form a group. An empty field means the role above.",
+    roleIn: (table: string): string => `Role for ${table}`,
+    staffLater: "A manager then gives the role to the staff, with People in its row.",
     who: "Who",
-    rights: {write: "Writes", sign: "Signs", erase: "Erases", read: "Reads private columns"},
+    rights: {
+      hold: "Gets the new role",
+      write: "Writes",
+      sign: "Signs",
+      erase: "Erases",
+      read: "Reads private columns",
+    },
     you: "you",
     thisNode: "this node",
     organisation: "organisation",
@@ -110,6 +121,14 @@ const texts = {
     keysArePublic:
       "Keys and references must be public, and so are the names of tables and columns.",
     confirmPublic: "These columns may be public permanently",
+    confirmLists: ", and so may these lists",
+    listsArePublic:
+      "These lists of choices are public too, and cannot be erased. What a record has chosen " +
+      "stays private in a private column. For people, choose the type “Table of names” or “Text”.",
+    listTable:
+      "The list of this drop-down becomes a table. Its names are private and can be erased. " +
+      "Other tables refer to them by a public number.",
+    leftBehind: "Check how this sheet is read.",
     create: "Create and import",
     propose: "Propose the register",
     download: "Download the source",
@@ -155,15 +174,12 @@ const texts = {
     version: (version: number): string => `Version ${version}`,
     notDeclared:
       "Only a developer can change this contract, because it does not declare its columns.",
-    remove: "Remove",
-    addColumn: "Add a column",
     newName: "Name of the column",
     decimals: "Decimals",
     choices: "Choices, one in each line",
     oldRecordsGet: "Value in old records",
     noValue: "none",
     differences: "What changes",
-    programs: "Programs that change with it",
     isOld: "An earlier version of jotchain has made this register.",
     correctOld:
       "Its next version also corrects known faults in its rights. You can make that " +
@@ -179,31 +195,34 @@ const texts = {
     number: "Give each record a running number",
     numberAdvice: "It is the key, so no column has to tell the rows apart.",
     numberLabel: "No.",
+    lostFormulas: "These columns keep their present values, and are no longer computed:",
     workbookFormulas: {
       formula_computed: () => "is computed at each change.",
       formula_hard: () => "becomes values, because a register cannot compute it.",
-      formula_differs: ({row}: Values) => `becomes values, because row ${row} has another result.`,
+      formula_differs: ({row}: Values) =>
+        `becomes values, because row ${row} has another result. “Computed” would ignore it.`,
       formula_protocol: () => "becomes values, because formulas need protocol version 3.",
-      formula_private: ({inputs}: Values) =>
-        `becomes values. To compute it, make ${inputs} public.`,
+      formula_inputs: ({inputs}: Values) =>
+        `becomes values, because these columns are texts or are left out: ${inputs}.`,
+      formula_derived: () => "is computed whenever it is read.",
+      today: () => "It depends on the day, so the results in the file were not compared.",
+      decimals: ({decimals}: Values) => `Its results are rounded to ${decimals} decimals.`,
+      count: ({count, row}: Values) =>
+        `Cells that differ from it are ignored: ${count}, the first in row ${row}.`,
+      total: ({total}: Values) => `So their total differs by ${total} from that in the file.`,
       formula_declined: () => "becomes values.",
     },
     omissions: {
+      only_lists: "This sheet has only the lists of drop-downs.",
       hidden_sheet: "This sheet is hidden.",
       too_many_sheets: "A register can have 15 sheets.",
       too_many_columns: "This sheet has more than 64 columns.",
     },
-    addChoice: "Add a choice",
-    addFormula: "Add a computed column",
     addView: "Add a view",
     addCheck: "Add a check",
     addSignOff: "Add a sign-off",
     addList: "Add a table",
-    changeFormula: "Change the formula",
     additions: {
-      add: "New column",
-      add_choice: "Further choices",
-      compute: "Computed column",
       add_check: "New check",
       add_sign_off: "New sign-off",
       add_view: "New view",
@@ -238,19 +257,9 @@ const texts = {
       add: "Add a condition",
       number: (number: number): string => `Condition ${number}`,
       remove: (number: number): string => `Remove condition ${number}`,
+      noSecrets:
+        "All conditions must hold. They are public, so a private column is compared only with a choice, zero or today. A calculated number can also have a limit.",
       onlyPublic: "All conditions must hold. They can use only public columns.",
-    },
-    formula: {
-      left: "Column",
-      sign: "Calculation",
-      numberSigns: {"+": "plus", "-": "minus", "*": "times", "/": "divided by"},
-      dateSigns: {"+": "plus days", "-": "minus days or a date", months: "plus months"},
-      right: "With",
-      aNumber: "a fixed number",
-      number: "Number",
-      advice:
-        "The result is public. The application then writes each record again, and a record whose " +
-        "result changes loses its sign-offs.",
     },
     view: {
       name: "Name of the view",
@@ -264,30 +273,79 @@ const texts = {
       year: (label: string): string => `${label}, by year`,
       propose: "Add a view to the register",
       isPublic: "Everyone gets this view. Its name and the values of its filters become public.",
-      privateFilter: (labels: string): string =>
-        `A view of the register is public, so it cannot filter by ${labels}. Remove that filter.`,
     },
     refusals: {
       no_label: "Give it a name.",
       view_taken: "Another view has this name. Choose another name.",
       bad_condition: "Complete each condition.",
-      private_condition: "A condition can use only public columns.",
-      bad_formula: "A formula calculates with numbers, or adds whole days or months to a date.",
+      private_condition: "A check can use only public columns.",
+      private_literal:
+        "A view for everyone is public permanently, so it cannot name a private value. Remove that filter, or save the view only for yourself.",
+      no_choice: "The column no longer has this choice.",
+      choice_taken: "Another choice has or had this name. Choose another one.",
+      last_choice: "At least one choice must remain.",
+      default_choice: "New records get this choice, so it cannot be retired.",
+      bad_length: "The length must be from 1 to 10,000 characters.",
+      shorter_text: "Records can have longer texts. To shorten the column, change its type.",
+      formula_incomplete:
+        "The formula ends too early. A value, a bracket or a quotation mark is missing.",
+      formula_syntax: "The formula cannot be read from here on: $1",
+      formula_column:
+        'No column is called $1. Put a name with signs in [brackets], and a text in "quotation marks".',
+      formula_whole_column:
+        "$1 cannot take a whole column of this table. The row below the table has such totals. Give it several values, as in $1(Fee, Tax), or the records that refer to this one, as in $1(Payments.Amount).",
+      formula_choice: '"$1" is not a choice of its column. Write one of these: $2',
+      formula_conditional:
+        'Instead of $1, name a table that refers to this one, as in SUM(Payments.Amount WHERE Method = "Card") or COUNT(Payments). MIN and MAX work like SUM.',
+      formula_look_up:
+        "Instead of $1, write the column that refers to the other table, a dot, and the column that you need, as in Course.Price.",
+      formula_mean:
+        "Instead of $1, divide a sum, as in SUM(Payments.Amount) / COUNT(Payments). The row below the table has the mean of a whole column.",
+      formula_join:
+        "A formula cannot join texts with $1. Give each text its own column. To join conditions, write AND(Fee > 0, Due < TODAY()).",
+      formula_function: "A register has no function $1. It has these: $2",
+      formula_count:
+        "COUNT takes a table whose records refer to this one, as in COUNT(Payments). The row below the table counts a whole column.",
+      formula_table:
+        "$1 is a table. Write it inside SUM, COUNT, MIN or MAX, or begin with the column that refers to it.",
+      formula_reference: "$1 is not a reference to a table of this register.",
+      formula_unlinked: "No column of $1 refers to this table.",
+      formula_by: "Say which column refers to this table, as in BY [$1].",
+      formula_datedif: 'DATEDIF takes two dates, and then "Y", "M" or "D".',
+      formula_number:
+        "Write the number $1 with at most 15 digits, and with no separator for thousands.",
+      formula_values:
+        "The values around or inside “$1” do not suit it. Check how many there are, and that numbers, dates and texts are not mixed up.",
+      formula_digits: "Round to a fixed number of decimals from -9 to 9.",
+      formula_result: "A formula must give a number, a date, a text, or yes or no.",
+      formula_long: "The formula is too long. Move a part of it to another column.",
+      formula_circle: "The formula needs its own result, or a chain of more than 16 formulas.",
+      formula_input: "The formula of $1 uses this column. Change or remove that formula first.",
       conversion_open: "Another type in this table is changing. Finish that first.",
       bad_conversion: "The column cannot get this type.",
+      has_steps: "The column has steps. Remove them first, under Rights.",
+      decides_reading:
+        "The column decides which records a role sees. Change that first, under Rights.",
+      choice_of_step:
+        "A step leads to this choice, or new records begin with it. Change the steps first, under Rights.",
+      bad_step: "A step must lead to another state.",
+      no_role: "Give this right to 1 to 16 roles. It cannot be given to everyone.",
+      right_of_everyone: "Everyone has this right. Take it from everyone first.",
+      last_eraser:
+        "Somebody must be able to erase private values. Give this right to another role first.",
+      several_rights:
+        "A developer has written several rules for this, so it must be changed in the source.",
       no_update:
         "This register does not let users correct every record, so they could not all " +
         "be converted. A developer can change the type in the source.",
       member_used:
         "The type cannot change while these parts of the register use the column. You " +
-        "can remove a view, a check or a computed column under “Change the register”. The rest " +
-        "needs a developer.",
+        "can remove a view or a check under “Change the register”, and a formula in its " +
+        "heading. The rest needs a developer.",
     },
     recompute: {
       keepOpen: "Keep this tab open. After an interruption, the table offers to do the rest.",
       title: "Recalculate",
-      outdated: (count: string, list: string): string =>
-        `Records of ${list} that do not follow the formulas yet: ${count}.`,
       saved: (count: string, list: string): string =>
         count === "1"
           ? `1 record of ${list} is recalculated.`
@@ -298,8 +356,8 @@ const texts = {
     conversion: {
       title: "Change the type",
       steps: ["New type", "Conversion", "Last step"],
-      isFixed: "The type of this column cannot change.",
       newType: "New type",
+      onlyPublic: (type: string): string => `${type}, but public`,
       onlyPrivate: (type: string): string => `${type}, but private`,
       oldLabel: (label: string): string => `${label.slice(0, 70)} (old)`,
       isRequired: (label: string): string => `${label.slice(0, 50)} needs a value`,
@@ -327,7 +385,7 @@ const texts = {
       moreLines: (count: string): string => `Further values that appear as you go on: ${count}.`,
       correctionsWait:
         "Your corrections are saved when the records are converted. If you close " +
-        "this page before that, it asks for them again.",
+        "this dialog before that, it asks for them again.",
       othersLater: (count: string): string =>
         `Records that you cannot read or change: ${count}. ` +
         "Those who can must convert them before the change ends.",
@@ -352,7 +410,7 @@ const texts = {
       },
       confirm: "I have read this, and want the change",
       begin: "Change the type",
-      comeBack: "You can close this page. The change continues here, in any browser.",
+      comeBack: "You can close this. The table then offers to continue, in any browser.",
       keepOpen: "The records are being converted. If this is interrupted, you can continue here.",
       twoColumns:
         "Until this ends, filters, groups and totals see either the old or the new values.",
@@ -362,9 +420,9 @@ const texts = {
         count === "1" ? "Convert 1 record" : `Convert ${count} records`,
       othersLeft: (count: string): string => `Records that wait for somebody else: ${count}.`,
       owners: (names: string): string => `They belong to ${names}.`,
-      othersAdvice: "A person who may read, correct or erase them must open this page.",
+      othersAdvice: "A person who may read, correct or erase them must continue the change.",
       allConverted: "All records are converted.",
-      adminEnds: "An admin now removes the old column on this page.",
+      adminEnds: "An admin now removes the old column.",
       finish: "Remove the old column",
       done: "The type is changed.",
     },

@@ -12,6 +12,17 @@ const texts = {
     show: "Show",
     unsaved: (count: number): string =>
       `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
+    held: {
+      title: (count: number): string => `Save ${count} rows`,
+      reason: {
+        action: "Give the reason…",
+        advice: "Go on, or press Ctrl+Enter to save with one reason.",
+      },
+      confirmation: {
+        action: "Review…",
+        advice: "Go on, or press Ctrl+Enter to read a warning and save.",
+      },
+    },
     leaveUnsaved: "Some rows are not saved. Leave this table?",
     conflict: (label: string, value: string): string =>
       "Somebody has just " +
@@ -59,6 +70,19 @@ const texts = {
       `The earlier value of ${label} is erased, or you cannot read it.`,
     mayNotDelete: "Your roles do not allow you to delete it.",
 
+    chart: {
+      title: "Chart",
+      bar: "Bars",
+      line: "Line",
+      measure: "What the chart shows",
+      records: "Number of records",
+      caption: (measure: string, group: string): string => `${measure} by ${group}`,
+      incomplete: "incomplete",
+      legend: "* This total is incomplete. Some values are missing, or you cannot read them.",
+      tooMany: (max: number): string =>
+        `A chart shows at most ${max} groups, months or years. Filter the table, or group it differently.`,
+    },
+
     groupBy: "Group by",
     noGroups: "No groups",
     periods: {
@@ -73,6 +97,7 @@ const texts = {
       `The filter for ${label} no longer applies. The list is shown without it.`,
     missing: (count: string): string => `incomplete: ${count} missing`,
     whyMissing: "These values are erased, not recalculated, or not converted yet.",
+    allLacking: "hidden from you",
     lacking: (count: string): string => `without ${count} that you cannot read`,
 
     views: {
@@ -83,7 +108,11 @@ const texts = {
       forMe: "Only I, in this browser",
       forAll: "Everyone: propose it for the register",
       onlyHere: "This browser keeps the view for you.",
-      leftOut: "The view leaves out the search, and the filters of private columns.",
+      leftOut: "The view leaves out the search.",
+      forMeOnNode: "Only I, in any browser",
+      onNode: "The node keeps your own view, because it filters a private column.",
+      erasable: "When the value of a filter is erased, the view loses that value and its name.",
+      needsPrivate: "This view selects its records by private values, so it cannot show you any.",
       remove: "Remove this view",
     },
   },

@@ -175,7 +175,7 @@ const texts = {
       contract_takeover: "This affects functions outside the contract.",
       stops_network: "The network would stop.",
       contract_faults: "This contract has known faults.",
-      contract_roles: "A role opens the records of all organisations.",
+      contract_roles: "Check who has this role.",
       contract_readers: "What was private so far may get more readers.",
       appointment: "This appoints a manager from outside the organisation.",
     },

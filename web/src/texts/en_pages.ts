@@ -95,8 +95,10 @@ const texts = {
       several_fields: ({column}: Values) => `What does the column ${column} mean?`,
       join: ({label}: Values) => `Which columns make up ${label}?`,
       time_zone_of_times: ({label}: Values) => `In which time zone are the times in ${label}?`,
-      not_a_time: ({label}: Values) =>
-        `${label} must be a day and a time, such as 2027-12-31 14:30.`,
+      not_a_time: ({label, cause}: Values) =>
+        `${label} must be a day and a time, such as 2027-12-31 14:30.` +
+        (cause === "range" ? " It cannot be a range." : "") +
+        (cause === "fraction" ? " Remove the fraction of a second." : ""),
       skipped_time: ({label}: Values) =>
         `${label} is a time that does not exist, because the clocks were put forward.`,
       repeated_time: ({label}: Values) =>
@@ -117,6 +119,30 @@ const texts = {
       title_row: ({row}: Values) => `Row ${row} looks like a title, and is skipped.`,
       repeated_header: ({row}: Values) => `Row ${row} repeats the header, and is skipped.`,
       footer_row: ({row}: Values) => `Row ${row} looks like a total or a footnote, and is skipped.`,
+      formula_rows: ({row, count}: Values) =>
+        `Rows that have only formulas are skipped: ${count} from row ${row} on.`,
+      beside_table: ({cell}: Values) => `The cells beside the table, from ${cell} on, are skipped.`,
+      left_comments: ({places}: Values) => `Comments are left behind: ${places}.`,
+      left_links: ({places}: Values) => `The addresses of links are left behind: ${places}.`,
+      left_drawings: ({places}: Values) => `Pictures and charts are left behind: ${places}.`,
+      left_validations: ({places}: Values) => `Validation rules are left behind: ${places}.`,
+      left_formats: ({places}: Values) => `Conditional formats are left behind: ${places}.`,
+      left_drop_downs: ({columns}: Values) => `These drop-downs are left behind: ${columns}.`,
+      second_table: ({row}: Values) =>
+        `Another table may begin in row ${row}. ` +
+        "Its rows become records unless you move it to a sheet of its own.",
+      further_rows: ({count}: Values) =>
+        `${count} further rows are skipped or faulty. The import names them.`,
+      number_taken: ({key}: Values) =>
+        `The register has given the number ${key} to a record that may be another one. ` +
+        "To add the row, empty its number.",
+      unknown_name: ({label}: Values) =>
+        `${label} is not the name of exactly one record that you can read. ` +
+        "Add that record, or write its key.",
+      repeated_name: ({label, table}: Values) =>
+        `${label} has a name that several rows of ${table} have. Write the key in its place.`,
+      may_be_range: ({label}: Values) =>
+        `${label} may be a range, and a time takes its end for an offset from UTC.`,
       no_rows: () => "The file has no rows below the names of the columns.",
       hidden_column: ({label}: Values) => `${label} comes from a hidden column.`,
       too_many_cells: ({cells, columns}: Values) =>
@@ -152,7 +178,8 @@ const texts = {
       may_be_list: ({label}: Values) => `${label} may be a list of numbers.`,
       truth_word: ({label}: Values) => `${label} may be a code, and not the word for yes or no.`,
       time_of_day: ({label}: Values) => `${label} has a time of day, which a date does not keep.`,
-      percent: ({label}: Values) => `${label} is a percentage, and a number keeps 12.5% as 0.125.`,
+      percent: ({label}: Values) =>
+        `${label} is a percentage, and a number keeps 12.5% as 0.125, unless its label has (%).`,
       shown_code: ({label}: Values) => `${label} has leading zeros, which a number does not keep.`,
       was_deleted: () => "Somebody has deleted this record since your file was exported.",
       keeps_private: ({label}: Values) =>
@@ -326,14 +353,16 @@ const texts = {
       cells: [
         "Work in the table",
         "Go to a cell, and type or press Enter. Leaving the row saves it.",
+        "If rows need a reason, they wait. Ctrl+Enter saves them all with one.",
         "The last row adds a record. Space opens a record.",
         "Ctrl+Z undoes a change. The history shows both.",
       ],
       filter: [
         "Find the right records",
         "Open the table, or one of the views below it in the menu.",
-        "Choose Filter, a column and a condition. A click on a heading sorts.",
+        "Choose Filter, a column and a condition. A heading sorts, and its arrow hides it.",
         "Columns and Group by arrange the rest. Save as view puts the result into the menu.",
+        "In a grouped table, Chart shows the totals as bars or as a line.",
       ],
       several: [
         "Change several records",
@@ -345,7 +374,13 @@ const texts = {
         "Make or change a register",
         "Choose New register, and drop a spreadsheet.",
         "Check the names and types, and decide what is public.",
-        "To change it later, choose More and Change the register above one of its tables.",
+        "For views, checks and further tables, choose More and Change the register above a table.",
+      ],
+      columns: [
+        "Add or change a column",
+        "Choose the arrow in its heading, or + after the last heading.",
+        "A column of the type Formula calculates, for example, Amount - SUM(Payments.Amount).",
+        "Read what changes, and apply it.",
       ],
       correct: [
         "Correct a record",

@@ -6,6 +6,8 @@ import "./en_forms";
 const texts = {
   register: {
     change: "Change the register",
+    undecidedView: "This view depends on values that you cannot see",
+    printedOn: (day: string): string => `Printed on ${day}`,
     emptyView: "No record is in this view now",
     entries: (count: number): string => `${count} ${count === 1 ? "entry" : "entries"}`,
     records: (count: number): string => `${count} ${count === 1 ? "record" : "records"}`,
@@ -15,8 +17,6 @@ const texts = {
     remembered: "This browser remembers your choice.",
     allColumns: "Show all",
 
-    showReferring: (label: string): string => `Show the records whose ${label} is`,
-    moreMatch: "More match. Type more of the name to find them.",
     filter: "Filter",
     filters: "Filters",
     removeFilter: (label: string): string => `Remove the filter of ${label}`,
@@ -75,6 +75,10 @@ const texts = {
     othersErase: "Your roles do not allow you to erase them.",
     deleteAndErase: "Delete and erase",
     deleteAndEraseTitle: (what: string): string => `Delete and erase ${what}?`,
+    changesTotals: "Erasing numbers changes totals and balances.",
+    erasesNumbers: (columns: string): string =>
+      `This concerns ${columns}. Totals then lack these numbers, and formulas that need them ` +
+      "have no result. Leave out what you must keep for your accounts.",
     erasesEarlier:
       "This also erases the earlier values, and the private reasons of all changes. " +
       "That includes the values under earlier names of a column, and the reasons for changes " +

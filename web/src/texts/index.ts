@@ -4,8 +4,10 @@
 import {signal} from "@preact/signals";
 import english from "./en";
 import type {AccountTexts} from "./en_account";
+import type {AllowedTexts} from "./en_allowed";
 import type {AuditTexts} from "./en_audit";
 import type {BackupTexts} from "./en_backups";
+import type {ColumnTexts} from "./en_columns";
 import type {DesignerTexts} from "./en_designer";
 import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
@@ -17,15 +19,16 @@ import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
+import type {RightTexts} from "./en_rights";
 import type {SignOnTexts} from "./en_sign_on";
 import type {StatementTexts} from "./en_statement";
 import type {TransferTexts} from "./en_transfer";
 import type {NodeSentences} from "./coded_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
-  RegisterTexts & SignOnTexts & TransferTexts;
-export type Texts = BackupTexts & IncidentTexts &
-  CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts &
+  RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts;
+export type Texts = BackupTexts & ColumnTexts & IncidentTexts &
+  CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts & RightTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
 export interface TemplateTexts {}

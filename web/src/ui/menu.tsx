@@ -5,7 +5,10 @@ import {useId, useRef} from "preact/hooks";
 import {Icon} from "./basics";
 
 type MenuProps = {
-  label: Children;
+  label?: Children;
+  /** Names a button that has only an icon. */
+  name?: string;
+  onToggle?: (isOpen: boolean) => void;
   icon?: string;
   class?: string;
   /** They stay mounted while the menu is closed. */
@@ -29,6 +32,15 @@ function placeList(list: HTMLElement, button: HTMLElement): void {
   list.style.maxHeight = `${(isLow ? top : height - bottom) - 2 * GAP_PIXELS}px`;
 }
 
+function moveFocus(event: KeyboardEvent): void {
+  const items = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>("a, button")];
+  const at = items.indexOf(event.target as HTMLElement);
+  const next = {ArrowDown: (at + 1) % items.length, ArrowUp: at - 1, Home: 0, End: -1}[event.key];
+  if (next === undefined) return;
+  event.preventDefault();
+  items.at(next)?.focus();
+}
+
 export function Menu({label, icon, children, ...props}: MenuProps): VNode {
   const id = useId();
   const list = useRef<HTMLDivElement>(null);
@@ -40,13 +52,22 @@ export function Menu({label, icon, children, ...props}: MenuProps): VNode {
       <button
         type="button"
         class={props.class}
+        aria-label={props.name}
         popovertarget={id}
         onClick={(event) => placeList(list.current!, event.currentTarget)}
       >
         {icon && <Icon name={icon} />}
-        <span>{label}</span>
+        {label && <span>{label}</span>}
       </button>
-      <div id={id} ref={list} class="dropdown" popover="auto" onClickCapture={close}>
+      <div
+        id={id}
+        ref={list}
+        class="dropdown"
+        popover="auto"
+        onClickCapture={close}
+        onKeyDown={moveFocus}
+        onToggle={({newState}) => props.onToggle?.(newState === "open")}
+      >
         {children}
       </div>
     </>

@@ -37,13 +37,22 @@ export function describeBasis({start, final}: Proven) {
   return `This rests on ${known}${votes}.`;
 }
 
+/** A verdict may be printed and filed, so it also says when it was given. */
+export const showVerdict = (answer: "yes" | "no", text: string): HTMLElement =>
+  element(
+    "p",
+    {class: `verdict ${answer}`},
+    text,
+    element("small", {}, `Checked on ${formatUtc(Date.now() / 1000)}, by this computer’s clock.`),
+  );
+
 export function showProven(proven: Proven) {
   const time = new Date(proven.time * 1000).toISOString().slice(0, 16).replace("T", " ");
   const rows = proven.records?.map(makeRow) ?? [
     element("tr", {}, element("td", {}, makeValue(proven.receipt))),
   ];
   return [
-    element("p", {class: "verdict yes"}, "Verified"),
+    showVerdict("yes", `Verified as of ${formatUtc(proven.time)}`),
     element(
       "p",
       {},
@@ -63,7 +72,7 @@ export function showNotarised(file: string, notarisation: Notarisation) {
   const {time, name, organisation, held, proven} = notarisation;
   const quote = (text: string) => ["“", element("bdi", {}, text), "”"];
   return [
-    element("p", {class: "verdict yes"}, "Verified"),
+    showVerdict("yes", `Verified as of ${formatUtc(proven.time)}`),
     element(
       "p",
       {},
@@ -94,6 +103,6 @@ function describeError(error: Error) {
 }
 
 export const showError = (error: Error) => [
-  element("p", {class: "verdict no"}, "Not verified"),
+  showVerdict("no", "Not verified"),
   element("p", {}, describeError(error)),
 ];

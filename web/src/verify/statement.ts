@@ -4,7 +4,7 @@
 import type {CollectionReport, Fate, Sighting, Statement, Table} from "jotchain/statement_types";
 import {button, element} from "../ui/elements";
 import {formatCount, showGrid} from "./grid";
-import {describeBasis} from "./result";
+import {describeBasis, showVerdict} from "./result";
 import {
   listAuthors,
   listChangesOfTable,
@@ -145,6 +145,16 @@ function describeNumbers({gaps}: Table): HTMLElement[] {
     : [caution(`Running numbers that no entry has: ${texts.join(", ")}.`)];
 }
 
+function describeDerived({name, description}: Table): HTMLElement[] {
+  if (!description.contract?.collections?.[name]?.derived) return [];
+  return [
+    paragraph(
+      "This table has derived columns, which an export has but no statement. Statements and " +
+        "sign-offs cover only their inputs.",
+    ),
+  ];
+}
+
 function showNamedRows(table: Table, wording: Wording): HTMLElement[] {
   if (table.named.rows.length === 0) return [];
   return [
@@ -178,6 +188,7 @@ function showTable(table: Table, statement: Statement): HTMLElement[] {
     paragraph(describeOutsiders(table, wording)),
     ...describeHeldKeys(statement.report.collections[name]),
     ...describeNumbers(table),
+    ...describeDerived(table),
     showGrid(listRows(table, wording)),
     ...showNamedRows(table, wording),
     ...listChangesOfTable(table, wording).map(showGrid),
@@ -187,9 +198,15 @@ function showTable(table: Table, statement: Statement): HTMLElement[] {
 export function showStatement(statement: Statement): HTMLElement[] {
   const wording = new Wording(statement);
   const {at, complete, block} = statement.report;
-  const end = block.iat < at ? wording.zonedTime(complete) : `block ${block.height}`;
+  const end =
+    block.iat < at
+      ? wording.zonedTime(complete)
+      : `block ${block.height} of ${wording.zonedTime(block.iat)}`;
   return [
-    element("p", {class: "verdict yes"}, complete < at ? `Verified up to ${end}` : "Verified"),
+    showVerdict(
+      "yes",
+      complete < at ? `Verified up to ${end}` : `Verified as of ${wording.zonedTime(at)}`,
+    ),
     ...describeScope(statement, wording),
     ...describeGaps(statement),
     describeLimits(statement, wording),

@@ -38,12 +38,14 @@ type SheetProps = {
   /** The label of the main button. */
   action?: string;
   isDangerous?: boolean;
+  /** The entries cannot be submitted yet. */
+  isBlocked?: boolean;
   /** The sheet closes afterwards, unless this returns false or throws. */
   onSubmit?: (form: HTMLFormElement) => unknown;
 };
 
 /** A form at the side of the page.  Pass it to `showDialog`. */
-export function Sheet({title, children, action, isDangerous, onSubmit}: SheetProps) {
+export function Sheet({title, children, action, isDangerous, isBlocked, onSubmit}: SheetProps) {
   const [refusal, setRefusal] = useState("");
   const [isBusy, setBusy] = useState(false);
   const [entries, setEntries] = useState<"none" | "unsaved" | "warned">("none");
@@ -59,7 +61,7 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
   }
   async function submit(event: SubmitEvent) {
     event.preventDefault();
-    if (isBusy) return;
+    if (isBusy || isBlocked) return;
     const own = openDialog.value;
     setBusy(true);
     setRefusal("");
@@ -73,7 +75,7 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
   }
   return <Dialog class="sheet" label={title} onKeyDown={warnOnEscape}>
     <form noValidate onSubmit={submit} aria-busy={isBusy}
-      onInput={() => action && setEntries("unsaved")}>
+      onInput={() => (action || isBlocked) && setEntries("unsaved")}>
       <header>
         <h2>{title}</h2>
         <Button class="quiet" icon="close" label={t.common.close} onClick={closeDialog}/>
@@ -85,7 +87,8 @@ export function Sheet({title, children, action, isDangerous, onSubmit}: SheetPro
       </div>
       {entries === "warned" && <p class="unsaved" role="alert">{t.common.escapeAgain}</p>}
       <footer>
-        {action && <button class={isDangerous ? "main danger" : "main"} aria-disabled={isBusy}>
+        {action && <button class={isDangerous ? "main danger" : "main"}
+          aria-disabled={isBusy || !!isBlocked}>
           {action}
         </button>}
         <Button onClick={closeDialog}>{action ? t.common.cancel : t.common.close}</Button>

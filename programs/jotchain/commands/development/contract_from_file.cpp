@@ -2,14 +2,15 @@
 #include "programs/jotchain/commands/development/contract_from_file.hpp"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
-#include <ranges>
 
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/user_files.hpp"
+#include "design/drop_downs.hpp"
 #include "design/names.hpp"
 #include "design/partition.hpp"
 #include "design/proposal.hpp"
@@ -24,8 +25,6 @@ namespace programs {
 using namespace client;
 
 namespace {
-
-constexpr std::ptrdiff_t kPrintedLayoutNotesMax = 5;
 
 std::string name_misfits(const design::PossibleType& type) {
     return type.misfits == 1
@@ -49,7 +48,7 @@ std::string write_proposed_column(const design::ProposedColumn& column) {
     if (const auto& missed = column.missed_type)
         text += fmt::format("\n            It is a text, because {} not fit the type {}.",
                             name_misfits(*missed), missed->name());
-    else if (column.type.misfits > 0)
+    if (column.type.misfits > 0)
         text += fmt::format("\n            But {} not fit.{}", name_misfits(column.type),
                             name_text_limit(column.type.kind));
     if (const auto& doubt = column.doubt) {
@@ -101,7 +100,10 @@ class ProposalCommand {
         choices_.utc_offset = find_utc_offset();
         choices_.audit = choose_audit(options);
         choices_.encoding = options.encoding;
-        // Without the option, scripts get the source that earlier releases wrote.
+        // A script that answers the question has not seen the lists that it would publish.
+        choices_.takes_drop_downs =
+            options.takes_drop_downs || (!options.yes && ::isatty(STDIN_FILENO) == 1);
+        // Without the option, scripts get the source that earlier releases wrote for a whole file.
         choices_.has_protocol_3 = options.protocol_version == 3;
         if (!options.numbered.empty() && !choices_.has_protocol_3)
             throw UsageError{"--number needs --protocol-version 3."};
@@ -114,14 +116,22 @@ class ProposalCommand {
     }
 
     void run() {
-        surveys_ = design::survey_file(bytes_, choices_, [] {});
+        survey_sheets();
         for (const auto& sheet : options_.sheets)
             if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
                 throw UsageError{"The file has no sheet " + sheet + ". Correct --sheet."};
         if (surveys_.front().name.empty()) choices_.other_sheets.label = name_file();  // CSV
-        proposal_ = design::propose(surveys_, choices_);
+        propose();
         const auto path = choose_source_file(proposal_.contract);
         apply_column_options();
+        const auto lacks_key = [this](std::size_t sheet) {
+            return proposal_.sheets[sheet].key.empty();
+        };
+        if (!options_.protocol_version && std::ranges::any_of(proposal_.order, lacks_key)) {
+            choices_.has_protocol_3 = true;
+            propose();
+        }
+        check_column_options();
         for (const auto& survey : surveys_)
             if (survey.is_left_out)
                 print("The sheet " + survey.name + " is left out." +
@@ -148,12 +158,31 @@ class ProposalCommand {
         return std::filesystem::path{options_.file}.stem().string();
     }
 
+    void propose() {
+        design::plan_list_tables(surveys_, choices_);
+        proposal_ = design::propose(surveys_, choices_);
+    }
+
+    /// Unless the user has named a version, it takes version 3 if that keeps a further sheet.
+    void survey_sheets() {
+        surveys_ = design::survey_file(bytes_, choices_, [] {});
+        const auto lacks_key = [](const design::SheetSurvey& survey) {
+            return survey.why_left_out && survey.why_left_out->code == "no_key";
+        };
+        const auto without_key = std::ranges::count_if(surveys_, lacks_key);
+        if (options_.protocol_version || without_key == 0) return;
+        choices_.has_protocol_3 = true;
+        surveys_ = design::survey_file(bytes_, choices_, [] {});
+        choices_.has_protocol_3 = std::ranges::count_if(surveys_, lacks_key) < without_key;
+    }
+
     /// Returns the sheet and the index of each column that the user means.
     [[nodiscard]] std::vector<std::pair<std::size_t, std::size_t>> find_columns(
         const std::string& given) const {
         std::vector<std::pair<std::size_t, std::size_t>> found;
         for (const auto index : proposal_.order) {
             const auto& sheet = proposal_.sheets[index];
+            if (!surveys_[index].list_of.empty()) continue;
             for (std::size_t column = 0; column < sheet.columns.size(); ++column) {
                 const auto& name = sheet.columns[column].member.name;
                 if (given == name || given == sheet.collection + '.' + name ||
@@ -178,18 +207,27 @@ class ProposalCommand {
             .first->second;
     }
 
+    design::SheetChoices& choose_collection(const std::string& name, const char* option) {
+        const auto sheet =
+            std::ranges::find(proposal_.sheets, name, &design::ProposedSheet::collection);
+        if (name.empty() || sheet == proposal_.sheets.end())
+            throw UsageError{
+                fmt::format("The proposal has no collection {}. Correct {}.", name, option)};
+        return choose_sheet(static_cast<std::size_t>(sheet - proposal_.sheets.begin()));
+    }
+
     void apply_column_options() {
         for (const auto& given : options_.public_columns) choose(given).is_public = true;
         for (const auto& given : options_.private_columns) choose(given).is_public = false;
         for (const auto& given : options_.keys) choose(given).is_key = true;
         for (const auto& given : options_.omitted) choose(given).is_left_out = true;
-        for (const auto& given : options_.numbered) {
-            const auto sheet =
-                std::ranges::find(proposal_.sheets, given, &design::ProposedSheet::collection);
-            if (given.empty() || sheet == proposal_.sheets.end())
-                throw UsageError{"The proposal has no collection " + given + ". Correct --number."};
-            choose_sheet(static_cast<std::size_t>(sheet - proposal_.sheets.begin())).has_number =
-                true;
+        for (const auto& given : options_.numbered)
+            choose_collection(given, "--number").has_number = true;
+        for (const auto& given : options_.writers) {
+            const auto equals = given.find('=');
+            if (equals == std::string::npos || equals + 1 == given.size())
+                throw UsageError{"--writer needs COLLECTION=ROLE, such as invoices=cashier."};
+            choose_collection(given.substr(0, equals), "--writer").role = given.substr(equals + 1);
         }
         for (const auto& given : options_.types) {
             const auto equals = given.rfind('=');
@@ -206,7 +244,10 @@ class ProposalCommand {
                 if (type == "ref:" + proposal_.sheets[index].collection)
                     type = design::PossibleType{design::Kind::ref, 0, index}.name();
         }
-        proposal_ = design::propose(surveys_, choices_);
+        propose();
+    }
+
+    void check_column_options() const {
         for (const auto index : proposal_.order)
             for (const auto& [column, chosen] : choices_.of(surveys_[index].name).columns)
                 check_choice(chosen, surveys_[index].columns[column],
@@ -234,14 +275,14 @@ class ProposalCommand {
         std::vector<std::string> names;
         names.reserve(column.types.size());
         for (const auto& type : column.types)
-            names.push_back(type.kind == design::Kind::ref
+            names.push_back(type.kind == design::Kind::ref && !type.has_list_table
                                 ? "ref:" + proposal_.sheets[type.target].collection
                                 : type.name());
-        throw UsageError{fmt::format("The type of {} can be one of: {}.{}", member.name,
-                                     join(names),
-                                     chosen.type == "choice" && member.is_private
-                                         ? " Choices stand in the source, so they need --public."
-                                         : "")};
+        throw UsageError{
+            fmt::format("The type of {} can be one of: {}.{}", member.name, join(names),
+                        chosen.type == "choice" && member.is_private && !choices_.takes_drop_downs
+                            ? " Choices stand in the source, so they need --public or --drop-downs."
+                            : "")};
     }
 
     void require_complete_sheets() const {
@@ -287,15 +328,40 @@ class ProposalCommand {
     void print_sheet(std::size_t index) const {
         const auto& sheet = proposal_.sheets[index];
         const auto& survey = surveys_[index];
-        print(fmt::format("{}: {} rows below row {} become the collection {}.", sheet.label,
-                          survey.rows, survey.header_row, sheet.collection));
+        const auto rows = survey.list_of.empty()
+                              ? fmt::format("rows below row {}", survey.header_row)
+                              : "values of the drop-down";
+        print(fmt::format("{}: {} {} become the collection {}.", sheet.label, survey.rows, rows,
+                          sheet.collection));
         if (sheet.number) print(write_proposed_column({*sheet.number}));
         for (const auto& column : sheet.columns)
             if (!column.is_left_out) print(write_proposed_column(column));
         if (sheet.key_faults.count > 0) print(' ' + write_key_fault(sheet));
         for (const auto& question : sheet.questions) print("  " + question.remark.message);
-        for (const auto& [row, remark] : survey.notes | std::views::take(kPrintedLayoutNotesMax))
+        for (const auto& [row, remark] : sheet.notes)
             print(fmt::format("  row {}: {}", row, remark.message));
+    }
+
+    /// Returns false if no column has choices.
+    [[nodiscard]] bool print_choices() const {
+        std::vector<std::string> lines;
+        bool has_left_lists = false;
+        for (const auto& sheet : proposal_.sheets) {
+            for (const auto& column : sheet.columns)
+                if (column.member.kind == design::Kind::choice && !column.is_left_out)
+                    lines.push_back(fmt::format("  {}.{}: {}", sheet.collection, column.member.name,
+                                                join(column.member.choices)));
+            for (const auto& note : sheet.notes)
+                if (note.remark.code == "left_drop_downs") has_left_lists = true;
+        }
+        if (has_left_lists && !choices_.takes_drop_downs)
+            print("To take the drop-downs of private columns, pass --drop-downs. Their lists "
+                  "become public.");
+        if (lines.empty()) return false;
+        print("These lists of choices become public permanently. For a list of people, pass --type "
+              "COLUMN=table or COLUMN=string.\n" +
+              join(lines, "\n"));
+        return true;
     }
 
     void confirm(const std::string& path) const {
@@ -312,11 +378,17 @@ class ProposalCommand {
         else if (std::ranges::any_of(proposal_.sheets, &design::ProposedSheet::has_private_members))
             print(
                 "Nodes delete replaced private values. To keep them for an audit, pass --history.");
-        if (!options_.protocol_version)
+        if (!options_.protocol_version && choices_.has_protocol_3)
+            print("A sheet needs a running number, so the register needs protocol version 3. For "
+                  "an older network, pass --protocol-version 2.");
+        else if (!options_.protocol_version)
             print("For running numbers, formulas and times of day, pass --protocol-version 3 if "
                   "the network has this version.");
+        const bool has_lists = print_choices();
         if (options_.yes) return;
-        require_yes("Write " + path + " with these public columns?", "nothing was written");
+        require_yes("Write " + path + " with these public columns" +
+                        (has_lists ? " and lists?" : "?"),
+                    "nothing was written");
     }
 
     /// Has `--map` only if the importer does not find the fields by the names of the columns.
@@ -352,7 +424,10 @@ class ProposalCommand {
 
     void print_next_steps(const std::string& path,
                           const std::vector<design::ProposedContract>& contracts) const {
-        std::vector roles{options_.role};
+        std::vector<std::string> roles;
+        for (const auto index : proposal_.order)
+            if (std::ranges::count(roles, proposal_.sheets[index].role) == 0)
+                roles.push_back(proposal_.sheets[index].role);
         for (const auto index : proposal_.order)
             if (proposal_.sheets[index].has_private_members())
                 roles.push_back("reads_" + proposal_.sheets[index].collection);

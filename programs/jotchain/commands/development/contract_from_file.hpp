@@ -13,6 +13,7 @@ namespace programs {
 struct ProposalOptions {
     std::string file;
     std::string role = "clerk";
+    std::vector<std::string> writers;  // COLLECTION=ROLE
     std::vector<std::string> sheets;
     std::vector<std::string> public_columns;
     std::vector<std::string> private_columns;
@@ -29,6 +30,7 @@ struct ProposalOptions {
     bool keeps_history = false;
     design::AuditChoices audit;  // the two options above and `sign_off` complete it
     design::SignOffChoices sign_off;
+    bool takes_drop_downs = false;
     bool yes = false;
 };
 

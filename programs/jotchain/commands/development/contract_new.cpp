@@ -89,15 +89,21 @@ void add_contract_new(cli::CommandLine& line) {
     command.add_list("--private COLUMN", from.private_columns,
                      "column that must not become a key or a reference");
     command.add_list("--key COLUMN", from.keys, "column that is the key, or a part of it");
-    command.add_list(
-        "--type COLUMN=TYPE", from.types,
-        "string, text, int, decimal, decimal(N), date, time, bool, choice or ref:COLLECTION");
+    command.add_list("--type COLUMN=TYPE", from.types,
+                     "string, text, int, decimal, decimal(N), date, time, bool, choice, table, "
+                     "computed or ref:COLLECTION");
+    command.add_flag("--drop-downs", from.takes_drop_downs,
+                     "give private columns their choices, whose lists are public (default: only if "
+                     "it asks at a terminal)");
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
     command.add_number("--protocol-version NUMBER", from.protocol_version, {2, 3},
-                       "of the network; 3 adds running numbers, formulas and times (default: 2)");
+                       "of the network; 3 adds running numbers, formulas and times "
+                       "(default: 2, or 3 if a sheet has no key)");
     command.add_list("--number COLLECTION", from.numbered,
                      "collection whose key is a running number, although a column could be one");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
+    command.add_list("--writer COLLECTION=ROLE", from.writers,
+                     "role that may write this collection instead");
     command.add_flag("--history", from.keeps_history,
                      "keep earlier private values until they are erased");
     command.add_number("--history-years NUMBER", from.history_years, {1, lang::kHistoryYearsMax},

@@ -36,6 +36,7 @@ struct TableExportOptions {
     std::string columns;
     std::string sort;
     std::string group;
+    std::string time_zone;
     std::string totals;
     std::string out;
     char separator = ',';
@@ -128,6 +129,7 @@ tables::ReportLayout choose_layout(const TableExportOptions& options, ExportForm
     if (totals.group) {
         const auto zone = options.at.zone.parse();
         totals.zone = zone ? *zone : tables::request_utc_offset(node, records.collection);
+        totals.time_zone = options.time_zone;
     }
     if (format != ExportFormat::xlsx) return layout;
     if (totals.group && totals.of.empty())
@@ -218,6 +220,7 @@ void add_export(cli::CommandLine& line) {
     command.add_text("--search WORDS", options.records.search,
                      "only records with words that begin like these");
     options.at.add_to(command);
+    add_zone_of_groups(command, options.time_zone);
     command.add_text("--columns NAME,…", options.columns,
                      "columns to write (default: all). A workbook with labels, groups or totals "
                      "also gets the key and the revision, so that it can be imported again.");

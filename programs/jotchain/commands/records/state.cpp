@@ -23,7 +23,7 @@ struct StateOptions {
     cli::CommonOptions common;
     std::string collection;
     std::string key;
-    RecordSelection selection;
+    RecordSelection selection{.with_derived = true};
     std::vector<std::string> where;
     AsOfOptions at;
     bool digests = false;  // show records as they are in the ledger
@@ -50,6 +50,18 @@ Json mark_erased_members(const Node& node, const std::string& collection, Json r
     }
 }
 
+/// Returns the record as it is if the node has no read model.
+Json add_derived_columns(const Node& node, const ledger::RecordKey& key, Json record) {
+    try {
+        RecordReader{node, request_collection(node, key.collection)}.read(
+            {.keys = {key.key}, .with_derived = true},
+            [&record](const ListedRecord& listed) { record = listed.join_derived(); });
+    } catch (const RefusedError& why) {
+        print_error(std::string{"note: The derived columns are left out. "} + why.what());
+    }
+    return record;
+}
+
 /// Works without the read model.
 void show_one_record(const Node& node, const StateOptions& options) {
     const auto& collection = options.collection;
@@ -57,16 +69,16 @@ void show_one_record(const Node& node, const StateOptions& options) {
     const auto stored =
         node.get("/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     if (options.digests || contract::is_protocol_collection(collection)) return print_json(stored);
-    const auto record =
-        registers::CollectionDescription::parse(request_collection_entry(node, collection))
-            .current_form(stored);
+    const auto entry = request_collection_entry(node, collection);
+    const auto record = registers::CollectionDescription::parse(entry).current_form(stored);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
         if (has_digests(record))
             values = PrivateValues::request(options.common.node(), collection, key);
     });
     if (values.has_undelivered()) note = kUndeliveredValuesNote;
-    print_json(values.reveal(mark_erased_members(node, collection, record)));
+    const auto shown = values.reveal(mark_erased_members(node, collection, record));
+    print_json(entry.find("derived") ? add_derived_columns(node, {collection, key}, shown) : shown);
     if (!note.empty()) print_error("note: " + note);
 }
 
@@ -79,7 +91,7 @@ void show_record_list(const Node& node, const StateOptions& options, RecordSelec
     reader.read(selection, [&](const ListedRecord& record) {
         print(line.empty() ? "{" : line + ',');
         line = "  " + base::quote_json(record.key) + ':' +
-               base::write_json(options.digests ? record.stored : record.value);
+               base::write_json(options.digests ? record.stored : record.join_derived());
     });
     if (!line.empty()) print(line);
     print(line.empty() ? "{}" : "}");
@@ -103,7 +115,7 @@ void show_earlier_state(const Node& node, const StateOptions& options) {
     if (options.digests) reader.skip_private_values();
     std::optional<Json> found;
     reader.read(selection, [&](const ListedRecord& record) {
-        found = options.digests ? record.stored : record.value;
+        found = options.digests ? record.stored : record.join_derived();
     });
     if (!found)
         throw RefusedError{"There was no record " + options.collection + '/' + options.key +

@@ -13,6 +13,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
 #include "read_model/tally.hpp"
+#include "registers/derived/listed_columns.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace programs {
@@ -30,6 +31,7 @@ struct TotalsOptions {
     std::string group;
     std::string of;
     ZoneOption zone;
+    std::string time_zone;
 };
 
 using TotalsRows = std::vector<std::vector<std::string>>;
@@ -96,6 +98,7 @@ void print_totals(const Json& answer, const std::string& group,
 void show_totals(const TotalsOptions& options) {
     const auto& node = options.common.node();
     auto selection = options.selection;
+    selection.with_derived = true;
     selection.conditions = parse_where_options(options.where);
     RecordReader reader{options.common.node(), request_collection(node, options.collection)};
     const auto view = selection.view.empty()
@@ -104,8 +107,9 @@ void show_totals(const TotalsOptions& options) {
     const auto group = options.group.empty() ? view.group : options.group;
     auto members = cli::split_list(options.of);
     if (members.empty()) {
-        members = read_model::list_amounts(registers::CollectionDescription::parse(
-            request_collection_entry(node, options.collection)));
+        members = read_model::list_amounts(
+            registers::ListedColumns::parse(request_collection_entry(node, options.collection))
+                .description);
         std::erase_if(members, [&](const std::string& name) {
             return !view.columns.empty() && std::ranges::count(view.columns, name) == 0;
         });
@@ -114,6 +118,8 @@ void show_totals(const TotalsOptions& options) {
                                   base::percent_encode(fmt::format("{}", fmt::join(members, ","))));
     if (const auto zone = options.zone.parse())
         parameters += fmt::format("&utc_offset={}", zone->minutes);
+    if (!options.time_zone.empty())
+        parameters += "&time_zone=" + base::percent_encode(options.time_zone);
     const auto answer = reader.read_totals(selection, parameters);
     if (options.common.json)
         print_json(answer);
@@ -149,6 +155,7 @@ void add_totals(cli::CommandLine& line) {
     command.add_text("--view NAME", options.selection.view,
                      "only the records of this view of the contract, with its groups and columns");
     options.zone.add_to(command);
+    add_zone_of_groups(command, options.time_zone);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { show_totals(options); });
 }

@@ -42,7 +42,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
                    services_ ? services_->files() : nullptr,
                    services_ ? services_->mail() : nullptr,
                    services_ && options_.sign_on != nullptr ? &options_ : nullptr,
-                   options_.is_behind_proxy},
+                   options_.is_behind_proxy, options_.read_log_days},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (options_.sign_on != nullptr) publish(api::NodeInfo{*info_.get()});
@@ -82,6 +82,7 @@ void ApiServer::close() {
 }
 
 void ApiServer::publish(std::shared_ptr<const engine::View> view) {
+    view = add_acceptances(*view, acceptances_);
     if (services_) services_->follow(view);
     if (is_open()) metrics_.record_tip(*view_.get()->tip, *view->tip);
     const bool may_end_waits = is_open() && api::may_end_waits(*view_.get(), *view);

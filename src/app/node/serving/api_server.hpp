@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "node/peers/invite_links.hpp"
+#include "node/serving/acceptance_file.hpp"
 #include "node/serving/api_certificate.hpp"
 #include "node/serving/http_api.hpp"
 #include "node/serving/metrics.hpp"
@@ -72,6 +73,8 @@ class ApiServer {
     store::ApiKey key_;
     ApiCertificate certificate_;
     Metrics metrics_;
+    std::shared_ptr<AcceptanceFile> acceptances_ =
+        std::make_shared<AcceptanceFile>(options_.home, log_);
     base::Latest<engine::View> view_;
     base::Latest<api::NodeInfo> info_;
     std::optional<Services> services_;

@@ -38,6 +38,8 @@
 #include "node/serving/table_jobs.hpp"
 #include "node/serving/tracker_service.hpp"
 #include "node/serving/transaction_waits.hpp"
+#include "own_views/view_service.hpp"
+#include "read_log/read_service.hpp"
 
 namespace node {
 
@@ -65,6 +67,8 @@ struct Dispatcher::Impl {
     const bool is_closed = chain::is_closed(*view.get()->genesis);
     Logins logins{options.home, options.api_key, options.rate};
     SharedResponses responses;
+    read_log::ReadService reads{options.home, options.read_log_days,
+                                [this] { return options.clock->now(); }, view, log};
     ApiServices services{options.home, options.rate, options.mail, *options.clock, view, info, log};
     attachments::FileApi files{options.files, is_closed, options.swarm_port};
     TrackerService tracker{files, options.swarm_port};
@@ -75,6 +79,7 @@ struct Dispatcher::Impl {
     OwnOrigins origins{options.address, options.names, options.origins};
     TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
     BackupDownloads backups{options.home, log};
+    own_views::ViewService saved_views{options.home, options.lists, view, log};
     const std::unique_ptr<SignOnEndpoints> sign_on =
         options.sign_on == nullptr
             ? nullptr
@@ -100,12 +105,15 @@ struct Dispatcher::Impl {
         waits->stop();
         tables.stop();
         backups.stop();
+        saved_views.stop();
         if (options.lists != nullptr) options.lists->stop_answering();
+        reads.stop();
     }
 
-    void handle(api::Request request, const http::Respond& respond) {
+    void handle(api::Request request, http::Respond respond) {
         if (auto response = admit(request, request.body.size()))
             return respond(std::move(*response));
+        respond = reads.watch(request, std::move(respond));
         if (auto refusal = open_tickets(request)) return respond(std::move(*refusal));
         const auto wait = api::parse_wait(request);
         if (!wait) return respond(api::bad_request(wait.error()));
@@ -268,7 +276,8 @@ struct Dispatcher::Impl {
     void dispatch_for_job(api::Request request, const http::Respond& respond) {
         if (auto refusal = set_caller(request, *view.get()->tip))
             return respond(std::move(*refusal));
-        dispatch(request, respond);
+        const auto watched = reads.watch(request, respond);
+        dispatch(request, watched);
     }
 
     /// If the request is a command, `on_answer` can take over the answer of the engine.
@@ -298,6 +307,10 @@ struct Dispatcher::Impl {
                     submit_batch(std::move(batch), queue, respond, has_backups());
                 },
                 [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
+                [&](api::OwnViewRequest what) {
+                    ask_read_model(request, saved_views.make_query(what, request), respond);
+                },
+                [&](api::ReadLogRequest) { reads.answer(request, respond); },
                 [&](api::LoginRequest what) { respond(ask_logins(what, request, *now->tip)); },
                 [&](api::SignOnRequest what) { ask_sign_on(what, request, respond); },
                 [&](api::FunctionRequest& what) { respond(services.describe(what)); },
@@ -504,6 +517,7 @@ void Dispatcher::add_join_request(std::string token, const std::string& address)
 }
 
 void Dispatcher::describe(api::NodeInfo& info) const {
+    info.read_log = impl_->reads.info();
     if (impl_->sign_on)
         info.sign_on = std::make_shared<api::SignOnInfo>(impl_->sign_on->service().info());
 }

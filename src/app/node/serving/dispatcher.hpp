@@ -44,6 +44,7 @@ struct ApiOptions {
     mail::MailService* mail = nullptr;                          // null: the node sends no mail
     const Options* sign_on = nullptr;  // those of the node; null: it offers no single sign-on
     bool is_behind_proxy = false;
+    std::int64_t read_log_days = kReadLogDays;
     const client::Clock* clock = &client::machine_clock();  // any thread may read it
 };
 
@@ -70,7 +71,7 @@ class Dispatcher {
     void update_waits();
     /// Keeps a request to join that the peer at HOST:PORT has sent.  Does not block.
     void add_join_request(std::string token, const std::string& address);
-    /// Adds the state of single sign-on.
+    /// Adds the state of single sign-on and of the log of reads.
     void describe(api::NodeInfo& info) const;
 
   private:

@@ -79,7 +79,9 @@ class TableJobs::Job final : public client::Transport {
                 {},
                 has_login(request_.caller)},
           stream_{std::move(respond), jobs.stop_.get_token()},
-          slot_{std::move(slot)} {}
+          slot_{std::move(slot)} {
+        request_.task_way = request_.route.policy().read_way;
+    }
 
     void run() {
         pthread_setname_np(pthread_self(), "table");

@@ -2,6 +2,7 @@
 #include "api/access/backup_access.hpp"
 
 #include "api/access/credentials.hpp"
+#include "api/records/read_notes.hpp"
 
 namespace api {
 
@@ -35,6 +36,7 @@ bool may_download_backup(const ledger::Wallet& person, const std::optional<ledge
 }
 
 Outcome download_backup(const NodeRequest& request) {
+    if (const auto& reads = request.http.caller.reads) reads->add({});
     return check_backup_caller(request, BackupRequest::download);
 }
 

@@ -81,7 +81,7 @@ TEST_F(ContractReviewsTest, each_change_has_its_sentence) {
              {"note?: string(1..9)", "note?: int",
               "The argument item.note of put changes its type"},
              {"note?: string(1..9)", "note?: string(1..8)",
-              "note of items changes its type or its limits"},
+              "note of items takes up to 8 characters instead of 9."},
              {"note?", "note", "The column note of items becomes required."},
              {"note?", "text?", "The column text of items is new, and public."},
              {", shared", "", "The table items is no longer shared."},

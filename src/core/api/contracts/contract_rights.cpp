@@ -5,6 +5,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 #include "api/contracts/contracts.hpp"
 #include "api/records/documents.hpp"
@@ -19,6 +21,7 @@
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/collection_description.hpp"
 #include "registers/lineage.hpp"
+#include "registers/rights.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
 #include "templates/adaptations.hpp"
@@ -33,6 +36,10 @@ namespace {
 
 constexpr std::size_t kNamedHoldersMax = 20;
 constexpr std::size_t kNamedFaultsMax = 10;
+constexpr registers::Wording kAnyOwnerPower{
+    "role.any_owner", "The role {} lets a wallet change the records of all organisations."};
+constexpr registers::Wording kReadingPower{
+    "role.reads", "The role {} lets a wallet read private values, also those that exist already."};
 
 /// A revoked wallet counts too, because it can be reinstated.
 registers::Sentence name_holders(const std::string& role, const ledger::State& state) {
@@ -67,20 +74,23 @@ std::string name_granting_organisations(const std::string& role, const ledger::S
 Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array& actions,
                                  const ledger::State& state) {
     std::set<std::string> guarded;
+    std::set<std::string> readers;
     for (const Json& action : actions) {
         for (auto& role : registers::read_role_guard(action)) guarded.insert(std::move(role));
         if (loose::text_or_empty(action, "action") != "contract.register") continue;
         const auto payload = payload_of(loose::text_or_empty(action, "token")).value_or(Json{});
+        readers.merge(registers::list_reading_roles(payload));
         for (auto& role : loose::list_texts(payload, "powerful_roles"))
             guarded.insert(std::move(role));
     }
-    roles.insert(guarded.begin(), guarded.end());
+    std::ranges::set_difference(guarded, readers, std::inserter(roles, roles.end()));
+    std::vector<std::pair<std::string, registers::Wording>> powers;
+    powers.reserve(roles.size() + readers.size());
+    for (const auto& role : roles) powers.emplace_back(role, kAnyOwnerPower);
+    for (const auto& role : readers) powers.emplace_back(role, kReadingPower);
     Json::Array warnings;
-    for (const auto& role : roles) {
-        auto message =
-            make_sentence({"role.any_owner",
-                           "The role {} lets a wallet change the records of all organisations."},
-                          role);
+    for (const auto& [role, power] : powers) {
+        auto message = make_sentence(power, role);
         append_sentence(message, name_holders(role, state));
         if (const auto ids = name_granting_organisations(role, state); !ids.empty())
             append_sentence(

@@ -87,7 +87,7 @@ class DryRun {
         if (receipt->status == contract::Status::applied) return result;
         result.set("status", "refused");
         result.set("message", failure_message(*receipt));
-        if (const auto refusal = lang::recognise_refusal(failure_message(*receipt))) {
+        if (const auto refusal = lang::recognise_refusal(receipt->message)) {
             result.set("code", std::string{refusal->code});
             result.set("values", refusal->values);
         }

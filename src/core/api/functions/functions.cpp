@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "api/access/role_advice.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
 #include "base/loose_json.hpp"
@@ -93,7 +94,12 @@ Json::Array list_contract_notices(const ledger::State& state) {
 std::string failure_message(const ledger::Receipt& receipt) {
     switch (receipt.status) {
         case contract::Status::applied: break;
-        case contract::Status::refused: return receipt.message;
+        case contract::Status::refused: {
+            const auto refusal = lang::recognise_refusal(receipt.message);
+            return refusal && refusal->values.find("roles")
+                       ? receipt.message + ". " + kWhoGivesRoles
+                       : receipt.message;
+        }
         case contract::Status::out_of_gas: return "out of gas";
         case contract::Status::trapped: return "the program trapped: " + receipt.trap;
     }
@@ -102,7 +108,8 @@ std::string failure_message(const ledger::Receipt& receipt) {
 
 std::string failure_reason(const ledger::Receipt& receipt) {
     if (receipt.status != contract::Status::refused) return failure_message(receipt);
-    return "refused by the contract" + (receipt.message.empty() ? "" : ": " + receipt.message);
+    return "refused by the contract" +
+           (receipt.message.empty() ? "" : ": " + failure_message(receipt));
 }
 
 std::int64_t find_current_version(const ledger::State& state, std::string_view name) {
@@ -149,7 +156,7 @@ Json describe_failed_call(const chain::ValidBlock& tip, const std::string& name,
                           const ledger::Receipt& receipt, std::optional<base::Height> height) {
     auto failure = Json::object(
         {{"action", receipt.action}, {"function", name}, {"message", failure_message(receipt)}});
-    if (const auto refusal = lang::recognise_refusal(failure_message(receipt))) {
+    if (const auto refusal = lang::recognise_refusal(receipt.message)) {
         failure.set("code", std::string{refusal->code});
         failure.set("values", refusal->values);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/records/attached_files.hpp"
 
+#include "api/records/read_notes.hpp"
 #include "api/respond.hpp"
 
 namespace api {
@@ -21,6 +22,8 @@ std::optional<Outcome> get_attached_file(const NodeRequest& request) {
     if (!root) return std::nullopt;
     // The endpoint is open to outsiders, because it also serves the encrypted files of blocks.
     if (is_outsider(request.http, request.view)) return members_only();
+    if (const auto& reads = request.http.caller.reads; reads && !request.http.file_key.empty())
+        reads->set_download(base::hex(*root));
     return AttachmentRequest{AttachmentRequest::Kind::content, *root};
 }
 

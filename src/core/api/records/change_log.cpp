@@ -102,8 +102,8 @@ std::optional<std::set<std::string>> list_authors(const ChangeLogRequest& reques
 /// The private values of one page, which can have several collections.
 class LogReaders {
   public:
-    LogReaders(const engine::View& view, const std::optional<Caller>& caller)
-        : view_{view}, caller_{caller} {}
+    LogReaders(const engine::View& view, Queries& queries, const std::optional<Caller>& caller)
+        : view_{view}, queries_{queries}, caller_{caller} {}
 
     /// Returns null if the change has no private values that the caller may read.
     const PrivateReader* add(const LoggedChange& change, const chain::ValidBlock& tip) {
@@ -113,7 +113,7 @@ class LogReaders {
         if (!caller_ || contract::is_protocol_collection(name) || refusals_.contains(name) ||
             contract::find_digests(version.text.value_or("") + version.actions + old_text).empty())
             return nullptr;
-        const auto [reader, is_new] = readers_.try_emplace(name, view_, *caller_, name);
+        const auto [reader, is_new] = readers_.try_emplace(name, view_, *caller_, name, &queries_);
         if (auto refusal = is_new ? reader->second.refuse() : std::nullopt) {
             refusals_.emplace(name, std::move(*refusal));
             return nullptr;
@@ -147,6 +147,7 @@ class LogReaders {
 
   private:
     const engine::View& view_;
+    Queries& queries_;
     const std::optional<Caller>& caller_;
     std::map<std::string, PrivateReader> readers_;  // by collection
     std::map<std::string, Response> refusals_;
@@ -193,7 +194,7 @@ Response answer_change_log(ChangeLogRequest request, Queries& queries, const eng
     query.last = request.until ? queries.find_height(request.until->last(zone)) : queries.height();
     query.authors = list_authors(request, block.state);
     const auto page = queries.list_logged_changes(query);
-    LogReaders readers{view, request.reader};
+    LogReaders readers{view, queries, request.reader};
     Json::Array items;
     for (const auto& change : page.changes)
         items.push_back(logged_change_document(change, block.state, readers.add(change, block)));

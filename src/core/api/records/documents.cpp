@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "api/access/role_advice.hpp"
 #include "api/functions/functions.hpp"
 #include "api/records/lost.hpp"
 #include "api/records/old_blocks.hpp"
@@ -67,7 +68,8 @@ std::string sentence(const base::Refusal& why) {
     if (why.fault == base::Fault::unknown_action) return "Unknown action: " + why.detail;
     if (why.fault == base::Fault::seq_used && !why.detail.empty()) return "replay: " + why.detail;
     std::string text{rule.text};
-    return why.detail.empty() ? text : text + " (" + why.detail + ")";
+    if (!why.detail.empty()) text += " (" + why.detail + ")";
+    return why.fault == base::Fault::missing_role ? text + ". " + kWhoGivesRoles : text;
 }
 
 Json rule_document(const base::Refusal& why) {

@@ -87,9 +87,8 @@ Json describe_authorship(const RecordVersion& version, const ledger::State& stat
 
 void add_private_values(PrivateReader& reader, const ledger::RecordKey& key,
                         const RecordVersion& version, const chain::ValidBlock& tip) {
-    auto with_reasons = version;
-    with_reasons.text = version.text.value_or("") + version.actions;
-    reader.add_version(key, with_reasons, tip);
+    if (version.text) reader.add_version(key, version, tip);
+    reader.add_reasons(key, version, tip);
 }
 
 }  // namespace api

@@ -14,6 +14,8 @@
 #include "api/records/record_request.hpp"
 #include "api/records/time_parameters.hpp"
 #include "base/nearest.hpp"
+#include "contract/formats.hpp"
+#include "registers/derived/listed_columns.hpp"
 
 namespace api {
 
@@ -101,20 +103,22 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         list.set("as_of", std::move(*as_of));
     }
     const auto& query = request.query;
-    const auto description = registers::describe_collection(state, query.collection);
-    if (auto mistake = complete_query(request, description, state, view, reader))
+    const auto [description, derived] = registers::ListedColumns::find(state, query.collection);
+    if (auto mistake = complete_query(request, description, queries, view, reader))
         return bad_request(*mistake);
-    const auto page = queries.list_records(query);
+    auto page = queries.list_records(query);
     if (!page) return problem(400, "Bad Request", page.error());
     const auto at = query.at.value_or(queries.height());
     Json::Array records;
-    for (const auto& [key, text, height] : page->rows) {
+    for (auto& [key, text, height, results] : page->rows) {
         records.push_back(Json::object({{"height", height.value}, {"key", key}}));
         auto value = description.current_form(*base::parse_json(text));
         if (reader)
             reader->add({{query.collection, key}, base::write_json(value)}, queries.block(), at);
         records.back().set("value", std::move(value));
+        if (!results.is_null()) records.back().set("derived", std::move(results));
     }
+    if (!derived.empty()) list.set("today", contract::write_date(query.today.value()).value_or(""));
     if (request.with_sign_offs || request.with_emptied) {
         const RecordFindings findings{queries, query.collection};
         for (Json& row : records) {
@@ -124,7 +128,7 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     }
     if (request.with_earlier) add_earlier_versions(records, query.collection, queries, reader);
     list.set("records", std::move(records));
-    warn_of_unknown_member(list, page->unknown_member);
+    add_cautions(list, page->unknown_member, page->undecided);
     if (page->total) list.set("total", *page->total);
     if (page->outdated) list.set("outdated", *page->outdated);
     if (!page->next.empty()) list.set("next", page->next);
@@ -135,15 +139,16 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
 Outcome query_records(const NodeRequest& request, bool is_private) {
     ListParameters parameters{request.http.query};
     const auto query = parse_record_request(parameters, request);
-    return query_collection(request, parameters, is_private,
-                            std::bind_front(answer_records, query));
+    return query_collection(request, parameters, is_private, std::bind_front(answer_records, query),
+                            query.person);
 }
 
 Response answer_matching_keys(RecordRequest request, Queries& queries, const engine::View& view,
                               PrivateReader* reader) {
     const auto& state = queries.block().state;
-    const auto description = registers::describe_collection(state, request.query.collection);
-    if (auto mistake = complete_query(request, description, state, view, reader))
+    const auto description =
+        registers::ListedColumns::find(state, request.query.collection).description;
+    if (auto mistake = complete_query(request, description, queries, view, reader))
         return bad_request(*mistake);
     auto page = queries.list_keys(request.query);
     if (!page) return bad_request(page.error());
@@ -151,7 +156,7 @@ Response answer_matching_keys(RecordRequest request, Queries& queries, const eng
     for (auto& row : page->rows) keys.emplace_back(std::move(row.key));
     auto list = Json::object({{"total", page->total.value()}});
     list.set("keys", std::move(keys));
-    warn_of_unknown_member(list, page->unknown_member);
+    add_cautions(list, page->unknown_member, page->undecided);
     if (!page->next.empty()) list.set("next", page->next);
     return list_response(std::move(list), queries.height(), view);
 }
@@ -161,7 +166,7 @@ Outcome query_keys(const NodeRequest& request, bool is_private) {
     auto parsed = take_conditions(parameters, request);
     parsed.query.after = parameters.take("after").value_or("");
     return query_collection(request, parameters, is_private,
-                            std::bind_front(answer_matching_keys, parsed));
+                            std::bind_front(answer_matching_keys, parsed), parsed.person);
 }
 
 Json version_document(const RecordVersion& version, const ledger::State& state) {
@@ -251,8 +256,14 @@ Response answer_collections(Queries& queries, const engine::View& view) {
     for (const auto& name : known_collections(queries.block().state)) collections[name] = {name};
     for (const auto& found : queries.list_collections())
         if (found.count > 0 || collections.contains(found.name)) collections[found.name] = found;
-    for (const auto& [name, entry] : registers::list_collection_entries(queries.block().state))
-        if (registers::CollectionDescription::parse(entry).is_hidden) collections.erase(name);
+    std::map<std::string, Json::Array> derived;
+    for (const auto& [name, entry] : registers::list_collection_entries(queries.block().state)) {
+        const auto listed = registers::ListedColumns::parse(entry);
+        if (listed.description.is_hidden) collections.erase(name);
+        for (const auto& column : listed.derived)
+            derived[name].push_back(Json::object(
+                {{"name", column}, {"private", listed.description.type_of(column).is_private}}));
+    }
     Json::Array items;
     for (const auto& [name, collection] : collections) {
         Json::Array members;
@@ -263,6 +274,7 @@ Response answer_collections(Queries& queries, const engine::View& view) {
                                       {"members", members},
                                       {"name", name},
                                       {"protocol", contract::is_protocol_collection(name)}}));
+        if (derived.contains(name)) items.back().set("derived", derived[name]);
     }
     return list_response(Json::object({{"collections", items}}), queries.height(), view);
 }

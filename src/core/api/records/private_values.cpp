@@ -8,11 +8,10 @@
 #include "api/problems.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/old_blocks.hpp"
+#include "api/records/read_notes.hpp"
 #include "api/status/history_status.hpp"
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
-#include "ledger/contracts/ownership.hpp"
-#include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
 
 namespace api {
@@ -89,13 +88,15 @@ Response answer_private_record(PrivateReader& reader, const ledger::Record& reco
         {{"private", reader.take_items()}, {"value", *base::parse_json(record.text)}}));
 }
 
-Response answer_old_private_record(const Caller& caller, const ledger::RecordKey& key,
-                                   base::Height height, Queries& queries,
-                                   const engine::View& view) {
-    PrivateReader reader{view, caller, key.collection};
+Response query_private_record(const Caller& caller, const ledger::RecordKey& key,
+                              base::Height height, Queries& queries, const engine::View& view) {
+    PrivateReader reader{view, caller, key.collection, &queries};
     if (auto refusal = reader.refuse()) return std::move(*refusal);
     ledger::Record record{key, {}};
-    if (base::is_utf8(key.key) && !key.key.contains('\0')) {
+    if (const auto state =
+            height <= queries.height() ? queries.block().state_at(height) : std::nullopt) {
+        record.text = state->get(key).value_or("");
+    } else if (base::is_utf8(key.key) && !key.key.contains('\0')) {
         const auto page =
             queries.list_records({.collection = key.collection, .keys = {key.key}, .at = height});
         if (!page) return bad_request(page.error());
@@ -104,77 +105,77 @@ Response answer_old_private_record(const Caller& caller, const ledger::RecordKey
     return answer_private_record(reader, record, queries.block(), height);
 }
 
+Response answer_disclosures(const PrivateReader& reader, const std::string& collection,
+                            const Json::Array& values) {
+    constexpr std::size_t kAnswerBytes = 4 << 20;
+    if (auto refusal = reader.refuse()) return std::move(*refusal);
+    Json::Array items;
+    for (std::size_t bytes = 0; items.size() < values.size() && bytes < kAnswerBytes;) {
+        const Json& value = values[items.size()];
+        const bool is_object =
+            base::has_members(value, {"digest", "height", "key"}, {"transaction"});
+        const auto* digest = is_object ? value.find("digest")->string() : nullptr;
+        const auto* height = is_object ? value.find("height")->integer() : nullptr;
+        const auto* key = is_object ? value.find("key")->string() : nullptr;
+        const auto transaction =
+            base::id_from_hex<base::EntryId>(base::loose::text_or_empty(value, "transaction"));
+        if (!digest || !height || !key || (value.find("transaction") && !transaction))
+            return bad_request(
+                "Each of `values` must have `digest`, `height` and `key`, and may have the id of a "
+                "`transaction`.");
+        items.push_back(reader.disclose({collection, *key}, *digest, {*height},
+                                        transaction ? std::optional{*transaction} : std::nullopt));
+        bytes += 2 * base::loose::text_or_empty(items.back(), "disclosure").size();
+    }
+    return private_response(Json::object({{"items", std::move(items)}}));
+}
+
+/// A `read` right depends on the history of a record, which only the read model has.
+bool needs_read_rights(const PrivateReader& reader, const std::string& collection,
+                       const NodeRequest& request) {
+    const auto& view = request.view;
+    return reader.refuse() &&
+           list_partly_readable(view.tip->state, find_caller_wallet(view, request.http.caller))
+               .contains(collection);
+}
+
 }  // namespace
 
-PrivateReader::PrivateReader(const engine::View& view, const Caller& caller, std::string collection)
-    : view_{view}, collection_{std::move(collection)} {
-    const auto& state = view_.tip->state;
-    if (view_.private_values) node_ = ledger::find_wallet_by_key(state, view_.private_values->key);
-    if (caller.has_api_key) caller_ = node_;
-    if (caller.wallet) caller_ = ledger::find_wallet(state, *caller.wallet);
+std::optional<Response> refuse_without_private_values(const engine::View& view) {
+    // The node cannot tell which values belong to records from before its snapshot.
+    if (view.tip->first_height().value > 0) return problem(403, "Forbidden", kNoPrivateValuesYet);
+    return refuse_unready(view);
+}
+
+PrivateReader::PrivateReader(const engine::View& view, const Caller& caller, std::string collection,
+                             Queries* queries, const std::optional<base::WalletId>& person)
+    : view_{view},
+      reads_{caller.reads},
+      collection_{std::move(collection)},
+      rights_{view, caller, collection_, queries, person} {
+    if (queries != nullptr && rights_.is_partial())
+        partial_.emplace(rights_, collection_, *queries, view);
 }
 
 std::optional<Response> PrivateReader::refuse() const {
     if (!contract::is_name(collection_))
         return problem(404, "Not Found", "There is no such collection.");
-    // The node cannot tell which values belong to records from before its snapshot.
-    if (view_.tip->first_height().value > 0) return problem(403, "Forbidden", kNoPrivateValuesYet);
-    if (auto refusal = refuse_unready(view_)) return refusal;
-    if (reads_common() || reads_own()) return std::nullopt;
-    const auto forbid = [&](const std::string& who, const std::optional<ledger::Wallet>& wallet) {
-        return problem(
-            403, "Forbidden",
-            who + " may not read the private values of " + collection_ +
-                (wallet && wallet->staff ? ". A manager of its organisation" : ". The admins") +
-                " can give it the role reads_" + collection_ + " with `jotchain roles`.");
-    };
-    const auto has_role = [&](const std::optional<ledger::Wallet>& wallet) {
-        return wallet && (may_read(*wallet, collection_) || may_read_own(*wallet, collection_));
-    };
-    if (const auto owner = ledger::find_collection_owner(view_.tip->state, collection_);
-        owner && owner->has_owned_records && node_ && !node_->staff && !has_role(node_))
-        return problem(403, "Forbidden",
-                       "The records of " + collection_ +
-                           " belong to organisations, and this node belongs to none. Use a node of "
-                           "the organisation whose private values you want to read.");
-    if (!has_role(node_)) return forbid("The wallet of this node", node_);
-    if (!has_role(caller_)) return forbid("Your wallet", caller_);
-    if (caller_->organisation() != node_->organisation())
-        return problem(403, "Forbidden",
-                       "This node shows the private values of " + collection_ +
-                           " only to its own organisation. Sign in on a node of yours.");
-    return problem(
-        403, "Forbidden",
-        "Your rights come from a manager whom the admins have appointed. Another manager "
-        "or the operator of this node must confirm that with `jotchain organisation "
-        "confirm`.");
-}
-
-bool PrivateReader::reads_common() const {
-    return node_ && caller_ && may_read(*node_, collection_) && may_read(*caller_, collection_);
-}
-
-bool PrivateReader::reads_own() const {
-    return node_ && caller_ && may_read_own(*node_, collection_) &&
-           may_read_own(*caller_, collection_) &&
-           caller_->organisation() == node_->organisation() &&
-           ledger::is_confirmed_for(node_->id, *caller_);
+    if (auto refusal = refuse_without_private_values(view_)) return refusal;
+    if (const auto obstacle = rights_.find_obstacle())
+        return problem(403, "Forbidden", obstacle->detail);
+    return std::nullopt;
 }
 
 bool PrivateReader::may_show(const ledger::ValueId& id) const {
     const auto value = view_.tip->digests.find(id);
-    return value && may_show_value(*value);
-}
-
-bool PrivateReader::may_show_value(const ledger::PrivateValue& value) const {
-    return may_read(*node_, value) && may_give(node_->id, *caller_, value) &&
-           (value.organisations.empty() || reads_own());
+    return value && rights_.role_opens(*value);
 }
 
 void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& tip,
                         base::Height height) {
     for (const auto digest : contract::find_digests(record.text))
-        add_item(digest, tip.digests.find_id(record.key, digest, height));
+        add_item(record.key, digest, tip.digests.find_id(record.key, digest, height));
+    note_added(record.key, record.text);
 }
 
 void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersion& version,
@@ -183,18 +184,54 @@ void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersio
     if (!transaction) return;
     for (const auto digest : contract::find_digests(*version.text))
         if (find_added(digest) == nullptr)  // versions share most of their values
-            add_item(digest, find_value_id(tip, key, digest, version.height, *transaction));
+            add_item(key, digest, find_value_id(tip, key, digest, version.height, *transaction));
+    note_added(key, *version.text);
+}
+
+void PrivateReader::add_reasons(const ledger::RecordKey& key, const RecordVersion& version,
+                                const chain::ValidBlock& tip) {
+    auto reasons = version;
+    reasons.text = '{' + base::quote_json(kReasonColumn) + ':' + version.actions + '}';
+    add_version(key, reasons, tip);
+}
+
+void PrivateReader::note_added(const ledger::RecordKey& key, std::string_view text) const {
+    if (reads_)
+        reads_->add_record(
+            key, text, [this](std::string_view digest) { return find_added(digest) != nullptr; });
+}
+
+Json PrivateReader::disclose(const ledger::RecordKey& key, const std::string& digest,
+                             base::Height height,
+                             const std::optional<base::EntryId>& transaction) const {
+    auto item = describe_value(key, digest, height, transaction);
+    if (!reads_ || item.find("value") == nullptr) return item;
+    const auto& tip = *view_.tip;
+    const auto id = find_value_id(tip, key, digest, height, transaction).value();
+    if (tip.digests.find_id(key, digest) == id) {
+        reads_->add_record(key, tip.state.get(key).value_or(""),
+                           [&](std::string_view one) { return one == digest; });
+    } else if (tip.digests.find_id(key, digest, height)) {
+        reads_->add({key.collection, {kEarlierColumn}}, key.key);
+    } else {
+        // The transaction has led to the value, so the caller can have named any record.
+        const auto value = tip.digests.find(id).value();
+        for (const auto& [collection, count] : value.collections)
+            reads_->add({collection, {kEarlierColumn}});
+    }
+    return item;
 }
 
 Json PrivateReader::describe_value(const ledger::RecordKey& key, const std::string& digest,
                                    base::Height height,
                                    const std::optional<base::EntryId>& transaction) const {
-    return describe(find_value_id(*view_.tip, key, digest, height, transaction));
+    return describe(key, find_value_id(*view_.tip, key, digest, height, transaction));
 }
 
-void PrivateReader::add_item(std::string_view digest, const std::optional<ledger::ValueId>& id) {
+void PrivateReader::add_item(const ledger::RecordKey& key, std::string_view digest,
+                             const std::optional<ledger::ValueId>& id) {
     if (!base::base64url_decode(digest)) return;
-    auto item = describe(id);
+    auto item = describe(key, id);
     // Another record of the collection may have a copy of the digest.
     const auto [known, is_new] = items_.try_emplace(std::string{digest});
     if (is_new || item.find("value")) known->second = std::move(item);
@@ -219,10 +256,11 @@ Json PrivateReader::reveal(const Json& record) const {
     });
 }
 
-Json PrivateReader::describe(const std::optional<ledger::ValueId>& id) const {
+Json PrivateReader::describe(const ledger::RecordKey& key,
+                             const std::optional<ledger::ValueId>& id) const {
     const auto value = id ? view_.tip->digests.find(*id) : std::nullopt;
     if (!value) return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
-    const bool is_allowed = may_show_value(*value);
+    const bool is_allowed = partial_ ? partial_->may_show(key, *value) : rights_.role_opens(*value);
     auto item = Json::object({{"missing", "deleted"}});
     const bool is_removed = value->is_removed_at(view_.tip->header().iat);
     std::optional<private_data::Item> stored;
@@ -235,7 +273,7 @@ Json PrivateReader::describe(const std::optional<ledger::ValueId>& id) const {
     else if (!is_removed && is_allowed)
         item = Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
                              {"missing", "not_delivered"}});
-    else if (!is_allowed && (!value->organisations.empty() || !reads_common()))
+    else if (!is_allowed && (!value->organisations.empty() || !rights_.reads_common()))
         item.set("missing", "not_for_you");
     if (const auto& readers = value->organisations; !readers.empty())
         item.set("organisations", Json::Array(readers.begin(), readers.end()));
@@ -244,24 +282,25 @@ Json PrivateReader::describe(const std::optional<ledger::ValueId>& id) const {
 
 Outcome get_private_record(const NodeRequest& request) {
     PrivateReader reader{request.view, request.http.caller, request.path.at("collection")};
-    if (auto refusal = reader.refuse()) return std::move(*refusal);
+    const bool is_partial = needs_read_rights(reader, request.path.at("collection"), request);
+    if (auto refusal = reader.refuse(); refusal && !is_partial) return std::move(*refusal);
     const auto& tip = *request.view.tip;
     const auto at = query_value(request.http.query, "at");
     const base::Height height{at ? parse_number(*at).value_or(-1) : tip.height().value};
     if (height.value < 0 || height > tip.height())
         return bad_request("`at` must be the height of a block.");
     const ledger::RecordKey key{request.path.at("collection"), request.path.at("key")};
+    const auto answer = std::bind_front(query_private_record, request.http.caller, key, height);
+    if (is_partial) return Query{answer};
     if (const auto state = tip.state_at(height))
         return answer_private_record(reader, {key, std::string{state->get(key).value_or("")}}, tip,
                                      height);
-    return Query{.answer =
-                     std::bind_front(answer_old_private_record, request.http.caller, key, height),
+    return Query{.answer = answer,
                  .without_read_model = refuse_old_state(height, "Ask a node with a read model.")};
 }
 
 Outcome find_disclosures(const NodeRequest& request) {
     constexpr std::size_t kValuesMax = 1'000;
-    constexpr std::size_t kAnswerBytes = 4 << 20;
     const auto body = base::parse_json(request.http.body).value_or(Json{});
     const bool has_form = base::has_members(body, {"collection", "values"});
     const auto* collection = has_form ? body.find("collection")->string() : nullptr;
@@ -270,27 +309,12 @@ Outcome find_disclosures(const NodeRequest& request) {
         return bad_request(
             "The body must have `collection`, and a list of at most 1,000 `values`.");
     const PrivateReader reader{request.view, request.http.caller, *collection};
-    if (auto refusal = reader.refuse()) return std::move(*refusal);
-    Json::Array items;
-    for (std::size_t bytes = 0; items.size() < values->size() && bytes < kAnswerBytes;) {
-        const Json& value = (*values)[items.size()];
-        const bool is_object =
-            base::has_members(value, {"digest", "height", "key"}, {"transaction"});
-        const auto* digest = is_object ? value.find("digest")->string() : nullptr;
-        const auto* height = is_object ? value.find("height")->integer() : nullptr;
-        const auto* key = is_object ? value.find("key")->string() : nullptr;
-        const auto transaction =
-            base::id_from_hex<base::EntryId>(base::loose::text_or_empty(value, "transaction"));
-        if (!digest || !height || !key || (value.find("transaction") && !transaction))
-            return bad_request(
-                "Each of `values` must have `digest`, `height` and `key`, and may have the id of a "
-                "`transaction`.");
-        items.push_back(
-            reader.describe_value({*collection, *key}, *digest, {*height},
-                                  transaction ? std::optional{*transaction} : std::nullopt));
-        bytes += 2 * base::loose::text_or_empty(items.back(), "disclosure").size();
-    }
-    return private_response(Json::object({{"items", std::move(items)}}));
+    if (!needs_read_rights(reader, *collection, request))
+        return answer_disclosures(reader, *collection, *values);
+    return Query{[caller = request.http.caller, name = *collection,
+                  wanted = *values](Queries& queries, const engine::View& view) {
+        return answer_disclosures({view, caller, name, &queries}, name, wanted);
+    }};
 }
 
 Outcome get_disclosures(const NodeRequest& request) {
@@ -307,6 +331,8 @@ Outcome get_disclosures(const NodeRequest& request) {
     for (const auto& value : values_of_token(view, (*lost)->token))
         if (auto text = view.private_values->values.read(value))
             disclosures.emplace_back(std::move(*text));
+    if (const auto& reads = request.http.caller.reads; reads && !disclosures.empty())
+        reads->add({});
     return private_response(Json::object({{"disclosures", std::move(disclosures)}}));
 }
 

@@ -3,27 +3,33 @@
 #pragma once
 #include <functional>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 
 #include "api/endpoints.hpp"
+#include "api/rights/partial_reader.hpp"
+#include "api/rights/read_rights.hpp"
 
 namespace api {
 
-/// Collects the private values of records of one collection, for one caller.
+/// Returns an error if the node shows private values to nobody at present.
+std::optional<Response> refuse_without_private_values(const engine::View& view);
+
+/// Collects the private values of records of one collection, for one caller.  What it adds or
+/// discloses goes into the log of reads.
 class PrivateReader {
   public:
-    PrivateReader(const engine::View& view, const Caller& caller, std::string collection);
+    /// See ReadRights for `queries` and `person`.
+    PrivateReader(const engine::View& view, const Caller& caller, std::string collection,
+                  Queries* queries = nullptr, const std::optional<base::WalletId>& person = {});
+    PrivateReader(PrivateReader&&) = delete;
 
-    /// Returns an error unless both the node and the caller may read the values.  Only then may the
+    /// Returns an error unless both the node and the caller may read values.  Only then may the
     /// other functions be used.
     [[nodiscard]] std::optional<Response> refuse() const;
-    /// Whether both may read the values that are not restricted to organisations.
-    [[nodiscard]] bool reads_common() const;
-    /// Whether both may read the values of the node's organisation.  Staff of other organisations
-    /// get no restricted values here, even those that they may read on their own nodes.
-    [[nodiscard]] bool reads_own() const;
-    /// Whether both may read this value.  It may have moved here from another collection.
+    [[nodiscard]] const ReadRights& rights() const { return rights_; }
+    /// Whether the roles of both open this value.  It may have moved here from another collection.
     [[nodiscard]] bool may_show(const ledger::ValueId& id) const;
 
     /// Adds the values of a record as it is after the block at this height of the chain of `tip`.
@@ -31,26 +37,38 @@ class PrivateReader {
     /// Adds the values of a version in the chain of `tip`.  Requires: it is not a deletion.
     void add_version(const ledger::RecordKey& key, const RecordVersion& version,
                      const chain::ValidBlock& tip);
+    /// Adds the reasons that were given for a version.
+    void add_reasons(const ledger::RecordKey& key, const RecordVersion& version,
+                     const chain::ValidBlock& tip);
     /// Returns the item for a digest that the record had after this block, or that this transaction
-    /// of the block has brought.
+    /// of the block has brought.  The caller must note in `reads` what it shows of the value.
     [[nodiscard]] base::Json describe_value(const ledger::RecordKey& key, const std::string& digest,
                                             base::Height height,
                                             const std::optional<base::EntryId>& transaction) const;
+    /// The same for an item that the answer has.
+    [[nodiscard]] base::Json disclose(const ledger::RecordKey& key, const std::string& digest,
+                                      base::Height height,
+                                      const std::optional<base::EntryId>& transaction) const;
+    /// Null if the node reads for itself.
+    [[nodiscard]] ReadNotes* reads() const { return reads_.get(); }
     /// The member `private` of a response.  The reader then has no values.
     [[nodiscard]] base::Json take_items();
     /// Replaces the digests of a record by the values that were added.
     [[nodiscard]] base::Json reveal(const base::Json& record) const;
 
   private:
-    [[nodiscard]] bool may_show_value(const ledger::PrivateValue& value) const;
     [[nodiscard]] const base::Json* find_added(std::string_view digest) const;
-    void add_item(std::string_view digest, const std::optional<ledger::ValueId>& id);
-    [[nodiscard]] base::Json describe(const std::optional<ledger::ValueId>& id) const;
+    void note_added(const ledger::RecordKey& key, std::string_view text) const;
+    void add_item(const ledger::RecordKey& key, std::string_view digest,
+                  const std::optional<ledger::ValueId>& id);
+    [[nodiscard]] base::Json describe(const ledger::RecordKey& key,
+                                      const std::optional<ledger::ValueId>& id) const;
 
     const engine::View& view_;
+    std::shared_ptr<ReadNotes> reads_;
     std::string collection_;
-    std::optional<ledger::Wallet> node_;
-    std::optional<ledger::Wallet> caller_;
+    ReadRights rights_;
+    mutable std::optional<PartialReader> partial_;          // it remembers the last records
     std::map<std::string, base::Json, std::less<>> items_;  // by digest
 };
 

@@ -28,12 +28,16 @@ struct CollectionInfo {
 /// SPEC 11, Lists, defines them.
 enum class FilterOperator : std::uint8_t { eq, ne, lt, le, gt, ge, in, empty, refers };
 
+class PrivateReader;
+class ReadRights;
+
 /// Selects records of one collection.  A record must meet all conditions.
 struct RecordQuery {
     struct Filter {
         std::string member;
         std::string value;  // a text, or a number, Boolean or list as JSON writes it
         FilterOperator op = FilterOperator::eq;
+        bool needs_value = false;  // a value that the caller lacks does not count as absent
     };
     std::string collection;
     std::vector<std::string> keys = {};  // empty: any key
@@ -49,14 +53,23 @@ struct RecordQuery {
     bool reads_own = false;      // the caller may read those of the node's organisation
     /// Decides about the values for which the roles of this collection do not count.
     std::function<bool(const ledger::ValueId&)> may_read = {};
-    bool only_outdated = false;  // those whose last write is older than a formula; not with `at`
+    bool only_outdated = false;    // those whose last write is older than a formula; not with `at`
+    bool searches_titles = false;  // `search` also finds the titles that references show
+    std::optional<std::int64_t> today = {};  // without it, the query has no derived columns
+    /// Gives the rights for the inputs of derived columns and for titles.  It returns null for a
+    /// collection whose private values the request may not use.
+    std::function<const PrivateReader*(const std::string& collection)> find_reader = {};
+    /// It is set for a caller who reads by `read` rights.  Unless the query has `keys`, it leaves
+    /// out the records that none of them matches.
+    const ReadRights* partial_rights = nullptr;
 };
 
 struct RecordPage {
     struct Row {
         std::string key;
-        std::string text;     // as it is stored
-        base::Height height;  // of its last change
+        std::string text;         // as it is stored
+        base::Height height;      // of its last change
+        base::Json derived = {};  // as in the API; null without derived columns
     };
     std::vector<Row> rows = {};
     std::optional<std::int64_t> total = {};  // of all pages; not known for an earlier height
@@ -64,6 +77,7 @@ struct RecordPage {
     std::string unknown_member = {};         // one that the query names, but no record has
     /// Of the whole collection, if it has formulas.  It is not known for an earlier height.
     std::optional<std::int64_t> outdated = {};
+    std::int64_t undecided = 0;  // records that a filter has left out because of a mark
 };
 
 // totals_query.hpp defines these.
@@ -188,6 +202,8 @@ class Queries {
     /// The rows have only keys, in the order of their bytes.  Of the members that choose a page,
     /// only `after` counts.
     virtual std::expected<RecordPage, std::string> list_keys(const RecordQuery& query) = 0;
+    /// Returns a function that applies the filters to one record in its current form.
+    virtual std::function<bool(const base::Json&)> make_record_test(const RecordQuery& query) = 0;
     /// Afterwards, no function of this snapshot can use private values.
     virtual std::expected<Totals, TotalsRefusal> compute_totals(const TotalsQuery& query) = 0;
     /// Returns keys of all collections that look like the text, or are the text.

@@ -84,7 +84,7 @@ std::optional<std::string> find_filter_mistake(
     const std::string& collection, const QueryFilter& filter,
     const registers::CollectionDescription& description) {
     using enum FilterOperator;
-    const auto& [member, text, op] = filter;
+    const auto& [member, text, op, needs_value] = filter;
     const auto& type = description.type_of(member);
     if (op == refers && description.types.contains(member) && !type.is_private) return std::nullopt;
     if (std::ranges::count(description.members, member) == 0)
@@ -159,6 +159,22 @@ std::optional<std::string> find_member_mistake(
     return describe_unknown_member(collection, member, description);
 }
 
+std::optional<std::vector<QueryFilter>> read_conditions(
+    const Json::Array& conditions, std::int64_t today,
+    const std::optional<ledger::Wallet>& caller) {
+    if (conditions.size() > kViewConditionsMax) return std::nullopt;
+    std::vector<QueryFilter> filters;
+    for (const Json& condition : conditions) {
+        const auto* name = std::ranges::find(kOperatorNames, loose::text_or_empty(condition, "op"),
+                                             &OperatorName::in_view);
+        const auto value = find_condition_value(condition, today, caller);
+        if (name == kOperatorNames.end() || !value) return std::nullopt;
+        filters.push_back({loose::text_or_empty(condition, "member"), *value, name->op, true});
+        if (find_form_mistake(filters.back())) return std::nullopt;
+    }
+    return filters;
+}
+
 std::expected<ContractView, std::string> ContractView::find(const Json::Array& contracts,
                                                             const std::string& collection,
                                                             const std::string& name) {
@@ -196,20 +212,10 @@ std::expected<std::vector<QueryFilter>, std::string> ContractView::filters(
     const auto start = "The view `" + loose::text_or_empty(view_, "name");
     if (needs_caller() && !caller)
         return std::unexpected{start + "` depends on who asks. Sign in with a wallet."};
-    std::vector<QueryFilter> filters;
-    for (const Json& condition : loose::items_or_none(loose::member_or_null(view_, "where"))) {
-        const auto* name = std::ranges::find(kOperatorNames, loose::text_or_empty(condition, "op"),
-                                             &OperatorName::in_view);
-        const auto value = find_condition_value(condition, today, caller);
-        const bool is_complete = name != kOperatorNames.end() && value;
-        if (is_complete)
-            filters.push_back({loose::text_or_empty(condition, "member"), *value, name->op});
-        if (!is_complete || find_form_mistake(filters.back()) ||
-            filters.size() > kViewConditionsMax)
-            return std::unexpected{start + "` has an invalid condition, or more than 64. An admin "
-                                           "must correct its contract."};
-    }
-    return filters;
+    const auto& conditions = loose::items_or_none(loose::member_or_null(view_, "where"));
+    if (auto filters = read_conditions(conditions, today, caller)) return std::move(*filters);
+    return std::unexpected{start + "` has an invalid condition, or more than 64. An admin must "
+                                   "correct its contract."};
 }
 
 }  // namespace api

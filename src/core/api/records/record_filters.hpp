@@ -27,6 +27,12 @@ std::optional<std::string> find_member_mistake(const std::string& collection,
                                                const std::string& member,
                                                const registers::CollectionDescription& description);
 
+/// Turns the `where` of a view or a right into filters.  Returns nullopt if a condition is invalid,
+/// or if there are more than 64.  Requires: there is a caller if a condition names it.
+std::optional<std::vector<RecordQuery::Filter>> read_conditions(
+    const base::Json::Array& conditions, std::int64_t today,
+    const std::optional<ledger::Wallet>& caller);
+
 /// A `view` in the description of a contract.
 class ContractView {
   public:

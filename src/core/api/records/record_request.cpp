@@ -2,14 +2,16 @@
 #include "api/records/record_request.hpp"
 
 #include <expected>
+#include <map>
+#include <memory>
 #include <utility>
 
+#include "api/access/credentials.hpp"
 #include "api/records/list_answers.hpp"
 #include "api/records/lists.hpp"
 #include "api/records/record_filters.hpp"
 #include "api/records/time_parameters.hpp"
 #include "contract/formats.hpp"
-#include "private_data/snapshot.hpp"
 
 namespace api {
 
@@ -24,23 +26,41 @@ std::expected<void, std::string> apply_view(RecordRequest& request, const ledger
     const auto contracts = registers::read_contract_records(state);
     const auto view = ContractView::find(contracts, query.collection, request.view.value());
     if (!view) return std::unexpected{view.error()};
-    std::optional<ledger::Wallet> caller;
-    if (request.caller.has_api_key && node.private_values)
-        caller = ledger::find_wallet_by_key(state, node.private_values->key);
-    if (request.caller.wallet) caller = ledger::find_wallet(state, *request.caller.wallet);
-    const auto filters =
-        view->filters(request.today.value_or(node.now.seconds / contract::kSecondsPerDay), caller);
+    const auto caller = request.person ? ledger::find_wallet(state, *request.person)
+                                       : find_caller_wallet(node, request.caller);
+    const auto filters = view->filters(query.today.value(), caller);
     if (!filters) return std::unexpected{filters.error()};
     query.filters.insert(query.filters.end(), filters->begin(), filters->end());
     if (!request.sort && !query.at) request.sort = view->sort();
     return {};
 }
 
+/// Serves RecordQuery::find_reader for one answer.
+struct LinkedReaders {
+    const engine::View& node;
+    Queries& queries;
+    Caller caller;
+    std::optional<base::WalletId> person;
+    std::string excluded;  // the listed collection, unless its private values were asked for
+    std::map<std::string, std::shared_ptr<PrivateReader>> readers = {};
+
+    const PrivateReader* operator()(const std::string& collection) {
+        if (collection == excluded) return nullptr;
+        auto& reader = readers[collection];
+        if (!reader)
+            reader = std::make_shared<PrivateReader>(node, caller, collection, &queries, person);
+        return reader->refuse() ? nullptr : reader.get();
+    }
+};
+
 }  // namespace
 
 RecordRequest take_conditions(ListParameters& parameters, const NodeRequest& request) {
     RecordRequest parsed{{request.path.at("collection")}, request.http.caller};
     parsed.query.search = parameters.take("q").value_or("");
+    parsed.query.searches_titles = parameters.take_flag("titles");
+    parsed.reads_linked = parameters.take_flag("linked") &&
+                          (parsed.caller.has_api_key || has_scope(parsed.caller, "private"));
     parsed.query.filters = take_filters(parameters);
     parsed.view = parameters.take("view");
     if (const auto day = parameters.take("today")) {
@@ -50,28 +70,47 @@ RecordRequest take_conditions(ListParameters& parameters, const NodeRequest& req
     parsed.query.keys = parameters.take_all("key", kListKeysMax);
     parsed.query.only_outdated = parameters.take_flag("outdated");
     parsed.zone = take_zone(parameters);
+    if (const auto wallet = parameters.take("as")) {
+        if (const auto id = base::id_from_text<base::WalletId>(*wallet))
+            parsed.person = *id;
+        else
+            parameters.report("`as` must be the id of a wallet.");
+    }
     return parsed;
+}
+
+void grant_rights(RecordQuery& query, const PrivateReader* reader) {
+    if (reader == nullptr) return;
+    const auto& rights = reader->rights();
+    query.reads_private = rights.reads_common();
+    query.reads_own = rights.reads_own();
+    query.may_read = std::bind_front(&PrivateReader::may_show, reader);
+    query.partial_rights = rights.is_partial() ? &rights : nullptr;
 }
 
 std::optional<std::string> complete_query(RecordRequest& request,
                                           const registers::CollectionDescription& description,
-                                          const ledger::State& state, const engine::View& node,
+                                          Queries& queries, const engine::View& node,
                                           PrivateReader* reader) {
-    if (request.view)
-        if (const auto applied = apply_view(request, state, node); !applied) return applied.error();
     auto& query = request.query;
+    query.today = request.today.value_or(node.now.seconds / contract::kSecondsPerDay);
+    if (request.view)
+        if (const auto applied = apply_view(request, queries.block().state, node); !applied)
+            return applied.error();
     const auto sort = request.sort.value_or("");
     query.descending = sort.starts_with('-');
     query.sort = sort.substr(query.descending ? 1 : 0);
-    query.reads_private = reader != nullptr && reader->reads_common();
-    query.reads_own = reader != nullptr && reader->reads_own();
-    if (reader != nullptr) query.may_read = std::bind_front(&PrivateReader::may_show, reader);
+    grant_rights(query, reader);
+    if (reader != nullptr || request.reads_linked)
+        query.find_reader = LinkedReaders{node, queries, request.caller, request.person,
+                                          reader ? "" : query.collection};
     return find_query_mistake(query, description);
 }
 
 Outcome query_collection(
     const NodeRequest& request, ListParameters& parameters, bool is_private,
-    const std::function<Response(Queries&, const engine::View&, PrivateReader*)>& read) {
+    const std::function<Response(Queries&, const engine::View&, PrivateReader*)>& read,
+    const std::optional<base::WalletId>& person) {
     const auto& name = request.path.at("collection");
     if (auto refusal = refuse_unlisted(name, request.view.tip->state)) return std::move(*refusal);
     // Rights are checked against the view of the answer, which can be newer than that of the
@@ -80,14 +119,16 @@ Outcome query_collection(
         parameters, [=, caller = request.http.caller](Queries& queries, const engine::View& view) {
             if (auto refusal = refuse_unknown_collection(name, view.tip->state)) return *refusal;
             if (!is_private) return read(queries, view, nullptr);
-            PrivateReader reader{view, caller, name};
+            PrivateReader reader{view, caller, name, &queries, person};
             if (auto refusal = reader.refuse()) return *refusal;
             return read(queries, view, &reader);
         });
 }
 
-void warn_of_unknown_member(base::Json& answer, const std::string& member) {
-    if (!member.empty()) answer.set("warning", "No record has the member `" + member + "`.");
+void add_cautions(base::Json& answer, const std::string& unknown_member, std::int64_t undecided) {
+    if (!unknown_member.empty())
+        answer.set("warning", "No record has the member `" + unknown_member + "`.");
+    if (undecided > 0) answer.set("undecided", undecided);
 }
 
 }  // namespace api

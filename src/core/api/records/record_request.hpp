@@ -27,24 +27,30 @@ struct RecordRequest {
     bool with_sign_offs = false;
     bool with_earlier = false;
     bool with_emptied = false;
+    bool reads_linked = false;                  // even if the request is not for private values
+    std::optional<base::WalletId> person = {};  // whose view of the records the caller wants
 };
 
 /// Takes the parameters that select records of the collection in the path.
 RecordRequest take_conditions(ListParameters& parameters, const NodeRequest& request);
 
+/// Lets the query use the private values that `reader` may show.  Null grants nothing.
+void grant_rights(RecordQuery& query, const PrivateReader* reader);
+
 /// Gives the query its order, the conditions of its view, and the rights of `reader`, which may be
 /// null.  Returns what is wrong with it.
 std::optional<std::string> complete_query(RecordRequest& request,
                                           const registers::CollectionDescription& description,
-                                          const ledger::State& state, const engine::View& node,
+                                          Queries& queries, const engine::View& node,
                                           PrivateReader* reader);
 
 /// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
 Outcome query_collection(
     const NodeRequest& request, ListParameters& parameters, bool is_private,
-    const std::function<Response(Queries&, const engine::View&, PrivateReader*)>& read);
+    const std::function<Response(Queries&, const engine::View&, PrivateReader*)>& read,
+    const std::optional<base::WalletId>& person = {});
 
-/// Sets the member `warning` of an answer, unless `member` is empty.
-void warn_of_unknown_member(base::Json& answer, const std::string& member);
+/// Sets the members `warning` and `undecided` of an answer, if there is a reason.
+void add_cautions(base::Json& answer, const std::string& unknown_member, std::int64_t undecided);
 
 }  // namespace api

@@ -2,6 +2,7 @@
 #include "api/records/totals.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <ranges>
 #include <utility>
 
@@ -11,7 +12,10 @@
 #include "api/records/record_request.hpp"
 #include "api/records/time_parameters.hpp"
 #include "api/records/totals_query.hpp"
+#include "api/rights/totals_sources.hpp"
+#include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/derived/listed_columns.hpp"
 
 namespace api {
 
@@ -52,18 +56,31 @@ Json describe_group(const GroupTotals& group, const std::vector<std::string>& na
 Json reveal_group_value(const GroupTotals& group, const std::string& collection, Queries& queries,
                         PrivateReader* reader) {
     if (reader == nullptr || contract::digest_in(group.value) == nullptr) return group.value;
-    reader->add({{collection, group.key}, base::write_json(group.value)}, queries.block(),
-                queries.height());
-    const auto value = reader->reveal(group.value);
+    const auto item = reader->describe_value(
+        {collection, group.key}, *contract::digest_in(group.value), queries.height(), {});
+    const auto& value = base::loose::member_or_null(item, "value");
     return value.array() != nullptr ? Json{} : value;
+}
+
+/// Returns the members of which the totals show more than a count.
+std::vector<std::string> list_shown_members(const TotalsQuery& query, const Totals& totals) {
+    std::vector<std::string> members;
+    for (std::size_t i = 0; i < query.of.size(); ++i)
+        if (const auto& one = totals.all.members.at(i);
+            one.count > 0 && !(one.sum.is_null() && one.min.is_null()))
+            members.push_back(query.of[i]);
+    const auto has_value = [](const GroupTotals& group) { return !group.value.is_null(); };
+    if (query.group && std::ranges::any_of(totals.groups, has_value))
+        members.push_back(query.group->member);
+    return members;
 }
 
 Response answer_totals(RecordRequest request, TotalsQuery query, Queries& queries,
                        const engine::View& view, PrivateReader* reader) {
     const auto& state = queries.block().state;
     const auto& collection = request.query.collection;
-    const auto description = registers::describe_collection(state, collection);
-    if (auto mistake = complete_query(request, description, state, view, reader))
+    const auto description = registers::ListedColumns::find(state, collection).description;
+    if (auto mistake = complete_query(request, description, queries, view, reader))
         return bad_request(*mistake);
     auto named = query.of;
     if (query.group) named.push_back(query.group->member);
@@ -73,11 +90,16 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
     const bool has_periods = query.group && query.group->period != Grouping::Period::none;
     if (has_periods) query.zone = choose_zone(request.zone, state, {collection});
     query.records = request.query;
+    std::optional<TotalsSources> sources;
+    if (request.caller.reads) sources.emplace(query.records, named, queries);
     const auto totals = queries.compute_totals(query);
     if (!totals) {
         const auto& [detail, type] = totals.error();
         return type ? problem(*type, detail) : bad_request(detail);
     }
+    if (sources)
+        for (const auto& member : list_shown_members(query, *totals))
+            sources->note(member, *request.caller.reads);
     auto answer = describe_group(totals->all, query.of);
     Json::Array groups;
     for (const auto& group : totals->groups) {
@@ -86,8 +108,8 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
         if (group.lacking > 0) item.set("lacking", group.lacking);
     }
     if (query.group) answer.set("groups", std::move(groups));
-    if (has_periods) answer.set("utc_offset", query.zone.minutes);
-    warn_of_unknown_member(answer, totals->unknown_member);
+    if (has_periods && query.time_zone.empty()) answer.set("utc_offset", query.zone.minutes);
+    add_cautions(answer, totals->unknown_member, totals->undecided);
     return list_response(std::move(answer), queries.height(), view);
 }
 
@@ -95,9 +117,10 @@ Outcome query_totals(const NodeRequest& request, bool is_private) {
     ListParameters parameters{request.http.query};
     const auto records = take_conditions(parameters, request);
     const TotalsQuery query{.group = Grouping::parse(parameters.take("group").value_or("")),
-                            .of = take_totalled_members(parameters)};
+                            .of = take_totalled_members(parameters),
+                            .time_zone = parameters.take("time_zone").value_or("")};
     auto outcome = query_collection(request, parameters, is_private,
-                                    std::bind_front(answer_totals, records, query));
+                                    std::bind_front(answer_totals, records, query), records.person);
     if (auto* made = std::get_if<Query>(&outcome)) made->is_long = true;
     return outcome;
 }

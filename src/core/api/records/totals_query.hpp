@@ -35,7 +35,8 @@ struct TotalsQuery {
     RecordQuery records = {};  // only its conditions and rights count
     std::optional<Grouping> group = {};
     std::vector<std::string> of = {};
-    lang::UtcOffset zone = {};  // in which a time belongs to a month or a year
+    lang::UtcOffset zone = {};   // in which a time belongs to a month or a year
+    std::string time_zone = {};  // a name such as Europe/Berlin, which replaces `zone`
 };
 
 struct MemberTotals {
@@ -59,6 +60,7 @@ struct Totals {
     GroupTotals all = {};
     std::vector<GroupTotals> groups = {};  // in ascending order
     std::string unknown_member = {};       // one that the query names, but no record has
+    std::int64_t undecided = 0;            // as in RecordPage
 };
 
 struct TotalsRefusal {

@@ -368,6 +368,9 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     for (const auto& webhook : info.webhooks)
         if (!webhook.problem.empty()) add(describe_problem(webhook));
     if (info.mail) add(mail_advice(*info.mail));
+    if (info.read_log.is_failing)
+        add("The node cannot write its log of reads, and shows private values without a record. "
+            "Free disk space. The log of the node has the cause.");
     if (info.sign_on)
         for (const auto& text : info.sign_on->problems) add(text);
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));

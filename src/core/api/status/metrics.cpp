@@ -438,6 +438,9 @@ std::vector<Metric> mail_metrics() {
 
 std::vector<Metric> http_metrics() {
     return {
+        {"jotchain_unrecorded_reads_total", counter,
+         "Answers with private values that the node could not write to its log of reads.",
+         [](Sources in) { return sample(in.info.read_log.unrecorded); }},
         {kHttpRequestsMetric, counter,
          "Answered requests, by HTTP status and by the path of the endpoint, such as "
          "`/v1/blocks/{block}`. Unknown endpoints have the route `other`.",

@@ -111,6 +111,12 @@ struct MailInfo {
     [[nodiscard]] bool is_failing() const { return refused > 0 || !problem.empty(); }
 };
 
+/// The answers with private values that the log of reads lacks.
+struct ReadLogInfo {
+    std::int64_t unrecorded = 0;  // since the node has opened its API
+    bool is_failing = false;      // the log does not even have their number yet
+};
+
 /// The contents of .torrent files, by name.
 using TorrentTexts = std::map<std::string, std::shared_ptr<const std::string>>;
 
@@ -173,6 +179,7 @@ struct NodeInfo {
     AttachmentInfo attachments;
     std::vector<WebhookInfo> webhooks;
     std::optional<MailInfo> mail;
+    ReadLogInfo read_log;
     std::shared_ptr<const SignOnInfo> sign_on;  // null if the node does not offer it
     std::int64_t attempts = 0;                  // of the miner, since the start
     std::int64_t attempts_per_second = 0;

@@ -2,13 +2,14 @@
 #include "api/status/waiting_views.hpp"
 
 #include <algorithm>
+#include <cstdint>
 #include <functional>
-#include <optional>
 #include <vector>
 
 #include "api/access/credentials.hpp"
 #include "api/records/list_answers.hpp"
 #include "api/records/lists.hpp"
+#include "api/rights/read_rights.hpp"
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "contract/formats.hpp"
@@ -46,15 +47,20 @@ std::vector<AttentionView> list_attention_views(const ledger::State& state) {
     return views;
 }
 
-/// Returns the `total` of a list, or nullopt if the list is refused.
-std::optional<Json> read_list_total(NodeHandler list, const NodeRequest& request,
-                                    Queries& queries) {
+struct ListCount {
+    std::int64_t matches = 0;
+    bool is_complete = false;  // the caller has all values that the conditions need
+    auto operator<=>(const ListCount&) const = default;
+};
+
+ListCount count_list(NodeHandler list, const NodeRequest& request, Queries& queries) {
     const auto outcome = list(request);
     const auto* query = std::get_if<Query>(&outcome);
-    if (query == nullptr) return std::nullopt;
-    const auto answer = base::parse_json(query->answer(queries, request.view).body);
-    const auto* total = answer ? answer->find("total") : nullptr;
-    return total != nullptr ? std::optional{*total} : std::nullopt;
+    if (query == nullptr) return {};
+    const auto answer =
+        base::parse_json(query->answer(queries, request.view).body).value_or(Json{});
+    return {loose::number_or(answer, "total", 0),
+            answer.find("total") != nullptr && loose::number_or(answer, "undecided", 0) == 0};
 }
 
 Response answer_waiting(const Caller& caller, const std::string& today, Queries& queries,
@@ -67,14 +73,19 @@ Response answer_waiting(const Caller& caller, const std::string& today, Queries&
         Request http;
         http.caller = caller;
         // The order of the view is left out, because it may need private values.
-        http.query = "limit=0&sort=&view=" + base::percent_encode(name) +
+        http.query = "limit=0&linked=true&sort=&view=" + base::percent_encode(name) +
                      (today.empty() ? "" : "&today=" + today);
         const NodeRequest request{path, http, node, info};
-        auto count = read_list_total(list_records, request, queries);
-        if (!count && is_reader) count = read_list_total(list_private_records, request, queries);
-        if (count)
-            items.push_back(
-                Json::object({{"collection", collection}, {"count", *count}, {"name", name}}));
+        // The list of a partial reader has fewer rows than the public one.
+        const bool has_rules =
+            is_reader && ReadRights{node, caller, collection, &queries}.is_partial();
+        auto count = has_rules ? ListCount{} : count_list(list_records, request, queries);
+        if (!count.is_complete && is_reader)
+            count = std::max(count, count_list(list_private_records, request, queries));
+        if (!count.is_complete && count.matches == 0) continue;
+        items.push_back(
+            Json::object({{"collection", collection}, {"count", count.matches}, {"name", name}}));
+        if (!count.is_complete) items.back().set("partial", true);
     }
     return list_response(Json::object({{"views", std::move(items)}}), queries.height(), node);
 }

@@ -8,8 +8,8 @@
 namespace api {
 
 /// Counts the matches of each view that has `attention`, as its list would for this caller.  A view
-/// that the caller cannot list is left out, so only the scope `private` lets a count depend on a
-/// private value.  `today` is a date, or empty for the day in UTC.
+/// without matches is left out if the caller lacks values that it needs, so a zero is always true.
+/// Private values need the scope `private`.  `today` is a date, or empty for the day in UTC.
 Query count_waiting(const Caller& caller, const std::string& today);
 
 /// Handles GET /v1/attention/views.

@@ -38,10 +38,13 @@ class DeclarationChecker {
             check_member(member, *find_field(collection_.type, member.name));
             if (member.number_pattern) check_number(member);
             if (!member.successor.empty()) check_successor(member);
+            check_retired_choices(member);
             for (const auto& name : member.former_names) add_former_name(name, member.position);
         }
         for (const auto& name : declared_.removed) add_former_name(name.text, name.position);
         for (const auto& check : declared_.checks) check_message(check);
+        for (const auto& right : declared_.updates)
+            if (right.condition) check_message(*right.condition);
         check_size();
         check_rights();
         check_title();
@@ -104,6 +107,21 @@ class DeclarationChecker {
             report(at, "new records lack a replaced member", "write " + quoted(member.name + "?:"));
     }
 
+    void check_retired_choices(const MemberRules& member) {
+        const Type* type = &find_field(collection_.type, member.name)->type;
+        while (type->item) type = type->item.get();
+        auto offered = type->limits ? type->limits->choices : std::vector<std::string>{};
+        for (const Token& choice : member.retired_choices) {
+            if (std::erase(offered, choice.text) == 0)
+                report(choice.position, quoted(choice.text) + " is not a choice that is offered",
+                       "a retired choice stays in the type, and is retired once");
+            else if (offered.empty())
+                report(choice.position, "at least one choice must remain");
+            else if (member.value && resolve_constant(*member.value, file_).text == choice.text)
+                report(choice.position, "new records get this choice, so it cannot be retired");
+        }
+    }
+
     void add_former_name(const std::string& name, Position position) {
         if (find_field(collection_.type, name) != nullptr || !former_names_.insert(name).second)
             report(position, "the former name " + quoted(name) + " is used again",
@@ -116,7 +134,7 @@ class DeclarationChecker {
     }
 
     void check_size() {
-        if (!declared_.rights.empty() &&
+        if ((!declared_.rights.empty() || !declared_.reads.empty()) &&
             (declared_.members.size() > kDeclaredMembersMax ||
              list_erasable_members(collection_, file_).size() > kPrivateMembersMax))
             report(collection_.position, quoted(collection_.name) + " has too many members",
@@ -185,6 +203,19 @@ class DeclarationChecker {
     std::set<std::string> former_names_;
 };
 
+void refuse_partial_rights(const File& file, std::vector<Diagnostic>& diagnostics) {
+    for (const auto& collection : file.collections) {
+        if (!collection.declared) continue;
+        for (const auto& right : collection.declared->reads)
+            diagnostics.push_back(describe_missing_protocol(right.position, "read"));
+        const auto& updates = collection.declared->updates;
+        for (const auto& right : updates)
+            if (!right.columns.empty() || &right != &updates.front())
+                diagnostics.push_back(
+                    describe_missing_protocol(right.position, right.step ? "step" : "update …"));
+    }
+}
+
 }  // namespace
 
 const MemberRules* find_rules(const Collection& collection, const std::string& member) {
@@ -199,6 +230,7 @@ bool is_taken_by(std::string_view verb, const MemberRules& member) {
 }
 
 void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
+    if (file.generation < 4) refuse_partial_rights(file, diagnostics);
     if (file.generation >= 3) return;
     const auto refuse = [&](Position position, const std::string& words) {
         diagnostics.push_back(describe_missing_protocol(position, words));
@@ -218,6 +250,7 @@ void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
         if (!collection.declared) continue;
         const auto& declared = *collection.declared;
         if (declared.history) refuse(declared.history->position, "keep history");
+        for (const auto& column : declared.derived) refuse(column.position, "derived");
         for (const auto& member : declared.members) {
             if (member.formula) refuse(member.position, member.name + " = …");
             if (member.number_pattern) refuse(member.position, "number");

@@ -10,6 +10,7 @@
 #include "lang/builtins.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/rights/columns.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -97,11 +98,13 @@ ErasedNames list_names_erased_along(const Collection& collection, const File& fi
 }
 
 const Right* find_erase_model(const Collection& collection, const File& file) {
-    for (const char* verb : {"delete", "update", "create"})
-        for (const auto& right : collection.declared->rights)
-            if (right.verb == verb &&
-                (file.generation < 2 || !collection.is_owned || !right.for_any_owner))
-                return &right;
+    for (const std::string verb : {"delete", "update", "create"}) {
+        if (verb == "create" && !collection.declared->updates.empty()) break;
+        if (const Right* right = find_model_right(collection, verb);
+            right != nullptr &&
+            (file.generation < 2 || !collection.is_owned || !right->for_any_owner))
+            return right;
+    }
     return nullptr;
 }
 

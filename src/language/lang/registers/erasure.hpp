@@ -22,7 +22,8 @@ using ErasedNames = std::vector<std::pair<std::string, std::string>>;
 ErasedNames list_names_erased_along(const Collection& collection, const File& file);
 
 /// Returns the right from which an undeclared `erase` follows: `delete`, or else `update` or
-/// `create`.  A right for any owner is not that of the owner, so it does not count.
+/// `create`.  A right for any owner is not that of the owner, so it does not count.  Where
+/// `update` is divided, only an unrestricted `delete` or `update` does.
 const Right* find_erase_model(const Collection& collection, const File& file);
 
 /// Returns those parts of the condition that are about the caller, if it has any.

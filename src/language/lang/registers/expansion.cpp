@@ -21,6 +21,9 @@
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/storage_functions.hpp"
 #include "lang/registers/times.hpp"
+#include "lang/rights/moved_values.hpp"
+#include "lang/rights/rights_checker.hpp"
+#include "lang/rights/rights_code.hpp"
 
 namespace lang {
 
@@ -74,6 +77,8 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
     if (file.name.empty() || !diagnostics.empty()) return {};
     for (const auto& collection : file.collections) {
         if (collection.declared) check_declaration(collection, file, diagnostics);
+        if (collection.declared && diagnostics.empty())
+            check_partial_rights(collection, file, diagnostics);
         if (auto error = check_readers(collection)) diagnostics.push_back(std::move(*error));
     }
     for (const auto& certificate : file.certificates)
@@ -97,6 +102,8 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
     std::string collections;
     for (const auto& certificate : file.certificates)
         collections += expand_certificate(certificate, file, types, out);
+    write_rights_functions(file, out);
+    write_value_tracker(file, out);
     write_storage_functions(file, types, out);
     // The generated actions come first, as their collections usually do.
     auto functions = out.parse(diagnostics);

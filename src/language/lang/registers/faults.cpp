@@ -15,6 +15,7 @@
 #include "lang/registers/expansion.hpp"
 #include "lang/registers/formulas.hpp"
 #include "lang/registers/reasons.hpp"
+#include "lang/rights/columns.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -68,7 +69,7 @@ class FaultSearch {
             check_references(collection, collection.type, collection.name);
         if (!collection.declared) return;
         for (const auto& check : collection.declared->checks) check_names(collection, check);
-        for (const auto& right : collection.declared->rights) {
+        for (const auto& right : list_single_rights(*collection.declared)) {
             if (right.for_any_owner) check_any_owner(right.position, right.roles);
             if (right.condition) check_names(collection, *right.condition);
         }
@@ -103,7 +104,7 @@ class FaultSearch {
         file_.generation = generation;
         if (!erase || !erase->roles.empty() || erase->condition || collection.is_owned) return;
         const auto* model = find_erase_model(collection, file_);
-        if (!model->condition && model->verb != "create") return;
+        if (model == nullptr || (!model->condition && model->verb != "create")) return;
         add(model->condition ? Kind::erase_for_anyone : Kind::unsaid_erase, erase->position,
             "every wallet could erase the private values of " + quoted(collection.name),
             "say who may do that, as in `erase by clerk;`");

@@ -20,6 +20,7 @@
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/sign_offs.hpp"
 #include "lang/registers/storage_functions.hpp"
+#include "lang/rights/columns.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -286,9 +287,10 @@ bool has_formulas(const Collection& collection) {
 
 const Right* find_recompute_model(const Collection& collection) {
     const auto& rights = collection.declared->rights;
-    for (const char* verb : {"recompute", "update", "create"})
-        if (const auto found = std::ranges::find(rights, verb, &Right::verb); found != rights.end())
-            return &*found;
+    if (const auto own = std::ranges::find(rights, "recompute", &Right::verb); own != rights.end())
+        return &*own;
+    for (const char* verb : {"update", "create"})
+        if (const Right* right = find_model_right(collection, verb)) return right;
     return nullptr;
 }
 

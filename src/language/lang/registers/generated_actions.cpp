@@ -18,6 +18,8 @@
 #include "lang/registers/signed_certificates.hpp"
 #include "lang/registers/signed_writes.hpp"
 #include "lang/registers/storage_functions.hpp"
+#include "lang/rights/moved_values.hpp"
+#include "lang/rights/rights_code.hpp"
 
 namespace lang {
 
@@ -29,6 +31,8 @@ using base::quote_json;
 constexpr std::string_view kGeneratedGas = "650_000";
 /// The allowed values of a string in a schema.
 constexpr std::size_t kListedNamesMax = 64;
+/// Of a function token.
+constexpr std::size_t kListedRolesMax = 16;
 
 std::string write_type(const TypeExpr& type);
 
@@ -86,7 +90,11 @@ class ActionWriter {
         if (takes_reason(right, collection_, file_))
             parameters += ", " + write_reason_parameter(right, collection_);
         auto head = fmt::format("action {}({})", name_action(right, collection_), parameters);
-        if (!right.roles.empty()) head += fmt::format(" by {}", fmt::join(right.roles, ", "));
+        // A divided `update` tests the roles itself, so it can have more than a token can list.
+        const bool omits_roles = right.verb == "update" && !collection_.declared->updates.empty() &&
+                                 !right.for_any_owner && right.roles.size() > kListedRolesMax;
+        if (!right.roles.empty() && !omits_roles)
+            head += fmt::format(" by {}", fmt::join(right.roles, ", "));
         if (right.for_any_owner) head += " for any owner";
         if (right.needs_own_key) head += " with own key";
         // No `check` may prevent an erasure, and it changes nothing that is counted.
@@ -143,14 +151,10 @@ class ActionWriter {
 
     void require_condition(const Right& right, const std::string& record) {
         if (!right.condition) return;
-        const auto& [tokens, message] = *right.condition;
-        const auto usual =
-            fmt::format("this {} can only be {}{} if {}", noun_, right.verb,
-                        right.verb.ends_with('e') ? "d" : "ed", quoted(spell(tokens)));
-        out_.set_origin(tokens.front().position);
+        out_.set_origin(right.condition->tokens.front().position);
         out_.add(fmt::format("require({}, {});",
                              write_condition(*right.condition, collection_, record),
-                             quote_json(message.empty() ? usual : message)));
+                             quote_json(name_unmet_condition(right, collection_))));
         out_.set_origin(right.position);
     }
 
@@ -199,6 +203,7 @@ class ActionWriter {
                             (member.is_initial ? member.value_source : "record." + member.name));
         }
         out_.set_origin(right.position);
+        write_create_rights(collection_, file_, out_);
         out_.add(fmt::format(
             "{}[_key] = record{};", collection_.name,
             added.empty() ? "" : fmt::format(" with {{ {} }}", fmt::join(added, ", "))));
@@ -211,6 +216,7 @@ class ActionWriter {
         open(right, write_record_parameter(true) + ", revision: int", "record.");
         read_stored(right);
         require_revision();
+        if (has_partial_rights(collection_)) out_.add("let _old = _stored;");
         remove_files();
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             const auto& member = rules_[i];
@@ -224,6 +230,8 @@ class ActionWriter {
             else
                 out_.add(copy);
         }
+        write_update_rights(collection_, file_, out_);
+        if (has_partial_rights(collection_)) write_moved_values_check(collection_, file_, out_);
         out_.add(collection_.name + "[_key] = _stored;");
         emit("Updated");
     }
@@ -243,6 +251,7 @@ class ActionWriter {
         open(right, write_key_parameters(), "");
         read_stored(right);
         out_.add(fmt::format("delete {}[_key];", collection_.name));
+        write_deleted_states(collection_, file_, out_);
         emit("Deleted");
     }
 

@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <array>
+#include <memory>
 #include <utility>
 
 #include "base/json.hpp"
+#include "lang/derived/parse_term.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/numbers.hpp"
+#include "lang/rights/parse_rights.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -15,8 +18,6 @@ namespace lang {
 namespace {
 
 constexpr std::int64_t kWalletIdCharacters = 43;
-constexpr std::array<std::string_view, 5> kVerbs{"create", "update", "delete", "erase",
-                                                 "recompute"};
 constexpr std::array<std::pair<std::string_view, const char*>, 7> kRelations{{{"==", "eq"},
                                                                               {"!=", "ne"},
                                                                               {"<", "lt"},
@@ -28,6 +29,29 @@ constexpr std::array<std::pair<std::string_view, const char*>, 7> kRelations{{{"
 void refuse_outside_contract(Cursor& cursor, const std::string& what) {
     if (!cursor.is_contract())
         cursor.fail(cursor.peek().position, "only a contract can have " + what, kContractHint);
+}
+
+/// The expression is parsed later, with the generated code, because a member can have the name
+/// of a keyword.
+std::vector<Token> parse_tokens(Cursor& cursor, const std::string& what, bool precedes_rules) {
+    std::vector<Token> tokens;
+    for (int depth = 0; !cursor.at_end() && !cursor.peek_is(";");) {
+        if (depth == 0 && (cursor.peek_is(",") || cursor.peek_is("}"))) break;
+        if (cursor.peek_is("(") || cursor.peek_is("[") || cursor.peek_is("{")) ++depth;
+        if (cursor.peek_is(")") || cursor.peek_is("]") || cursor.peek_is("}")) --depth;
+        if (depth < 0) break;
+        // After a value, a word can only be an operator.  Elsewhere it can be a member.
+        const bool follows_value = !tokens.empty() && (tokens.back().kind != Token::Kind::symbol ||
+                                                       tokens.back().text == ")");
+        if (precedes_rules && follows_value &&
+            (cursor.peek_is("label") || cursor.peek_is("was") || cursor.peek_is("unique")))
+            break;
+        if (const auto hint = cursor.suggest_operator(); follows_value && !hint.empty())
+            cursor.fail(cursor.peek().position, what + " cannot have this operator", hint);
+        tokens.push_back(cursor.next());
+    }
+    if (tokens.empty()) cursor.fail_missing(what);
+    return tokens;
 }
 
 class CollectionParser {
@@ -106,6 +130,7 @@ class CollectionParser {
         }
         cursor_.expect("}");
         mark_single_key();
+        merge_rights(declaration_);
         for (const auto& sign_off : declaration_.sign_offs) add_sign_off_member(sign_off);
         add_implicit_member(kRevisionMember, "int");
         if (collection_.is_owned) add_implicit_member(kOwnerMember, "string");
@@ -154,14 +179,28 @@ class CollectionParser {
     void parse_item() {
         const bool is_member = is_at_member();
         if (is_member || cursor_.accept("key")) return parse_declared_member(!is_member);
-        if (cursor_.accept("check")) return declaration_.checks.push_back(parse_condition());
+        if (cursor_.accept("check")) return declaration_.checks.push_back(parse_condition(cursor_));
         if (cursor_.accept("removed")) {
             do declaration_.removed.push_back(cursor_.expect_member_name());
             while (cursor_.accept(","));
             return;
         }
         if (cursor_.peek_is("sign")) return parse_sign_off();
-        parse_rights();
+        if (cursor_.accept("derived")) return parse_derived();
+        parse_right(cursor_, declaration_);
+    }
+
+    void parse_derived() {
+        const Token name = cursor_.expect_member_name();
+        if (collection_.is_foreign)
+            cursor_.fail(name.position, "a `foreign` collection has no derived columns");
+        DerivedDeclaration column{name.position, name.text, std::exchange(last_column_, name.text)};
+        if (cursor_.accept(":")) column.type_expr = parse_type(cursor_);
+        cursor_.expect("=", "write `derived total = price * count;`");
+        column.formula = std::make_shared<const Term>(parse_term(cursor_));
+        if (const auto hint = cursor_.suggest_operator(); !hint.empty()) cursor_.expect(";", hint);
+        if (cursor_.accept("label")) parse_label({name_, name});
+        declaration_.derived.push_back(std::move(column));
     }
 
     void parse_sign_off() {
@@ -175,7 +214,7 @@ class CollectionParser {
         Right right{position, "sign"};
         right.sign_off = sign_off.name;
         parse_signers(sign_off, right);
-        if (cursor_.accept("if")) right.condition = parse_condition();
+        if (cursor_.accept("if")) right.condition = parse_condition(cursor_);
         declaration_.rights.push_back(right);
         right.verb = "unsign";
         right.needs_reason = true;
@@ -224,11 +263,12 @@ class CollectionParser {
             rules.number_pattern = parse_number_type(cursor_, collection_, member.type_expr);
         parse_rules(name, rules);
         if (cursor_.accept("=")) {
-            rules.formula = Condition{parse_tokens("a formula", true), ""};
+            rules.formula = Condition{parse_tokens(cursor_, "a formula", true), ""};
             member.optional = true;
             parse_rules(name, rules);
         }
         if (cursor_.peek_is("?")) cursor_.expect(";", "write " + quoted(name.text + "?: TYPE"));
+        last_column_ = name.text;
         members_.push_back(std::move(member));
         declaration_.members.push_back(std::move(rules));
     }
@@ -246,6 +286,11 @@ class CollectionParser {
         } else if (word.text == "replaced") {
             cursor_.expect("by", "write `replaced by MEMBER`");
             rules.successor = cursor_.expect_member_name().text;
+        } else if (word.text == "retired") {
+            do {
+                rules.retired_choices.push_back(cursor_.peek());
+                cursor_.expect_string("a choice");
+            } while (cursor_.accept(","));
         } else if (word.text == "was") {
             do rules.former_names.push_back(cursor_.expect_member_name().text);
             while (cursor_.accept(","));
@@ -264,69 +309,13 @@ class CollectionParser {
                                                               : name.text + ": private TYPE"));
         } else {
             const auto hint = suggest_name(
-                word.text, {"default", "initial", "label", "replaced", "unique", "was"});
-            cursor_.fail(word.position, "a member has no rule " + quoted(word.text),
-                         hint.empty()
-                             ? "the rules are unique, default, initial, was, replaced by and label"
-                             : hint);
+                word.text, {"default", "initial", "label", "replaced", "retired", "unique", "was"});
+            cursor_.fail(
+                word.position, "a member has no rule " + quoted(word.text),
+                hint.empty()
+                    ? "the rules are unique, default, initial, was, replaced by, retired and label"
+                    : hint);
         }
-    }
-
-    void parse_rights() {
-        Right right{cursor_.peek().position, ""};
-        std::vector<std::string> verbs;
-        do {
-            if (std::ranges::none_of(kVerbs, [&](auto verb) { return cursor_.peek_is(verb); }))
-                cursor_.fail(cursor_.peek().position,
-                             "a member, `check`, `removed`, `sign` or a right must begin here",
-                             "write `name: string(1..60);`, or `create, update, delete by clerk;`");
-            verbs.push_back(cursor_.next().text);
-        } while (cursor_.accept(","));
-        right.roles = parse_roles(cursor_);
-        right.for_any_owner = parse_any_owner(cursor_);
-        right.needs_own_key = parse_own_key(cursor_);
-        const bool needs_reason = cursor_.accept("with");
-        if (needs_reason)
-            cursor_.expect("reason", "write `update by clerk with reason;`, or `with own key`");
-        if (parse_own_key(cursor_)) right.needs_own_key = true;
-        if (needs_reason && verbs == std::vector<std::string>{"create"})
-            cursor_.fail(right.position, "`create` takes no reason", "remove `with reason`");
-        if (cursor_.accept("if")) right.condition = parse_condition();
-        for (auto& verb : verbs) {
-            right.needs_reason = needs_reason && verb != "create" && verb != "recompute";
-            right.verb = std::move(verb);
-            declaration_.rights.push_back(right);
-        }
-    }
-
-    Condition parse_condition() {
-        Condition condition{parse_tokens("a condition", false), ""};
-        if (cursor_.accept(",")) condition.message = cursor_.expect_string("the message");
-        return condition;
-    }
-
-    /// The expression is parsed later, with the generated code, because a member can have the name
-    /// of a keyword.
-    std::vector<Token> parse_tokens(const std::string& what, bool precedes_rules) {
-        std::vector<Token> tokens;
-        for (int depth = 0; !cursor_.at_end() && !cursor_.peek_is(";");) {
-            if (depth == 0 && (cursor_.peek_is(",") || cursor_.peek_is("}"))) break;
-            if (cursor_.peek_is("(") || cursor_.peek_is("[") || cursor_.peek_is("{")) ++depth;
-            if (cursor_.peek_is(")") || cursor_.peek_is("]") || cursor_.peek_is("}")) --depth;
-            if (depth < 0) break;
-            // After a value, a word can only be an operator.  Elsewhere it can be a member.
-            const bool follows_value =
-                !tokens.empty() &&
-                (tokens.back().kind != Token::Kind::symbol || tokens.back().text == ")");
-            if (precedes_rules && follows_value &&
-                (cursor_.peek_is("label") || cursor_.peek_is("was") || cursor_.peek_is("unique")))
-                break;
-            if (const auto hint = cursor_.suggest_operator(); follows_value && !hint.empty())
-                cursor_.fail(cursor_.peek().position, what + " cannot have this operator", hint);
-            tokens.push_back(cursor_.next());
-        }
-        if (tokens.empty()) cursor_.fail_missing(what);
-        return tokens;
     }
 
     Cursor& cursor_;
@@ -335,6 +324,7 @@ class CollectionParser {
     Collection collection_;
     Declaration declaration_;
     std::vector<TypeExpr::Member> members_;
+    std::string last_column_;
 };
 
 View::Filter parse_filter(Cursor& cursor) {
@@ -393,8 +383,7 @@ void parse_certificate_item(Cursor& cursor, Certificate& certificate) {
             while (cursor.accept("."));
         } while (cursor.accept(","));
     } else if (accept_once("while", !certificate.filters.empty())) {
-        do certificate.filters.push_back(parse_filter(cursor));
-        while (cursor.accept("&&"));
+        certificate.filters = parse_filters(cursor);
     } else if (accept_once("until", certificate.until.has_value())) {
         certificate.until = cursor.expect_member_name();
     } else if (accept_once("issue", !certificate.roles.empty())) {
@@ -430,10 +419,7 @@ void parse_view(Cursor& cursor, File& file) {
     view.needs_attention = cursor.accept("attention");
     cursor.expect("=", kHint);
     view.collection = cursor.expect_name("a collection");
-    if (cursor.accept("where")) {
-        do view.filters.push_back(parse_filter(cursor));
-        while (cursor.accept("&&"));
-    }
+    if (cursor.accept("where")) view.filters = parse_filters(cursor);
     while (parse_view_clause(cursor, view)) continue;
     cursor.expect(";",
                   cursor.peek_is("||") ? "a view has no `||`; write `member in [a, b]`" : kHint);
@@ -485,6 +471,19 @@ void parse_labels(Cursor& cursor, File& file) {
         }
     }
     cursor.expect("}");
+}
+
+Condition parse_condition(Cursor& cursor) {
+    Condition condition{parse_tokens(cursor, "a condition", false), ""};
+    if (cursor.accept(",")) condition.message = cursor.expect_string("the message");
+    return condition;
+}
+
+std::vector<MemberFilter> parse_filters(Cursor& cursor) {
+    std::vector<MemberFilter> filters;
+    do filters.push_back(parse_filter(cursor));
+    while (cursor.accept("&&"));
+    return filters;
 }
 
 }  // namespace lang

@@ -22,4 +22,9 @@ void parse_view(Cursor& cursor, File& file);
 void parse_certificate(Cursor& cursor, File& file);
 void parse_labels(Cursor& cursor, File& file);
 
+/// Parses what follows `check`, or the `if` of a writing right.
+Condition parse_condition(Cursor& cursor);
+/// Parses the condition of a view.
+std::vector<MemberFilter> parse_filters(Cursor& cursor);
+
 }  // namespace lang

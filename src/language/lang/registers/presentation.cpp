@@ -8,6 +8,7 @@
 #include <map>
 
 #include "lang/cursor.hpp"
+#include "lang/derived/derived_columns.hpp"
 #include "lang/registers/certificates.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/literals.hpp"
@@ -114,23 +115,33 @@ OrDiagnostic<Json> describe_view(const View& view, const File& file) {
                           "this contract has no collection " + quoted(name));
     if (view.name.empty() || &*std::ranges::find(file.views, view.name, &View::name) != &view)
         return make_error(view.position, "each view needs a name of its own");
-    const auto filters = describe_filters(view.filters, collection->type, file, "a view");
+    const auto shown = make_shown_type(*collection);
+    const auto filters = describe_filters(view.filters, shown, file, "a view");
     if (!filters) return std::unexpected{filters.error()};
     auto entry = Json::object({{"collection", name}, {"name", view.name}, {"where", *filters}});
     if (view.needs_attention) entry.set("attention", true);
-    const auto columns = describe_columns(view, collection->type);
+    const auto columns = describe_columns(view, shown);
     if (!columns) return std::unexpected{columns.error()};
     if (!columns->empty()) entry.set("columns", *columns);
     if (view.group) {
-        const auto group = describe_group(view, collection->type);
+        const auto group = describe_group(view, shown);
         if (!group) return std::unexpected{group.error()};
         entry.set("group", *group);
     }
     if (!view.sort) return entry;
-    if (const auto type = find_member_type(collection->type, *view.sort); !type)
+    if (const auto type = find_member_type(shown, *view.sort); !type)
         return std::unexpected{type.error()};
     entry.set("sort", (view.is_descending ? "-" : "") + view.sort->text);
     return entry;
+}
+
+std::vector<std::string> list_step_labels(const File& file) {
+    std::vector<std::string> labels;
+    for (const auto& collection : file.collections)
+        if (collection.declared)
+            for (const auto& right : collection.declared->updates)
+                if (right.step && !right.step->label.empty()) labels.push_back(right.step->label);
+    return labels;
 }
 
 /// Returns the name of a label in the description, and the type whose members can follow.
@@ -145,6 +156,8 @@ OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root,
         for (const auto& certificate : file.certificates)
             if (is_root(certificate.title))
                 return std::pair{"singular:" + name_issued_collection(certificate), Type{}};
+        if (std::ranges::any_of(list_step_labels(file), is_root))
+            return std::pair{"step:" + root.text, Type{}};
         return make_error(root.position,
                           (file.certificates.empty()
                                ? "this contract has no view "
@@ -153,7 +166,7 @@ OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root,
                           suggest_name(root.text, known));
     }
     for (const auto& collection : file.collections)
-        if (is_root(collection.name)) return std::pair{root.text, collection.type};
+        if (is_root(collection.name)) return std::pair{root.text, make_shown_type(collection)};
     for (const auto& action : file.functions) {
         if (!action.is_action || !is_root(action.name)) continue;
         std::vector<Field> fields;
@@ -216,6 +229,11 @@ Json describe_labels(const File& file, std::vector<Diagnostic>& diagnostics) {
             diagnostics.push_back({label.path.back().position, "this has a label already", ""});
         else
             texts.set(escape_label_name(*name), label.text);
+        // A view can have the same name as a step.
+        if (const Token& root = label.path.front();
+            name && root.kind == Token::Kind::text &&
+            std::ranges::count(list_step_labels(file), root.text) > 0)
+            texts.set(escape_label_name("step:" + root.text), label.text);
     }
     auto all = Json::object();
     for (auto& [language, texts] : languages) all.set(language, std::move(texts));

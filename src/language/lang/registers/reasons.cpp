@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "lang/registers/declarations.hpp"
+#include "lang/rights/columns.hpp"
 
 namespace lang {
 
@@ -81,7 +82,7 @@ void write_blank_reason_check(SourceWriter& out) { out.add_lines(kBlankReasonChe
 
 bool has_expiring_reasons(const Collection& collection) {
     return collection.declared && !collection.declared->history &&
-           std::ranges::any_of(collection.declared->rights, [&](const Right& right) {
+           std::ranges::any_of(list_single_rights(*collection.declared), [&](const Right& right) {
                return right.needs_reason && has_private_reason(right, collection);
            });
 }

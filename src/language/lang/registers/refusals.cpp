@@ -17,11 +17,14 @@ constexpr RefusalForm kRefusalForms[] = {
     kValueUsed,          kOrganisationUnknown, kWalletUnknown,    kReaderMissing,
     kReadersChanged,     kMemberReplaced,      kRecordInvalid,    kRecordExists,
     kRecordMissing,      kRecordLocked,        kSignerIsAuthor,   kNumberRefused,
-    kRecordNotAddressed, kOwnKeyNeeded};
+    kRecordNotAddressed, kOwnKeyNeeded,        kColumnRight,      kColumnFixed,
+    kStepRight,          kStepMissing,         kFirstState,       kStateRight,
+    kRestoreRight,       kKeyClosed,           kValueMoved};
 
 /// A key can contain any text, so the names around it must be well-formed.
 std::size_t find_longest_value(std::string_view placeholder, std::string_view text) {
-    if (placeholder != "collection" && placeholder != "path") return text.size();
+    if (placeholder != "collection" && placeholder != "column" && placeholder != "path")
+        return text.size();
     constexpr std::string_view kPathCharacters =
         "._0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
     if (placeholder == "path" && !text.starts_with('.')) return 0;

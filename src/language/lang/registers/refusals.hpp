@@ -55,6 +55,23 @@ inline constexpr RefusalForm kNumberRefused{
     "number_refused", "{record} cannot have this number; leave it out to get the next one"};
 inline constexpr RefusalForm kRecordNotAddressed{
     "record_not_addressed", "this {noun} does not name your organisation as {member}"};
+inline constexpr RefusalForm kColumnRight{"column_right",
+                                          "changing {column} needs the role {roles}"};
+inline constexpr RefusalForm kColumnFixed{"column_fixed", "no role may change {column}"};
+inline constexpr RefusalForm kStepRight{
+    "step_right", R"(the step of {column} from "{from}" to "{to}" needs the role {roles})"};
+inline constexpr RefusalForm kStepMissing{"step_missing",
+                                          R"({column} has no step from "{from}" to "{to}")"};
+inline constexpr RefusalForm kFirstState{"first_state",
+                                         R"(a new {noun} begins with {column} "{state}")"};
+inline constexpr RefusalForm kStateRight{
+    "state_right", R"(a new {noun} whose {column} is not "{state}" needs the role {roles})"};
+inline constexpr RefusalForm kRestoreRight{
+    "restore_right", "creating a deleted {noun} again needs the role {roles}"};
+inline constexpr RefusalForm kKeyClosed{"key_closed",
+                                        "no role may create this deleted {noun} again"};
+inline constexpr RefusalForm kValueMoved{
+    "value_moved", "a private value cannot move to {column} from another column"};
 inline constexpr RefusalForm kRecordInvalid{"record_invalid",
                                             R"({collection}["{key}"]{path} {reason})"};
 inline constexpr RefusalForm kRecordExists{"record_exists", "{record} exists already"};

@@ -156,4 +156,21 @@ std::string write_key(const Collection& collection, const std::string& prefix) {
     return parts.empty() ? "" : fmt::format("key({})", fmt::join(parts, ", "));
 }
 
+std::set<std::string> list_needed_optionals(const Condition& condition,
+                                            const Collection& collection) {
+    std::set<std::string> optional;
+    std::set<std::string> tested;
+    for (std::size_t i = 0; i < condition.tokens.size(); ++i) {
+        const auto& name = condition.tokens[i].text;
+        const Field* field = condition.tokens[i].kind == Token::Kind::name
+                                 ? find_field(collection.type, name)
+                                 : nullptr;
+        if (field == nullptr || !field->optional || (i > 0 && condition.tokens[i - 1].text == "."))
+            continue;
+        (i > 1 && condition.tokens[i - 2].text == "exists" ? tested : optional).insert(name);
+    }
+    for (const auto& name : tested) optional.erase(name);
+    return optional;
+}
+
 }  // namespace lang

@@ -2,6 +2,7 @@
 // Writes the source that declarations generate.
 #pragma once
 #include <functional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -54,6 +55,9 @@ class SourceWriter {
 
 /// Returns the indexes of the tokens that name a member of the collection.
 std::vector<std::size_t> find_member_uses(const Condition& condition, const Collection& collection);
+/// Returns the optional members that a condition uses without testing whether they exist.
+std::set<std::string> list_needed_optionals(const Condition& condition,
+                                            const Collection& collection);
 /// Returns a condition as an expression about the variable `record`.
 std::string write_condition(const Condition& condition, const Collection& collection,
                             const std::string& record);

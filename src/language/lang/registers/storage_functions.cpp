@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <utility>
 
 #include "lang/cursor.hpp"
@@ -362,20 +361,9 @@ class StorageWriter {
     /// As in SQL, a check holds if it needs a member that is absent.
     [[nodiscard]] std::string write_check_test(const Condition& check,
                                                const std::string& record) const {
-        std::set<std::string> optional;
-        std::set<std::string> tested;
-        for (std::size_t i = 0; i < check.tokens.size(); ++i) {
-            const auto& name = check.tokens[i].text;
-            const Field* field = check.tokens[i].kind == Token::Kind::name
-                                     ? find_field(collection_.type, name)
-                                     : nullptr;
-            if (field == nullptr || !field->optional || (i > 0 && check.tokens[i - 1].text == "."))
-                continue;
-            (i > 1 && check.tokens[i - 2].text == "exists" ? tested : optional).insert(name);
-        }
         std::string test;
-        for (const auto& name : optional)
-            if (!tested.contains(name)) test += fmt::format("!exists({}.{}) || ", record, name);
+        for (const auto& name : list_needed_optionals(check, collection_))
+            test += fmt::format("!exists({}.{}) || ", record, name);
         const auto condition = write_condition(check, collection_, record);
         return test + (test.empty() ? condition : '(' + condition + ')');
     }

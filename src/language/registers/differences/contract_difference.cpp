@@ -17,6 +17,7 @@
 #include "registers/differences/certificate_difference.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/description_difference.hpp"
+#include "registers/differences/rights_difference.hpp"
 #include "registers/role_guards.hpp"
 
 namespace registers {
@@ -29,12 +30,7 @@ using loose::text_or_empty;
 namespace {
 
 Sentence name_callers(const Json& function) {
-    const auto roles = loose::list_texts(function, "roles");
-    if (roles.empty()) return name_every_wallet();
-    auto names = to_sentence_value(roles.front());
-    for (std::size_t index = 1; index < roles.size(); ++index)
-        append_sentence(names, make_sentence({"callers.or", "or {}"}, roles[index]));
-    return make_sentence({"callers.roles", "wallets with the role {}"}, names);
+    return name_role_holders(loose::list_texts(function, "roles"));
 }
 
 /// What the description of a contract says about one of its actions.
@@ -269,6 +265,9 @@ ContractDifference compare_contract(const ContractDraft& draft, const contract::
                                     const std::vector<std::string>& functions,
                                     const FunctionSources& sources) {
     auto difference = ContractComparison{draft, state, functions, sources}.run();
+    describe_rights_changes(
+        read_record(state, ledger::contract_key(text_or_empty(draft.payload, "name"))), draft,
+        difference);
     difference.guards = make_role_guards(draft, state);
     return difference;
 }

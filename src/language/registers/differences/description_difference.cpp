@@ -12,6 +12,7 @@
 #include "lang/utc_offset.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/collection_description.hpp"
+#include "registers/differences/limit_difference.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/reader_sources.hpp"
 #include "registers/schema.hpp"
@@ -102,8 +103,7 @@ void compare_member_sets(MemberKind kind, const std::string& owner, const Member
         if (old == before.members.end()) {
             result.say({"member.new", "{} is new, and {}."}, subject, name_audience(audience));
         } else {
-            if (old->second.type != member.type)
-                result.say({"member.type", "{} changes its type or its limits."}, subject);
+            describe_limit_changes(subject, path, old->second.type, member.type, result);
             if (old->second.is_required != member.is_required)
                 result.say(member.is_required ? Wording{"member.required", "{} becomes required."}
                                               : Wording{"member.optional", "{} becomes optional."},
@@ -144,7 +144,8 @@ Json describe_renames(const std::string& collection, Json before, const Json& af
             move_member(schema, "properties", old, name);
             rename_item(schema, "required", old, name);
             before.set("schema", std::move(schema));
-            for (const char* part : {"computed", "create_defaults", "defaults", "replaced"})
+            for (const char* part :
+                 {"computed", "create_defaults", "defaults", "replaced", "retired"})
                 move_member(before, part, old, name);
             for (const char* list : {"initial", "readers", "unique"})
                 rename_item(before, list, old, name);
@@ -181,6 +182,8 @@ void describe_member_rules(const std::string& collection, const Json& before, co
             result.say({"member.default_for_new",
                         "{} has the default {} in new records. Stored records stay as they are."},
                        subject, base::write_json(next.is_null() ? value : next));
+        describe_retired_choices(subject, loose::part_or_null(before, {"retired", name}),
+                                 loose::part_or_null(after, {"retired", name}), result);
         const auto compare_list = [&](const char* list, Wording if_in, Wording if_out) {
             const auto has = [&](const Json& entry) {
                 return std::ranges::count(loose::list_texts(entry, list), name) > 0;
@@ -203,6 +206,42 @@ void describe_member_rules(const std::string& collection, const Json& before, co
     }
 }
 
+constexpr Wording kFormulaChanged{"formula.changed", "{} is computed as `{}` instead of `{}`."};
+
+std::map<std::string, Json> list_derived_by_name(const Json& entry) {
+    std::map<std::string, Json> columns;
+    for (const Json& column : loose::items_or_none(member_or_null(entry, "derived")))
+        columns.emplace(loose::text_or_empty(column, "name"), column);
+    return columns;
+}
+
+void describe_derived_changes(const std::string& collection, const Json& before, const Json& after,
+                              ContractDifference& result) {
+    const auto count_decimals = [](const Json& column) {
+        return read_member_type(member_or_null(column, "schema")).decimals;
+    };
+    const auto old = list_derived_by_name(before);
+    const auto columns = list_derived_by_name(after);
+    for (const auto& column : old)
+        if (!columns.contains(column.first))
+            result.say({"derived.removed", "{} is no longer computed when it is read."},
+                       name_member(collection, column.first));
+    for (const auto& [name, column] : columns) {
+        const auto formula = loose::text_or_empty(column, "formula");
+        if (!old.contains(name)) {
+            result.say({"derived.new", "{} is computed as `{}` when it is read, and is not stored. "
+                                       "Statements and sign-offs cover only its inputs."},
+                       name_member(collection, name), formula);
+            continue;
+        }
+        if (const auto earlier = loose::text_or_empty(old.at(name), "formula"); earlier != formula)
+            result.say(kFormulaChanged, name_member(collection, name), formula, earlier);
+        if (count_decimals(column) != count_decimals(old.at(name)))
+            result.say({"derived.decimals", "{} is rounded to {} decimals."},
+                       name_member(collection, name), count_decimals(column));
+    }
+}
+
 void describe_formulas(const std::string& collection, const Json& before, const Json& after,
                        ContractDifference& result) {
     bool is_outdated = false;
@@ -216,8 +255,7 @@ void describe_formulas(const std::string& collection, const Json& before, const 
                 {"formula.removed", "{} is no longer computed. Records keep its last values."},
                 subject);
         else if (!old.empty())
-            result.say({"formula.changed", "{} is computed as `{}` instead of `{}`."}, subject,
-                       formula, old);
+            result.say(kFormulaChanged, subject, formula, old);
         else
             result.say({"formula.new", "{} is computed as `{}`."}, subject, formula);
         if (old.empty() &&
@@ -338,6 +376,7 @@ void describe_collection_change(const std::string& name, const Json* before, con
     describe_member_rules(name, renamed, after, result);
     describe_checks(name, renamed, after, result);
     describe_formulas(name, renamed, after, result);
+    describe_derived_changes(name, renamed, after, result);
     describe_numbers(name, renamed, after, result);
     describe_collection_readers(name, renamed, after, result);
     if (!before->find("key") && after.find("key"))
@@ -346,6 +385,7 @@ void describe_collection_change(const std::string& name, const Json* before, con
                    name, fmt::format("{}", fmt::join(loose::list_texts(after, "key"), ", ")));
     const auto without_audit = [](Json entry) {
         entry.erase("history");
+        entry.erase("rights");
         entry.erase("signs");
         return entry;
     };

@@ -116,6 +116,22 @@ TEST(RecordHazards, running_numbers_need_a_collection_that_has_always_had_them) 
                    false);
 }
 
+TEST(ContractDifference, names_each_choice_and_each_limit) {
+    auto sentences =
+        Versions{}
+            .add(items_with(
+                R"(a: private string("x", "y"); b: private string(1..9); c: int(1..5);)"))
+            .compare(items_with(
+                R"(a: private string("x", "Revoked"); b: private string(1..50); c: int(0..5);)"))
+            .sentences;
+    std::erase_if(sentences, [](const Sentence& one) { return one.code.starts_with("program."); });
+    EXPECT_THAT(list_english(sentences),
+                ElementsAre(R"(The column a of items gets the choice "Revoked".)",
+                            R"(The column a of items loses the choice "y".)",
+                            "The column b of items takes up to 50 characters instead of 9.",
+                            "The column c of items takes numbers from 0 instead of 1."));
+}
+
 TEST(ContractDifference, says_what_formulas_numbers_and_readers_change) {
     auto network = Versions{};
     network.add(R"(collection lots owned {

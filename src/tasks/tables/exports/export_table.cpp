@@ -6,6 +6,8 @@
 #include <iterator>
 #include <map>
 
+#include "api/access/role_advice.hpp"
+#include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
@@ -25,6 +27,8 @@ namespace {
 constexpr const char* kKeyOfRow = "(key)";
 /// A row has a member with this prefix for each of its erased cells.
 constexpr const char* kErasedPrefix = "(erased)";
+/// With this one, it has the cause for each derived column without a result.
+constexpr const char* kMarkPrefix = "(mark)";
 constexpr std::size_t kExportPieceBytes = 192 << 10;
 
 /// Returns the name of a file, or the marker of its secret, or null if it was erased.
@@ -33,6 +37,21 @@ Json find_file_cell(const Json& file) {
     if (details == nullptr) return {};
     const Json* name = details->find("name");
     return name != nullptr ? *name : *details;
+}
+
+/// Returns the declared members that are one column even if no record has a value.  Files,
+/// sign-offs and other objects are not, and neither is a member that a change of type replaces.
+std::vector<std::string> list_plain_members(const registers::CollectionDescription& description,
+                                            const Json& entry) {
+    if (!description.is_declared) return {};
+    const registers::Columns columns{entry};
+    auto members = description.members;
+    std::erase_if(members, [&](const std::string& member) {
+        const auto& type = description.type_of(member);
+        return type.is(registers::kObjectType) || type.is(registers::kAnyType) ||
+               columns.present_name(member) != member;
+    });
+    return members;
 }
 
 std::vector<std::string> write_export_cells(const Json& row) {
@@ -142,7 +161,18 @@ void ExportTable::add(const ListedRecord& record) {
         description_.key.size() != 1 && (!id || *id != Json{record.key}))
         columns_.insert("key");
     add_cells(row, {}, record.value);
+    add_derived_cells(row, record.derived);
     rows_.add(row);
+}
+
+void ExportTable::add_derived_cells(Json& row, const Json& cells) {
+    for (const auto& [name, cell] : base::loose::members_or_none(cells)) {
+        columns_.insert(name);
+        const Json* cause = cell.find("missing");
+        if (cause != nullptr) row.set(kMarkPrefix + name, *cause);
+        if (!cell.is_null()) row.set(name, cause != nullptr ? Json{} : cell);
+        if (cause == nullptr && description_.type_of(name).is_private) has_private_values_ = true;
+    }
 }
 
 void ExportTable::add_cells(Json& row, const std::string& column, const Json& value) {
@@ -155,13 +185,17 @@ void ExportTable::add_cells(Json& row, const std::string& column, const Json& va
     }
     const auto name = column.empty() ? "value" : column;
     columns_.insert(name);
-    if (missing && *missing == Json{"private"}) unreadable_columns_.insert(name);
+    if (missing && *missing == Json{"private"} && !readable_columns_.contains(name))
+        unreadable_columns_.insert(name);
     const auto& type = description_.type_of(name);
     // A column that is public now can have been private, so the reader has not marked its `[]`.
     const bool is_cleared = value == Json{Json::Array{}} && !type.is(registers::kListType) &&
                             !type.is(registers::kAnyType);
     const bool is_gone = is_cleared || (missing && *missing == Json{"erased"});
     has_erased_cells_ = has_erased_cells_ || is_gone;
+    if (type.is_private && !missing && !is_gone && !value.is_null() &&
+        readable_columns_.insert(name).second)
+        unreadable_columns_.erase(name);
     if (is_gone)
         row.set(kErasedPrefix + name, true);
     else if (missing)
@@ -211,7 +245,8 @@ bool ExportTable::derive_column(const std::string& name,
 void ExportTable::check_column(const std::string& name) const {
     if (unreadable_columns_.contains(name))
         throw RefusedError{"The column " + name + " is private. It needs the role reads_" +
-                           collection_.name + '.'};
+                           collection_.name + ", or one that may read this column. " +
+                           api::kWhoGivesRoles + '.'};
     if (rows_.size() > 0 && name != "key" && !columns_.contains(name) && !collection_.find(name))
         throw UsageError{"No record has the column " + name +
                          ". Leave out this option to see all columns."};
@@ -261,7 +296,10 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
         const auto row = rows_.read(index);
         const auto group = tally.add_records(read(row, grouped), static_cast<std::int64_t>(index));
         for (std::size_t i = 0; i < query.of.size(); ++i) {
-            tally.add_value(group, i, read(row, query.of[i]));
+            if (const Json* cause = row.find(kMarkPrefix + query.of[i]))
+                tally.add_mark(group, i, write_cell(*cause));
+            else
+                tally.add_value(group, i, read(row, query.of[i]));
             if (is_missing(row, query.of[i])) tally.add_missing(group, i);
         }
         groups[tally.order_of(group)].push_back(index);
@@ -307,6 +345,10 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
     std::ranges::set_difference(columns_, unreadable_columns_, std::back_inserter(wanted));
     if (rows_.size() == 0)
         for (const auto& member : collection_.members) wanted.push_back(member.name);
+    else
+        std::ranges::copy_if(
+            list_plain_members(description_, entry_), std::back_inserter(wanted),
+            [this](const std::string& member) { return !columns_.contains(member); });
     if (wanted.empty()) wanted.emplace_back("key");
     std::ranges::sort(wanted, {}, [this](const std::string& name) {
         return std::pair{rank_column(description_, name), name};
@@ -323,6 +365,9 @@ ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const
         for (const auto& column : columns) {
             const Json* value = row.find(column);
             cells.push_back(value ? *value : Json{});
+            if (value == nullptr || !value->is_null()) continue;
+            if (const Json* cause = row.find(kMarkPrefix + column))
+                cells.back() = '#' + write_cell(*cause);
         }
         sheet.rows.add(std::move(cells));
     }

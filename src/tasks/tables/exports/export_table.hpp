@@ -14,6 +14,7 @@
 #include "client/records.hpp"
 #include "csv/table.hpp"
 #include "registers/collection_description.hpp"
+#include "registers/derived/listed_columns.hpp"
 #include "sheets/xlsx_writer.hpp"
 #include "tables/exports/scratch_rows.hpp"
 #include "tables/private_file.hpp"
@@ -52,14 +53,15 @@ struct ExportSheet {
 };
 
 /// The records of an export as rows and columns.  A nested member is a column such as
-/// `metadata.artist`, and a record without members is the column `value`.
+/// `metadata.artist`, and a record without members is the column `value`.  A derived column
+/// without a result has its cause, such as `#withheld`.
 class ExportTable {
   public:
     /// `entry` is what the contract says about the collection.
     explicit ExportTable(client::ListedCollection collection, base::Json entry = {})
         : collection_{std::move(collection)},
           entry_{std::move(entry)},
-          description_{registers::CollectionDescription::parse(entry_)} {}
+          description_{registers::ListedColumns::parse(entry_).description} {}
     void add(const client::ListedRecord& record);
     [[nodiscard]] bool has_erased_cells() const { return has_erased_cells_; }
     /// Notes that a cell counts as erased if it is empty.
@@ -103,6 +105,7 @@ class ExportTable {
     [[nodiscard]] bool is_misfit(const base::Json& row, const std::string& column) const;
     [[nodiscard]] bool is_erased(const base::Json& row, const std::string& column) const;
     void check_column(const std::string& name) const;
+    void add_derived_cells(base::Json& row, const base::Json& cells);
     void add_cells(base::Json& row, const std::string& column, const base::Json& value);
 
     client::ListedCollection collection_;
@@ -114,6 +117,8 @@ class ExportTable {
     std::map<std::pair<std::string, std::string>, bool> marks_;
     bool has_erased_cells_ = false;
     std::set<std::string> columns_;
+    // A `read` right can open a column in some rows only.  One such row makes it readable.
+    std::set<std::string> readable_columns_;
     std::set<std::string> unreadable_columns_;
     bool has_private_values_ = false;
 };

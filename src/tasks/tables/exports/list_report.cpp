@@ -14,6 +14,7 @@
 #include "tables/exports/report.hpp"
 #include "tables/exports/request_checks.hpp"
 #include "tables/record_comparison.hpp"
+#include "text/time_zones.hpp"
 
 namespace tables {
 
@@ -42,6 +43,8 @@ void check_list_request(const Json& request) {
                    {"outdated", is_flag},
                    {"q", is_text},
                    {"sort", is_text},
+                   {"time_zone", is_text},
+                   {"titles", is_flag},
                    {"today", is_day},
                    {"utc_offset", is_utc_offset},
                    {"view", is_text},
@@ -54,7 +57,9 @@ client::RecordSelection parse_list_selection(const Json& request) {
         .search = loose::text_or_empty(request, "q"),
         .view = loose::text_or_empty(request, "view"),
         .today = contract::parse_date(loose::text_or_empty(request, "today")),
-        .only_outdated = loose::member_or_null(request, "outdated") == Json{true}};
+        .only_outdated = loose::member_or_null(request, "outdated") == Json{true},
+        .with_derived = true,
+        .searches_titles = loose::member_or_null(request, "titles") == Json{true}};
     if (request.find("key") && selection.keys.empty()) selection.keys = {""};  // matches none
     if (request.find("at")) selection.at = loose::number_or(request, "at", 0);
     for (const auto& [member, filter] : loose::members_or_none(request, "where")) {
@@ -128,6 +133,10 @@ Report read_list_report(const client::Node& node, const Json& request, const Exp
     layout.totals.zone = request.find("utc_offset")
                              ? lang::UtcOffset{loose::number_or(request, "utc_offset", 0)}
                              : request_utc_offset(node, name);
+    // A browser can know a newer zone than the node, so it also sends its offset.
+    if (const auto zone = loose::text_or_empty(request, "time_zone");
+        text::find_time_zone(zone) || !request.find("utc_offset"))
+        layout.totals.time_zone = zone;
     auto table = read_sorted_list(node, name, selection, layout.sort, limit);
     layout.columns = choose_list_columns(table, request);
     limit.check(table.size() * layout.columns.size(), 0);

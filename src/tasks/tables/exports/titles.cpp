@@ -14,6 +14,7 @@
 #include "client/client.hpp"
 #include "contract/formats.hpp"
 #include "registers/action_description.hpp"
+#include "registers/derived/listed_columns.hpp"
 #include "registers/labels.hpp"
 #include "tables/column_names.hpp"
 #include "tables/record_comparison.hpp"
@@ -85,7 +86,7 @@ LabelledCollection::LabelledCollection(const Json& contracts, const std::string&
             if ((code.empty() || code == language) && !text.empty())
                 labels_[subject.substr(name.size() + 1)] = std::move(text);
     }
-    description_ = registers::CollectionDescription::parse(entry_);
+    description_ = registers::ListedColumns::parse(entry_).description;
 }
 
 std::string LabelledCollection::label(const std::string& path) const {

@@ -11,6 +11,7 @@
 #include "client/submitting/repeated_values.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
+#include "registers/rights.hpp"
 #include "registers/schema.hpp"
 
 namespace tables {
@@ -41,6 +42,12 @@ bool holds_private_values(const Json& schema) {
     return schema.find("...") != nullptr ||
            std::ranges::any_of(loose::members_or_none(schema), holds_private_values,
                                &base::JsonMember::value);
+}
+
+/// No step leads to an empty cell.
+bool has_state_steps(const ArgumentFields& update, const ArgumentField& field) {
+    return registers::Rights::parse(update.description().collection_entry())
+        .states.contains(field.short_path());
 }
 
 bool is_unknown_or_erased(const Json& value) {
@@ -197,7 +204,8 @@ std::expected<Correction, std::string> make_correction(const ArgumentFields& upd
         const Json* stored = field.find_in(action);
         const bool has_default = field.about.is_always_stored && !field.is_required;
         if (!blank.contains(field.path) || field.steps.size() == 1 || field.is_private ||
-            has_default || stored == nullptr || *stored == Json{""})
+            has_default || stored == nullptr || *stored == Json{""} ||
+            has_state_steps(update, field))
             continue;
         if (field.is_required)
             field.set_in(action, "");

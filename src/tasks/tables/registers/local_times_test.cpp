@@ -75,6 +75,36 @@ TEST(TimeCells, follow_the_summer_time_of_the_stated_zone) {
         EXPECT_THROW(read_formatted("instant", cells, {.time_zone = name}), ImportError) << name;
 }
 
+TEST(TimeCells, can_have_a_local_spelling) {
+    for (const char* cell :
+         {"2027-06-21 2:30 p.m.", "June 21, 2027 at 2:30 P.M.", "21 juin 2027 à 14h30",
+          "21/06/2027 14 h 30", "21.6.2027 14.30", "21. Juni 2027 um 14.30 Uhr",
+          "2027-06-21 07:30 -05:00", "2027-06-21T07:30-05:00", "2027-06-21 07:30:00-05"})
+        EXPECT_THAT(read_formatted("instant", {cell}, kInBerlin),
+                    ElementsAre("2027-06-21T12:30:00Z"))
+            << cell;
+    EXPECT_THAT(read_formatted("instant", {"21/06/2027 14h", "21/06/2027 2 pm"}, kInBerlin),
+                testing::Each("2027-06-21T12:00:00Z"));
+}
+
+TEST(TimeCells, take_no_range_for_an_offset) {
+    for (const char* cell :
+         {"21/05/2027 6:00-14:00", "22/05/2027 7:30-13", "21/05/2027 22:00-06:00",
+          "2027-05-21 09:00-11:00", "2027-05-21 09:00 - 11:00", "21.5.2027 9:00–11:00",
+          "21/05/2027 9h-11h", "21.5.2027 9.00-11.00"})
+        EXPECT_THAT(read_formatted("instant", {cell}, kInBerlin), ElementsAre("!not_a_time"))
+            << cell;
+    EXPECT_TRUE(split_local_time("2027-06-21 09:05:00.250+00") ==
+                std::unexpected{TimeFault::fraction});
+}
+
+TEST(TimeCells, keep_an_offset_that_is_hardly_the_end_of_a_range) {
+    for (const char* cell : {"2027-05-21 14:30-05:00", "05/21/2027 14:30-05:00"})
+        EXPECT_THAT(read_formatted("instant", {cell}, kInBerlin),
+                    ElementsAre(testing::AllOf(testing::StartsWith("2027-05-21T19:30:00Z"),
+                                               testing::HasSubstr("may_be_range"))));
+}
+
 TEST(TimeCells, lose_nothing) {
     for (const char* cell :
          {"14:30", "2027-01-25 24:00", "2027-01-25 14:3", "2027-01-25 13:00 pm",

@@ -3,9 +3,11 @@
 
 #include <utility>
 
+#include "api/access/role_advice.hpp"
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "client/submitting/repeated_values.hpp"
+#include "lang/registers/refusals.hpp"
 #include "tables/registers/computed_columns.hpp"
 #include "tables/registers/correction.hpp"
 #include "tables/registers/row_order.hpp"
@@ -169,6 +171,12 @@ void RegisterChecker::warn_of_emptied_cells(ImportRow& row, const Json& current)
 
 void RegisterChecker::refuse(ImportRow& row, const std::string& why) const {
     Remark remark{why == kRowTooLong ? "too_long" : "refused", why};
+    // With the code of the contract's own message, the page can use labels and the user's language.
+    if (auto refusal = lang::recognise_refusal(
+            why.substr(0, why.rfind(std::string{". "} + api::kWhoGivesRoles)))) {
+        remark.params = std::move(refusal->values);
+        remark.params.set("refusal", std::string{refusal->code});
+    }
     for (const auto& field : columns_.fields().fields()) {
         const auto columns = columns_.columns_of(field.path);
         if (!columns.empty() &&

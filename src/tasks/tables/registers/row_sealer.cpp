@@ -12,6 +12,7 @@
 #include "client/errors.hpp"
 #include "client/organisations/value_readers.hpp"
 #include "contract/formats.hpp"
+#include "registers/rights.hpp"
 #include "registers/schema.hpp"
 #include "text/normal_form.hpp"
 
@@ -19,6 +20,16 @@ namespace tables {
 
 using namespace client;
 using base::Json;
+
+namespace {
+
+bool has_right_with_reason(const registers::ActionDescription& action) {
+    return action.verb() == "update" &&
+           std::ranges::any_of(registers::Rights::parse(action.collection_entry()).updates,
+                               &registers::ColumnRight::needs_reason);
+}
+
+}  // namespace
 
 const ArgumentField* find_reason_field(const ArgumentFields& fields) {
     const auto found = std::ranges::find_if(fields.fields(), [](const ArgumentField& field) {
@@ -69,10 +80,12 @@ void RowSealer::set_reason(const std::string& text) {
 }
 
 std::expected<SealedAction, std::string> RowSealer::seal(const Json& plain) const {
-    const auto& schema = functions_.at(text_of(plain, "action")).schema();
+    const auto& fields = functions_.at(text_of(plain, "action"));
+    const auto& schema = fields.schema();
     const auto* field = find_reason(plain);
     auto action = plain;
-    if (field != nullptr && (has_reason() || field->is_required)) {
+    if (field != nullptr && (has_reason() || field->is_required ||
+                             (expects_reason_ && has_right_with_reason(fields.description())))) {
         constexpr std::int64_t kPlaceholderMax = 1'000;
         const auto length = std::clamp<std::int64_t>(
             base::loose::number_or(field->schema, "minLength", 1), 1, kPlaceholderMax);

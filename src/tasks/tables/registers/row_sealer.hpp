@@ -29,6 +29,9 @@ class RowSealer {
     /// Throws UsageError if no function takes a shared reason, or if one refuses this text.
     void set_reason(const std::string& text);
     [[nodiscard]] bool has_reason() const { return !reason_.empty(); }
+    /// The placeholder is then also used if only some rights to `update` need a reason.  Requires:
+    /// nothing that this object seals is sent.
+    void expect_later_reason() { expects_reason_ = true; }
 
     /// Uses new salts each time.  While a required reason is missing, the action gets a placeholder
     /// that is only for a dry run.  Requires: its function was added.
@@ -37,6 +40,7 @@ class RowSealer {
   private:
     client::Node node_;
     bool shares_reason_;
+    bool expects_reason_ = false;
     std::map<std::string, client::ArgumentFields> functions_;  // by name
     std::string reason_;
 };

@@ -20,11 +20,6 @@ std::vector<Version> list_expected(const Model& model, const Table& table) {
     return records;
 }
 
-std::int64_t parse_cents(std::string text) {
-    if (text.empty()) return 0;
-    return std::erase(text, '.') > 0 ? std::stoll(text) : std::stoll(text) * 100;
-}
-
 void check_total(const Model& model, const Table& table, const Column& column) {
     std::int64_t cents = 0;
     bool is_complete = true;
@@ -46,6 +41,11 @@ void check_total(const Model& model, const Table& table, const Column& column) {
 }
 
 }  // namespace
+
+std::int64_t parse_cents(std::string text) {
+    if (text.empty()) return 0;
+    return std::erase(text, '.') > 0 ? std::stoll(text) : std::stoll(text) * 100;
+}
 
 void check_rows(const Model& model, const Table& table) {
     const auto records = list_expected(model, table);

@@ -13,16 +13,25 @@ void check_table(const Model& model, const Table& table) {
     check_totals(model, table);
 }
 
+void check_export(const Model& model, const Table& table) {
+    check_rows(model, table);
+    check_derived(model, table);
+}
+
 }  // namespace
 
 void check_node(const World& world) {
     const auto& [model, story, product] = world;
     if (model.histories.empty()) return;
-    check_table(model, read_list(product, model.declared, model.today));
-    check_rows(model, read_export(product, model.today, false));
+    const auto list = read_list(product, model.declared, model.today);
+    check_table(model, list);
+    check_derived(model, list);
+    check_export(model, read_export(product, model.today, false));
+    check_views(world);
+    check_partial_reader(world);
     if (model.today > 0) {
         const int day = story.size() % 2 == 0 ? 0 : model.today - 1;
-        check_rows(model, read_export(product, day, true));
+        check_export(model, read_export(product, day, true));
     }
     for (const auto& [key, history] : read_histories(product, model))
         check_history(model, key, history);

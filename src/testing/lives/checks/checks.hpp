@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// The four promises of a register.  Each has a file, and each check throws BrokenPromise.
+// The promises of a register.  Each has a file, and each check throws BrokenPromise.
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <string>
 
@@ -29,15 +30,36 @@ void check_sign_offs(const Model& model, const Table& table);
 Expected expect_change(const Model& model, const Version& record);
 /// For an action that corrects no value, so that a check may refuse it.
 Expected expect_action(const Model& model, const Version& record, bool changes_values);
+/// Each of `changes` differs from the present value.
+Expected expect_partial_change(const Model& model, const Act& act, const Values& changes);
 Expected expect_erasure(const Model& model, const Version& record, const Column& column);
 /// Returns whether the product has accepted the step.  The model then has the present height.
 bool check_answer(World& world, const std::string& what, Expected expected, const Refusal& refusal);
 
+// read_rights.cpp: a partial reader sees what the rights open, and nothing else.
+
+/// Says whether kPartialUser may read what this version of a record was given for a private column.
+Expected expect_reading(const Model& model, const std::string& key, std::size_t version,
+                        const Column& column);
+void check_partial_reader(const World& world);
+
 // agreement.cpp: all tables agree with the model.  A total is right, or is marked as incomplete.
 
+/// An empty text is 0.
+std::int64_t parse_cents(std::string text);
 void check_rows(const Model& model, const Table& table);
 void check_totals(const Model& model, const Table& table);
 void check_workbook_choices(const Model& model, const Statement& statement);
+
+// derived.cpp: that also holds for derived columns, which have no result if an input is gone.
+
+void check_derived(const Model& model, const Table& table);
+
+// views.cpp: a view of a private column counts the records that meet its condition.
+
+/// The view of a date has the records that are due before this many days have passed.
+inline constexpr int kViewDays = 7;
+void check_views(const World& world);
 
 // erasures.cpp: an erasure removes what it names and nothing else, in all places.
 

@@ -5,6 +5,18 @@
 
 namespace lives {
 
+namespace {
+
+bool may_change(const Act& act, const Column& column, const std::string& from,
+                const std::string& to) {
+    if (!column.has_steps)
+        return act.user == kPartialUser ? column.is_for_cashier : act.user != kJudge;
+    return act.user == kJudge && ((from == "applied" && to == "granted") ||
+                                  (from == "granted" && to == "suspended" && !act.reason.empty()));
+}
+
+}  // namespace
+
 Expected expect_change(const Model& model, const Version& record) {
     return model.is_locked(record) ? Expected::refused : Expected::accepted;
 }
@@ -12,6 +24,14 @@ Expected expect_change(const Model& model, const Version& record) {
 Expected expect_action(const Model& model, const Version& record, bool changes_values) {
     if (changes_values && model.is_locked(record)) return Expected::refused;
     return model.passes_checks(record) ? Expected::accepted : Expected::either;
+}
+
+Expected expect_partial_change(const Model& model, const Act& act, const Values& changes) {
+    const auto record = model.find(act.key);
+    for (const auto& [id, text] : changes)
+        if (!may_change(act, model.declared.column(id), record.cell(id).text, text))
+            return Expected::refused;
+    return expect_action(model, record, true);
 }
 
 Expected expect_erasure(const Model& model, const Version& record, const Column& column) {

@@ -4,7 +4,7 @@ import {mayCall} from "../../state/network";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
 import {Button} from "../../ui/basics";
-import {Value} from "../../widgets/values";
+import {Value} from "../../widgets/untyped_value";
 import {KINDS, type PrivateText, type Registry, titleOf} from "./data";
 
 /** A button that is there only for people who may call the function. */

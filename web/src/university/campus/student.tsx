@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
+import {Value} from "../../widgets/untyped_value";
 import {IssueButton, OutdatedNote, StudentCertificates} from "../certificates/notices";
 import type {RecordAdditions} from "../../records/additions";
 import {Records} from "../../table/records_page";
@@ -12,7 +13,6 @@ import "../texts/en_pages";
 import {Empty} from "../../ui/basics";
 import type {Column} from "../../ui/table";
 import {Loaded} from "../../widgets/loaded";
-import {Value} from "../../widgets/values";
 import {type Entry, type Seat, readText, useSeats} from "./data";
 import {AddButton, CallButton, EnrolButton, ImportButton} from "./parts";
 import {HiddenSeatsNote, SeatTable, cancelColumns, gradeColumn, nameColumn} from "./seats";

@@ -9,11 +9,11 @@ import {members} from "../../state/network";
 import type {PageProps} from "../../state/router";
 import {walletId} from "../../state/session";
 import {t} from "../../texts";
+import {Value} from "../../widgets/untyped_value";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../../texts/format";
 import {Meter} from "../../ui/basics";
 import {Sheet, showDialog} from "../../widgets/sheet";
-import {Value} from "../../widgets/values";
 import {type Poll, addOwnVotes} from "./data";
 import {CallButton} from "./parts";
 

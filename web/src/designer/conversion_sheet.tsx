@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The page #design/CONTRACT/COLLECTION/MEMBER, which changes the type of a member.  An admin begins
-// and ends the change.  In between, each writer can convert the records that are theirs.
+// The dialog that changes the type of a column.  An admin begins and ends the change.  In between,
+// each writer can convert the records that are theirs.
 import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
@@ -9,21 +9,23 @@ import {Steps} from "../import/progress";
 import {describeFailure} from "../import/remarks";
 import {isChange, isUnsaved} from "../import/row";
 import {mayAdminister, showOrganisation} from "../members/common";
+import {findContract} from "../registers/contract_words";
 import {propertyOf} from "../registers/properties";
 import {describeCollection, memberOf, textsOf} from "../state/descriptions";
 import {useQuery} from "../state/query";
-import {linkTo, linkToList, useLeaveWarning} from "../state/router";
+import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
-import {formatList, formatNumber, labelOf} from "../texts/format";
-import {Button, Heading, Loading, NotFound, Note} from "../ui/basics";
+import {formatList, formatNumber} from "../texts/format";
+import {Loading, Note} from "../ui/basics";
 import {Progress} from "../ui/progress";
 import {Loaded} from "../widgets/loaded";
+import {Sheet} from "../widgets/sheet";
 import type {Roles} from "./access";
 import {Approval, OwnGrants, useOpenChange} from "./approval";
-import {hasProtocol3, listColumns, listNextTypes} from "./columns";
+import {type TypedColumn, hasProtocol3, listColumns} from "./columns";
 import {Conversion} from "./conversion";
 import {ConversionNote} from "./conversion_note";
-import {ConversionStart} from "./conversion_start";
+import {ConversionStart, type Preset} from "./conversion_start";
 import {type Survey, excludesAuthors, isFinished} from "./conversion_survey";
 import {Misfits, useCheck} from "./misfits";
 import {findObstacle, submitEdit} from "./submit";
@@ -107,7 +109,7 @@ function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
       )}
       {(own > 0 || (isFinished(survey) && mayFinish)) && (
         <p class="after">
-          <button class="main" aria-disabled={!check.isReady} onClick={start}>
+          <button type="button" class="main" aria-disabled={!check.isReady} onClick={start}>
             {own > 0 ? words.convert(formatNumber(own)) : words.finish}
           </button>
         </p>
@@ -116,7 +118,9 @@ function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
   );
 }
 
-function Change({contract, conversion}: {contract: Contract; conversion: Conversion}): JSX.Element {
+type ChangeProps = {contract: Contract; conversion: Conversion; preset?: Preset};
+
+function Change({contract, conversion, preset}: ChangeProps): JSX.Element {
   const {collection: name, column} = conversion;
   const collection = describeCollection(name);
   const hasBegun = collection.replaced.has(column.name);
@@ -172,6 +176,7 @@ function Change({contract, conversion}: {contract: Contract; conversion: Convers
                   contract={contract}
                   conversion={conversion}
                   survey={survey}
+                  preset={preset}
                   onSent={begin}
                 />
               )
@@ -183,59 +188,32 @@ function Change({contract, conversion}: {contract: Contract; conversion: Convers
   );
 }
 
-type Props = {contract: Contract; collection: string; member: string};
+type Props = {column: TypedColumn; preset?: Preset; onDone?: () => unknown};
 
-export function ConversionPage({contract, collection: name, member}: Props): JSX.Element {
-  const collection = describeCollection(name);
+export function ConversionSheet({column, preset, onDone}: Props): JSX.Element {
+  const {name, contract, removed, replaced} = describeCollection(column.scope.name);
   const [conversion] = useState(() => {
-    const columns = listColumns(name);
-    const old = columns.find((one) => one.name === member);
-    const next = columns.find((one) => one.name === collection.replaced.get(member));
-    return old && new Conversion(name, {...old, label: (next ?? old).label});
+    const next = listColumns(name).find((one) => one.name === replaced.get(column.name));
+    return new Conversion(name, {...column, label: (next ?? column).label});
   });
-  useEffect(() => () => conversion?.stop(), []);
+  useEffect(() => () => conversion.stop(), []);
   const words = t.designer.conversion;
-  const isDone = collection.removed.includes(member);
+  const isDone = removed.includes(column.name);
+  useEffect(() => void (isDone && onDone?.()), [isDone]);
   function showBody(): JSX.Element {
-    if (isDone)
-      return (
-        <>
-          <Steps names={words.steps} current={words.steps.length} />
-          <div role="status">
-            <Note
-              kind="good"
-              title={words.done}
-              buttons={<Button href={linkToList(name)}>{t.import.showRecords}</Button>}
-            />
-          </div>
-        </>
-      );
-    const change = <Change contract={contract} conversion={conversion!} />;
-    if (collection.replaced.has(member)) return change;
-    if (collection.replaced.size > 0) return <ConversionNote collection={name} />;
+    const change = <Change contract={findContract(contract)!} {...{conversion, preset}} />;
+    if (replaced.has(column.name)) return change;
+    if (replaced.size > 0) return <ConversionNote collection={name} />;
     if (!hasProtocol3()) return <Note kind="lock" title={t.designer.needsVersion3} />;
-    return (
-      findObstacle() ??
-      (listNextTypes(collection, conversion!.column).length > 0 ? (
-        change
-      ) : (
-        <Note kind="lock" title={words.isFixed} />
-      ))
-    );
+    return findObstacle() ?? change;
   }
-  if (collection.contract !== contract.name || !(conversion || isDone)) return <NotFound />;
+  const task = t.column.tasks[preset?.characters ? "length" : "type"];
   return (
-    <div class="import designer">
-      <Heading
-        title={conversion ? `${words.title}: ${conversion.column.label}` : words.title}
-        back={
-          mayAdminister()
-            ? [linkTo("design", contract.name), t.designer.change]
-            : [linkToList(name), labelOf(name)]
-        }
-        under={<bdi>{labelOf(name)}</bdi>}
-      />
-      {showBody()}
-    </div>
+    <Sheet title={`${task}: ${conversion.column.label}`} isBlocked={!isDone}>
+      <div class="import designer small">
+        <div role="status">{isDone && <Note kind="good" title={words.done} />}</div>
+        {!isDone && showBody()}
+      </div>
+    </Sheet>
   );
 }

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/serving/acceptance_file.hpp"
+
+#include <cstddef>
+#include <system_error>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "os/whole_file.hpp"
+
+namespace node {
+
+using base::Json;
+
+AcceptanceFile::AcceptanceFile(const std::string& home, const logging::Logger& log)
+    : path_{home + "/acceptances.json"}, log_{log} {}
+
+void AcceptanceFile::warn(const std::string& problem) const {
+    log_.write("api", "The node cannot use acceptances.json: " + problem, Json::object(),
+               logging::Level::warning);
+}
+
+const Json& AcceptanceFile::load() const {
+    constexpr std::size_t kFileBytesMax = 4 << 20;
+    if (!decisions_.is_null()) return decisions_;
+    decisions_ = Json::object();
+    try {
+        auto read = base::parse_json(os::read_file(path_, kFileBytesMax).value_or("{}"));
+        if (read && read->members() != nullptr)
+            decisions_ = std::move(*read);
+        else
+            warn("it is damaged. A manager must decide about the reading rights again.");
+    } catch (const std::system_error& error) {
+        warn(error.what());
+    }
+    return decisions_;
+}
+
+std::optional<private_data::Acceptance> AcceptanceFile::find(const std::string& contract) const {
+    const std::scoped_lock lock{mutex_};
+    const Json* item = load().find(contract);
+    if (item == nullptr) return std::nullopt;
+    return private_data::Acceptance{base::loose::text_or_empty(*item, "token"),
+                                    base::loose::text_or_empty(*item, "manager"),
+                                    base::loose::member_or_null(*item, "accepted") == Json{true}};
+}
+
+bool AcceptanceFile::save(const std::string& contract, const private_data::Acceptance& acceptance) {
+    const std::scoped_lock lock{mutex_};
+    auto decisions = load();
+    decisions.set(contract, Json::object({{"accepted", acceptance.is_accepted},
+                                          {"manager", acceptance.manager},
+                                          {"token", acceptance.token}}));
+    try {
+        os::write_file(path_, base::write_json(decisions), 0600);
+    } catch (const std::system_error& error) {
+        warn(error.what());
+        return false;
+    }
+    decisions_ = std::move(decisions);
+    return true;
+}
+
+std::shared_ptr<const engine::View> add_acceptances(engine::View view,
+                                                    std::shared_ptr<AcceptanceFile> file) {
+    view.acceptances = std::move(file);
+    return std::make_shared<const engine::View>(std::move(view));
+}
+
+}  // namespace node

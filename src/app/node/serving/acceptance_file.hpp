@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+
+#include "base/json.hpp"
+#include "engine/view.hpp"
+#include "log/logger.hpp"
+#include "private_data/acceptances.hpp"
+
+namespace node {
+
+/// Keeps the file `acceptances.json`.  It reads the file at its first use, and takes a damaged one
+/// for an empty one.
+class AcceptanceFile final : public private_data::Acceptances {
+  public:
+    AcceptanceFile(const std::string& home, const logging::Logger& log);
+
+    [[nodiscard]] std::optional<private_data::Acceptance> find(
+        const std::string& contract) const override;
+    [[nodiscard]] bool save(const std::string& contract,
+                            const private_data::Acceptance& acceptance) override;
+
+  private:
+    const base::Json& load() const;
+    void warn(const std::string& problem) const;
+
+    const std::string path_;
+    const logging::Logger& log_;
+    mutable std::mutex mutex_;
+    mutable base::Json decisions_;  // by contract; null until the file is read
+};
+
+/// Returns a copy of the engine's view for the API.
+std::shared_ptr<const engine::View> add_acceptances(engine::View view,
+                                                    std::shared_ptr<AcceptanceFile> file);
+
+}  // namespace node

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// A majority of the admins can register any contract.  So its `read` rights open the values of an
+// organisation only after a manager has accepted that version on the organisation's node.
+#pragma once
+#include <optional>
+#include <string>
+
+#include "api/endpoints.hpp"
+#include "base/json.hpp"
+
+namespace api {
+
+/// Whether the wallet is staff of the node's organisation, by no unconfirmed appointment.
+bool is_confirmed_colleague(const ledger::Wallet& node, const ledger::Wallet& wallet);
+/// Returns the wallet with this id if it is such a colleague.  It can be revoked.
+std::optional<ledger::Wallet> find_colleague(const engine::View& view, const std::string& wallet);
+bool may_accept(const engine::View& view, const std::string& wallet);
+
+/// Returns the id of the manager who has accepted the version in this record of a contract.  Unless
+/// the node has a decision about it, a manager who has proposed it has also accepted it.
+std::optional<std::string> find_accepting_manager(const engine::View& view,
+                                                  const base::Json& contract, Queries& queries);
+/// Returns a RightsAcceptance of openapi/schemas.json.
+base::Json describe_acceptance(const engine::View& view, const base::Json& contract,
+                               Queries& queries);
+
+Outcome save_acceptance(const NodeRequest& request);
+
+}  // namespace api

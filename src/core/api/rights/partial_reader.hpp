@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "api/records/queries.hpp"
+#include "api/rights/read_rights.hpp"
+#include "api/rights/record_origins.hpp"
+
+namespace api {
+
+/// Finds what ReadRights::opens must know about single records of one collection.  It needs no
+/// index of private values, so a page of records does not wait for one.
+class PartialReader {
+  public:
+    /// Requires: the rights are partial.  The references must outlive it.
+    PartialReader(const ReadRights& rights, const std::string& collection, Queries& queries,
+                  const engine::View& view);
+
+    /// The value can be an earlier one of the record.
+    bool may_show(const ledger::RecordKey& key, const ledger::PrivateValue& value);
+
+  private:
+    struct TestedRecord {
+        RecordOrigins origins;
+        RuleSet passed = {};
+    };
+    [[nodiscard]] TestedRecord test_record(const ledger::RecordKey& key) const;
+    /// Opens a value for a condition, with the rights of the node.
+    base::Json open_tested(const ledger::RecordKey& key, const std::string& digest,
+                           std::size_t column, RecordOrigins& origins) const;
+
+    const ReadRights& rights_;
+    Queries& queries_;
+    const engine::View& view_;
+    std::vector<std::function<bool(const base::Json&)>> tests_;  // of each rule
+    std::map<std::string, TestedRecord> records_;                // by key
+};
+
+}  // namespace api

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/rights/read_rights.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "api/records/record_filters.hpp"
+#include "api/rights/acceptance.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "private_data/snapshot.hpp"
+#include "registers/derived/listed_columns.hpp"
+#include "registers/period.hpp"
+
+namespace api {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+/// Returns nullopt if a condition is malformed, or is not about a stored column.
+std::optional<ReadRule> make_read_rule(const registers::ColumnRight& right,
+                                       const ColumnNames& columns, const ledger::Wallet& reader,
+                                       std::int64_t today) {
+    auto filters = read_conditions(right.where, today, reader);
+    if (!filters) return std::nullopt;
+    ReadRule rule{right, std::move(*filters)};
+    for (const auto& member : columns.description.members)
+        rule.covered.push_back(right.covers(member));
+    for (auto& filter : rule.filters) {
+        const auto column = columns.find_number(filter.member);
+        if (!column || columns.of(filter.member) != filter.member) return std::nullopt;
+        rule.tested.push_back(*column);
+        filter.needs_value = false;  // `may_test` knows this, and faster
+    }
+    return rule;
+}
+
+std::string describe_missing_role(const std::string& who,
+                                  const std::optional<ledger::Wallet>& wallet,
+                                  const std::string& collection) {
+    return who + " may not read the private values of " + collection +
+           (wallet && wallet->staff ? ". A manager of its organisation" : ". The admins") +
+           " can give it the role reads_" + collection + " with `jotchain roles`.";
+}
+
+}  // namespace
+
+std::optional<ledger::Wallet> find_node_wallet(const engine::View& view) {
+    if (view.private_values == nullptr) return std::nullopt;
+    return ledger::find_wallet_by_key(view.tip->state, view.private_values->key);
+}
+
+std::optional<ledger::Wallet> find_caller_wallet(const engine::View& view, const Caller& caller) {
+    if (caller.wallet) return ledger::find_wallet(view.tip->state, *caller.wallet);
+    return caller.has_api_key ? find_node_wallet(view) : std::nullopt;
+}
+
+std::set<std::string> list_partly_readable(const ledger::State& state,
+                                           const std::optional<ledger::Wallet>& wallet) {
+    std::set<std::string> names;
+    if (!wallet || wallet->revoked) return names;
+    for (const auto& [name, entry] : registers::list_collection_entries(state))
+        for (const auto& right : registers::Rights::parse(entry).reads)
+            if (right.is_held_with(wallet->roles)) names.insert(name);
+    return names;
+}
+
+ReadRights::ReadRights(const engine::View& view, const Caller& caller, std::string collection,
+                       Queries* queries, const std::optional<base::WalletId>& person)
+    : view_{view},
+      collection_{std::move(collection)},
+      node_{find_node_wallet(view)},
+      viewer_{find_caller_wallet(view, caller)},
+      reader_{person ? ledger::find_wallet(view.tip->state, *person) : viewer_},
+      is_preview_{person && (!viewer_ || viewer_->id != *person)} {
+    const auto limit = find_role_reach(is_preview_ ? viewer_ : node_);
+    const auto role = find_role_reach(reader_);
+    by_role_ = {role.common && limit.common, role.own && limit.own};
+    // Where the role opens only one kind of values, no rule could open the other.
+    if (!role.common && !role.own && queries != nullptr && node_ && reader_ && !reader_->revoked &&
+        contract::is_name(collection_))
+        read_rules(*queries, limit);
+}
+
+ReadRights::Reach ReadRights::find_role_reach(const std::optional<ledger::Wallet>& wallet) const {
+    if (!node_ || !wallet) return {};
+    return {may_read(*node_, collection_) && may_read(*wallet, collection_),
+            may_read_own(*node_, collection_) && may_read_own(*wallet, collection_) &&
+                is_confirmed_colleague(*node_, *wallet)};
+}
+
+void ReadRights::read_rules(Queries& queries, Reach limit) {
+    Json::Array contracts;
+    const Json& owner =
+        contracts.emplace_back(registers::find_owning_contract(queries.block().state, collection_));
+    // The read model must have the columns of the same version.
+    if (owner.find("retired") || loose::number_or(owner, "height", 0) > queries.height().value)
+        return;
+    const auto& names = columns_.emplace(loose::part_or_null(owner, {"collections", collection_}));
+    // A caller can choose the day of a view, but not that of a right.
+    const auto today = registers::choose_utc_offset(contracts, {collection_}).day_of(view_.now);
+    for (const auto& right : names.reads)
+        if (right.is_held_with(reader_.value().roles) && rules_.size() < kReadRulesMax)
+            if (auto rule = make_read_rule(right, names, reader_.value(), today))
+                rules_.push_back(std::move(*rule));
+    if (rules_.empty()) return;
+    own_obstacle_ = find_staff_obstacle();
+    if (!own_obstacle_ && !find_accepting_manager(view_, owner, queries))
+        own_obstacle_ = {"not_accepted",
+                         "A manager of your organisation must first accept the reading rights of " +
+                             collection_ +
+                             " on this node, on the page Rights or with `jotchain rights accept " +
+                             loose::text_or_empty(owner, "name") + "`."};
+    by_rules_ = {limit.common, limit.own && !own_obstacle_};
+}
+
+std::optional<ReadObstacle> ReadRights::find_staff_obstacle() const {
+    if (!node_.value().staff || reader_.value().organisation() != node_.value().organisation())
+        return ReadObstacle{"other_organisation",
+                            "This node shows the private values of " + collection_ +
+                                " only to its own organisation. Sign in on a node of yours."};
+    if (is_confirmed_colleague(node_.value(), reader_.value())) return std::nullopt;
+    return ReadObstacle{"unconfirmed",
+                        "Your rights come from a manager whom the admins have appointed. Another "
+                        "manager or the operator of this node must confirm that with `jotchain "
+                        "organisation confirm`."};
+}
+
+std::optional<ReadObstacle> ReadRights::find_obstacle() const {
+    if (reads_common() || reads_own() || is_partial()) return std::nullopt;
+    const auto has_role = [&](const std::optional<ledger::Wallet>& wallet) {
+        return wallet && (may_read(*wallet, collection_) || may_read_own(*wallet, collection_));
+    };
+    if (const auto owner = ledger::find_collection_owner(view_.tip->state, collection_);
+        owner && owner->has_owned_records && node_ && !node_->staff && !has_role(node_))
+        return ReadObstacle{"node_lacks_role",
+                            "The records of " + collection_ +
+                                " belong to organisations, and this node belongs to none. Use a "
+                                "node of the organisation whose private values you want to read."};
+    if (!has_role(node_))
+        return ReadObstacle{"node_lacks_role",
+                            describe_missing_role("The wallet of this node", node_, collection_)};
+    ReadObstacle no_role{"no_role", describe_missing_role("Your wallet", viewer_, collection_)};
+    if (const auto own = find_role_reach(viewer_); is_preview_ && !own.common && !own.own)
+        return no_role;
+    if (own_obstacle_) return own_obstacle_;
+    if (has_role(reader_)) return find_staff_obstacle().value_or(no_role);
+    if (!is_preview_) return no_role;
+    return ReadObstacle{"no_role", describe_missing_role("That wallet", reader_, collection_)};
+}
+
+bool ReadRights::node_may_read(const ledger::PrivateValue& value) const {
+    return node_ && may_read(*node_, value);
+}
+
+bool ReadRights::role_opens(const ledger::PrivateValue& value) const {
+    const auto may_get = [&](const std::optional<ledger::Wallet>& wallet) {
+        return wallet && may_give(node_.value().id, *wallet, value);
+    };
+    return node_may_read(value) && may_get(reader_) && (!is_preview_ || may_get(viewer_)) &&
+           (value.organisations.empty() || reads_own());
+}
+
+bool ReadRights::is_insider(const std::string& wallet) const {
+    const auto [known, is_new] = insiders_.try_emplace(wallet);
+    if (is_new) known->second = find_colleague(view_, wallet).has_value();
+    return known->second;
+}
+
+bool ReadRights::reaches(const ReadRule& rule, const RecordFacts& record, CellFacts values) const {
+    if (values.is_misplaced || (values.has_common && !by_rules_.common)) return false;
+    if (!values.has_own) return true;
+    return by_rules_.own && std::ranges::all_of(rule.tested, [&](std::size_t column) {
+               const auto change = record.changed_by.find(column);
+               return change == record.changed_by.end() || is_insider(change->second);
+           });
+}
+
+bool ReadRights::may_test(const ReadRule& rule, const RecordFacts& record) const {
+    return std::ranges::all_of(rule.tested, [&](std::size_t column) {
+        const auto cell = record.cells.at(column);
+        return !cell.is_unknown && reaches(rule, record, cell);
+    });
+}
+
+bool ReadRights::opens(const RecordFacts& record, RuleSet passed, std::size_t column,
+                       CellFacts values) const {
+    for (std::size_t i = 0; i < rules_.size(); ++i)
+        if (const auto& rule = rules_[i]; passed[i] && rule.covered.at(column) &&
+                                          may_test(rule, record) && reaches(rule, record, values))
+            return true;
+    return false;
+}
+
+}  // namespace api

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+// Decides which private values of one collection a caller may read on this node.
+//
+// The role `reads_COLLECTION` opens values wherever they are.  Without it, the `read` rights of the
+// contract open some columns of some records.  `ReadRights::opens` is the only function that
+// decides this.  PrivateReader asks it for each value that leaves the node, and the read model for
+// each cell that it searches, sorts, filters or adds up.
+#pragma once
+#include <bitset>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "api/records/queries.hpp"
+#include "api/rights/record_origins.hpp"
+#include "engine/view.hpp"
+
+namespace api {
+
+inline constexpr std::size_t kReadRulesMax = 64;
+/// Has a bit for each of ReadRights::rules.
+using RuleSet = std::bitset<kReadRulesMax>;
+
+/// A `read` right that the caller holds.
+struct ReadRule {
+    registers::ColumnRight right;
+    std::vector<RecordQuery::Filter> filters;  // its conditions for this caller and this day
+    std::vector<bool> covered = {};            // by the number of the column
+    std::vector<std::size_t> tested = {};      // the columns of the filters
+};
+
+/// Says why values stay closed.
+struct ReadObstacle {
+    std::string_view code;  // `why` in GET /v1/rights
+    std::string detail;
+};
+
+/// For the API key, it returns the wallet of the node.
+std::optional<ledger::Wallet> find_caller_wallet(const engine::View& view, const Caller& caller);
+std::optional<ledger::Wallet> find_node_wallet(const engine::View& view);
+/// Returns the collections in which the wallet has the role of a `read` right.
+std::set<std::string> list_partly_readable(const ledger::State& state,
+                                           const std::optional<ledger::Wallet>& wallet);
+
+/// Serves one request.
+class ReadRights {
+  public:
+    /// Without `queries`, no `read` right counts.  With `person`, the rights are those of that
+    /// wallet, as far as the role `reads_COLLECTION` of the caller reaches.
+    ReadRights(const engine::View& view, const Caller& caller, std::string collection,
+               Queries* queries, const std::optional<base::WalletId>& person = {});
+
+    /// Returns nullopt if the caller may read any values.
+    [[nodiscard]] std::optional<ReadObstacle> find_obstacle() const;
+    /// Whether the roles of the node and the caller open the values that are not restricted.
+    [[nodiscard]] bool reads_common() const { return by_role_.common; }
+    /// Whether they open the values of the node's organisation.  Staff of other organisations get
+    /// no restricted values here, even those that they may read on their own nodes.
+    [[nodiscard]] bool reads_own() const { return by_role_.own; }
+    /// Whether they open this value.  It may have moved here from another collection.
+    [[nodiscard]] bool role_opens(const ledger::PrivateValue& value) const;
+
+    /// Whether the caller reads by `read` rights.  The following functions require this.
+    [[nodiscard]] bool is_partial() const { return by_rules_.common || by_rules_.own; }
+    [[nodiscard]] const std::vector<ReadRule>& rules() const { return rules_; }
+    [[nodiscard]] const ColumnNames& columns() const { return columns_.value(); }
+    /// Says why the rules open no value of an organisation.
+    [[nodiscard]] const std::optional<ReadObstacle>& own_obstacle() const { return own_obstacle_; }
+    [[nodiscard]] bool node_may_read(const ledger::PrivateValue& value) const;
+    /// Whether the rule may use the values that the record has in the columns of its conditions.
+    /// Otherwise the record does not match, because the result would tell something about them.
+    [[nodiscard]] bool may_test(const ReadRule& rule, const RecordFacts& record) const;
+    /// Whether the caller may read `values`, which are or were in this column of the record.
+    /// `passed` has the rules whose filters the present record passes.
+    [[nodiscard]] bool opens(const RecordFacts& record, RuleSet passed, std::size_t column,
+                             CellFacts values) const;
+
+  private:
+    /// The kinds of values that something opens.
+    struct Reach {
+        bool common = false;
+        bool own = false;
+    };
+    [[nodiscard]] Reach find_role_reach(const std::optional<ledger::Wallet>& wallet) const;
+    void read_rules(Queries& queries, Reach limit);
+    [[nodiscard]] std::optional<ReadObstacle> find_staff_obstacle() const;
+    [[nodiscard]] bool reaches(const ReadRule& rule, const RecordFacts& record,
+                               CellFacts values) const;
+    [[nodiscard]] bool is_insider(const std::string& wallet) const;
+
+    const engine::View& view_;
+    std::string collection_;
+    std::optional<ledger::Wallet> node_;
+    std::optional<ledger::Wallet> viewer_;  // who gets the answer
+    std::optional<ledger::Wallet> reader_;  // whose rights count
+    bool is_preview_ = false;               // these two differ
+    Reach by_role_;
+    Reach by_rules_;
+    std::optional<ColumnNames> columns_;
+    std::vector<ReadRule> rules_;
+    std::optional<ReadObstacle> own_obstacle_;
+    mutable std::map<std::string, bool> insiders_;
+};
+
+}  // namespace api

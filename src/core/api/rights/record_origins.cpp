@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/rights/record_origins.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "contract/disclosure.hpp"
+
+namespace api {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+/// A transaction leaves one version, even if it has deleted the record and created it again.  Its
+/// actions can be named after an earlier singular.
+bool creates_again(const RecordVersion& version, const std::string& singular) {
+    const auto actions = base::parse_json(version.actions).value_or(Json{});
+    std::string previous;
+    for (const Json& action : loose::items_or_none(actions)) {
+        auto name = loose::text_or_empty(action, "name");
+        if (previous.starts_with("delete_") && name.starts_with("create_")) return true;
+        if (!previous.empty() && name == "create_" + singular) return true;
+        previous = std::move(name);
+    }
+    return false;
+}
+
+/// Returns the versions from the latest creation on.  A deleted record has none.
+std::span<const RecordEntries::Entry> cut_to_latest_creation(const RecordEntries& writes,
+                                                             const std::string& singular) {
+    auto first = writes.entries.size();
+    while (first > 0 && writes.entries[first - 1].version.text) {
+        --first;
+        if (first > 0 && creates_again(writes.entries[first].version, singular)) break;
+    }
+    return std::span{writes.entries}.subspan(first);
+}
+
+void visit_digests(const Json& value, const auto& visit) {
+    if (const auto* digest = contract::digest_in(value)) return visit(*digest);
+    for (const Json& item : loose::items_or_none(value)) visit_digests(item, visit);
+    for (const auto& member : loose::members_or_none(value)) visit_digests(member.value, visit);
+}
+
+/// `stored` is the record as the ledger has it, and `present` its current form.
+bool is_erased_or_unconverted(const ColumnNames& columns, const std::string& member,
+                              const Json& stored, const Json& present) {
+    const auto is_stored = [&](const std::string& name) { return stored.find(name) != nullptr; };
+    if (std::ranges::none_of(columns.description.stored_names(member), is_stored))
+        return std::ranges::any_of(columns.history.earlier_names(member), is_stored);
+    const auto* items = loose::member_or_null(present, member).array();
+    return columns.description.type_of(member).is_private && items != nullptr && items->empty();
+}
+
+}  // namespace
+
+ColumnNames::ColumnNames(const Json& entry)
+    : description{registers::CollectionDescription::parse(entry)}, history{entry} {
+    if (description.is_declared) reads = registers::Rights::parse(entry).reads;
+    for (const auto& right : reads)
+        for (const Json& condition : right.where)
+            if (const auto column = find_number(loose::text_or_empty(condition, "member")))
+                in_conditions.insert(*column);
+}
+
+std::string ColumnNames::of(const std::string& stored) const {
+    return description.current_name(history.present_name(stored));
+}
+
+std::optional<std::size_t> ColumnNames::find_number(const std::string& stored) const {
+    const auto found = std::ranges::find(description.members, of(stored));
+    if (found == description.members.end()) return std::nullopt;
+    return static_cast<std::size_t>(found - description.members.begin());
+}
+
+RecordOrigins::RecordOrigins(const ColumnNames& columns, const RecordEntries& writes) {
+    const auto& description = columns.description;
+    facts_.cells.resize(description.members.size());
+    // Anyone may have written the versions that are left out.
+    if (!writes.is_complete)
+        for (const auto column : columns.in_conditions) facts_.changed_by[column] = "";
+    Json stored;
+    for (const auto& entry : cut_to_latest_creation(writes, description.singular)) {
+        stored = base::parse_json(entry.version.text.value()).value_or(Json::object());
+        add_origins(columns, stored, entry.version.transaction);
+        const auto before =
+            std::exchange(present_, description.current_form(columns.history.join(stored)));
+        for (const auto column : columns.in_conditions)
+            if (const auto& member = description.members[column];
+                !before.is_null() &&
+                loose::member_or_null(before, member) != loose::member_or_null(present_, member))
+                facts_.changed_by[column] = entry.version.wallet;
+    }
+    for (const auto column : columns.in_conditions)
+        facts_.cells[column].is_unknown =
+            is_erased_or_unconverted(columns, description.members[column], stored, present_);
+}
+
+void RecordOrigins::add_origins(const ColumnNames& columns, const Json& record,
+                                const std::string& transaction) {
+    const auto writer = base::id_from_hex<base::EntryId>(transaction);
+    for (const auto& member : loose::members_or_none(record))
+        visit_digests(member.value, [&](const std::string& digest) {
+            const auto column = columns.find_number(member.name);
+            auto& origin = origins_.try_emplace(digest, Origin{column}).first->second;
+            if (origin.column != column) origin.column.reset();
+            if (writer) origin.writers.push_back(*writer);
+        });
+}
+
+std::optional<std::size_t> RecordOrigins::find_column(const ledger::PrivateValue& value) const {
+    const auto found = origins_.find(value.digest);
+    if (found == origins_.end() ||
+        std::ranges::count(found->second.writers, value.transaction) == 0)
+        return std::nullopt;
+    return found->second.column;
+}
+
+void RecordOrigins::note_value(std::size_t column, const ledger::PrivateValue* value) {
+    auto& cell = facts_.cells.at(column);
+    cell.is_unknown |= value == nullptr;
+    if (value == nullptr) return;
+    (value->organisations.empty() ? cell.has_common : cell.has_own) = true;
+    cell.is_misplaced |= find_column(*value) != column;
+}
+
+}  // namespace api

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the history of a record says about its private values.
+//
+// The ledger knows a value by its record and its digest.  A writer or a contract can put the digest
+// of a birth date into the column of names, or into a record of another district, or delete a
+// record and create it again with other conditions.  So a `read` right opens a value only if its
+// own transaction wrote it into this record, not before the latest creation, and its digest has
+// been in no other column since that creation.
+#pragma once
+#include <compare>
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "api/records/queries.hpp"
+#include "base/json.hpp"
+#include "ledger/private_values/digests.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/columns.hpp"
+#include "registers/rights.hpp"
+
+namespace api {
+
+/// The columns of a collection, across renames and changes of type.  The number of a column is the
+/// place of its newest member in `description.members`.
+struct ColumnNames {
+    /// `entry` is a member of `collections` in a contract token.  Any JSON is accepted.
+    explicit ColumnNames(const base::Json& entry);
+    /// Returns the present name of the column that is or was stored under this name.
+    [[nodiscard]] std::string of(const std::string& stored) const;
+    /// Returns nullopt if the column was removed.
+    [[nodiscard]] std::optional<std::size_t> find_number(const std::string& stored) const;
+
+    registers::CollectionDescription description;
+    registers::Columns history;
+    std::vector<registers::ColumnRight> reads;  // empty unless the collection is declared
+    std::set<std::size_t> in_conditions;        // of any of these rights
+};
+
+/// The private values in one column of a record.
+struct CellFacts {
+    bool has_common = false;    // one is not restricted to organisations
+    bool has_own = false;       // one is restricted to that of the node
+    bool is_misplaced = false;  // one was submitted for another record or column
+    bool is_unknown = false;    // one is erased, not on this node, or not converted
+    auto operator<=>(const CellFacts&) const = default;
+};
+
+/// What ReadRights must know about a present record.  It is the same for all callers.
+struct RecordFacts {
+    std::vector<CellFacts> cells = {};  // by the number of the column
+    /// The wallet that has last changed the column of a condition after the record's creation.
+    std::map<std::size_t, std::string> changed_by = {};
+    auto operator<=>(const RecordFacts&) const = default;
+};
+
+class RecordOrigins {
+  public:
+    /// `writes` has no erasures.
+    RecordOrigins(const ColumnNames& columns, const RecordEntries& writes);
+
+    /// The current form of the record, or null if it does not exist.
+    [[nodiscard]] const base::Json& present() const { return present_; }
+    /// Returns the column for which a value was submitted, or nullopt if it is misplaced.
+    [[nodiscard]] std::optional<std::size_t> find_column(const ledger::PrivateValue& value) const;
+    /// Notes a private value of the present record.  Null means that the node does not have it.
+    void note_value(std::size_t column, const ledger::PrivateValue* value);
+    /// A cell is complete when all of its values are noted.
+    [[nodiscard]] const RecordFacts& facts() const { return facts_; }
+
+  private:
+    struct Origin {
+        std::optional<std::size_t> column;        // nullopt if the digest has been in several
+        std::vector<base::EntryId> writers = {};  // the transactions whose versions have it
+    };
+    void add_origins(const ColumnNames& columns, const base::Json& record,
+                     const std::string& transaction);
+
+    base::Json present_;
+    std::map<std::string, Origin> origins_;  // by digest
+    RecordFacts facts_;
+};
+
+}  // namespace api

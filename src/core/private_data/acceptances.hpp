@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <optional>
+#include <string>
+
+namespace private_data {
+
+/// What a manager has decided on this node about one version of a contract.
+struct Acceptance {
+    std::string token;    // the id of the contract token, which no other version has
+    std::string manager;  // the id of a wallet
+    bool is_accepted = false;
+};
+
+/// The latest decision about each contract.  Any thread may call the functions.
+class Acceptances {
+  public:
+    virtual ~Acceptances() = default;
+    [[nodiscard]] virtual std::optional<Acceptance> find(const std::string& contract) const = 0;
+    /// Waits for the disk.  Returns false, and changes nothing, if the disk fails.
+    [[nodiscard]] virtual bool save(const std::string& contract, const Acceptance& acceptance) = 0;
+};
+
+}  // namespace private_data

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sheets/references.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstddef>
+
+namespace sheets {
+
+namespace {
+
+bool take_prefix(std::string_view& text, std::string_view prefix) {
+    if (!text.starts_with(prefix)) return false;
+    text.remove_prefix(prefix.size());
+    return true;
+}
+
+/// Reads one cell or one whole column, and ignores the name of a sheet before it.
+std::optional<CellRange> parse_corner(std::string_view text) {
+    text.remove_prefix(text.find_last_of("!.") + 1);
+    take_prefix(text, "$");
+    const auto letters = text.substr(0, text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ"));
+    if (letters.empty() || letters.size() > 3) return std::nullopt;
+    std::uint64_t column = 0;
+    for (const char letter : letters)
+        column = (column * 26) + static_cast<std::uint64_t>(letter & 0x1F);
+    text.remove_prefix(letters.size());
+    if (text.empty()) return CellRange{1, kRowNumberMax, column - 1, column - 1};
+    take_prefix(text, "$");
+    std::uint64_t row = 0;
+    if (std::from_chars(text.begin(), text.end(), row).ptr != text.end() || row == 0 ||
+        row > kRowNumberMax)
+        return std::nullopt;
+    return CellRange{row, row, column - 1, column - 1};
+}
+
+std::string write_column_letters(std::size_t column) {
+    return (column < 26 ? "" : write_column_letters(column / 26 - 1)) +
+           static_cast<char>('A' + column % 26);
+}
+
+std::string unquote_sheet_name(std::string_view text) {
+    take_prefix(text, "$");
+    if (!take_prefix(text, "'")) return std::string{text};
+    std::string name;
+    for (std::size_t at = 0; at + 1 < text.size(); at += text[at] == '\'' ? 2U : 1U)
+        name += text[at];
+    return name;
+}
+
+/// `1000-SUM(C2:C4)` is no total, but a last instalment.
+bool is_column_total(std::string_view formula, std::uint64_t row, std::uint64_t column) {
+    take_prefix(formula, "of:=");
+    take_prefix(formula, "+");
+    const bool is_rounded = take_prefix(formula, "ROUND(");
+    const bool is_subtotal = take_prefix(formula, "SUBTOTAL(");
+    constexpr std::array kCalls{"SUM(", "AVERAGE(", "COUNT(", "COUNTA(", "MIN(", "MAX(", "MEDIAN("};
+    const auto take_call = [&formula](const char* call) { return take_prefix(formula, call); };
+    if (!is_subtotal && std::ranges::none_of(kCalls, take_call)) return false;
+    if (is_subtotal) formula.remove_prefix(formula.find_first_of(",;") + 1);
+    take_prefix(formula, " ");
+    const auto argument = formula.substr(0, formula.find(')'));
+    const auto rest = formula.substr(argument.size());
+    if (is_rounded ? !rest.starts_with("),") && !rest.starts_with(");") : rest != ")") return false;
+    const auto cells = parse_reference(argument);
+    // The row of totals of a table in Excel has `SUBTOTAL(109,Table1[Fee])`.
+    if (!cells)
+        return is_subtotal && argument.ends_with(']') &&
+               argument.find_first_of("#@:") == std::string_view::npos;
+    return cells->sheet.empty() && cells->range.last_row < row &&
+           cells->range.first_column == column && cells->range.last_column == column;
+}
+
+}  // namespace
+
+std::optional<Reference> parse_reference(std::string_view text) {
+    if (text.ends_with(']') && take_prefix(text, "[")) text.remove_suffix(1);
+    const auto head = text.substr(0, text.find(':'));
+    const auto first = parse_corner(head);
+    const auto last = parse_corner(text.substr(text.find(':') + 1));
+    if (!first || !last || std::ranges::count(text, ':') > 1) return std::nullopt;
+    const auto end = head.find_last_of("!.");
+    return Reference{unquote_sheet_name(head.substr(0, end == std::string_view::npos ? 0 : end)),
+                     {first->first_row, last->last_row, first->first_column, last->last_column}};
+}
+
+std::string write_address(std::uint64_t row, std::uint64_t column) {
+    return write_column_letters(column) + std::to_string(row);
+}
+
+CellOrigin classify_formula(std::string_view formula, CellType result, std::uint64_t row,
+                            std::uint64_t column) {
+    if (result == CellType::text && (formula.contains('!') || formula.contains("[$")))
+        return CellOrigin::fetched;
+    return is_column_total(formula, row, column) ? CellOrigin::total : CellOrigin::formula;
+}
+
+}  // namespace sheets

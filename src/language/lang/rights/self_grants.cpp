@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/rights/self_grants.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "lang/registers/declarations.hpp"
+#include "lang/registers/erasure.hpp"
+#include "lang/registers/parse_register.hpp"
+#include "lang/registers/sign_offs.hpp"
+#include "lang/rights/columns.hpp"
+#include "lang/rights/rights_description.hpp"
+#include "lang/types.hpp"
+
+namespace lang {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+/// Returns true if the comparison is known to hold for this value of its member.
+bool holds_for_value(const Json& comparison, const Json& value) {
+    const auto op = loose::text_or_empty(comparison, "op");
+    const Json* other = comparison.find("value");
+    if (other == nullptr) return false;
+    if (op == "in") return std::ranges::count(loose::items_or_none(*other), value) > 0;
+    if (op == "empty") return *other == Json{false};
+    return (op == "eq" && *other == value) || (op == "ne" && *other != value);
+}
+
+bool holds_without_value(const Json& comparison) {
+    const auto op = loose::text_or_empty(comparison, "op");
+    return op == "ne" || (op == "empty" && *comparison.find("value") == Json{true});
+}
+
+/// What one writing right can do to the comparisons of conditions.
+class WritingReach {
+  public:
+    WritingReach(const Right& right, const Collection& collection, const File& file)
+        : right_{right},
+          collection_{collection},
+          where_(describe_where(right, collection, file)),
+          changed_{kRevisionMember} {
+        const auto& members = collection.declared->members;
+        for (const auto& member : members)
+            if (writes(member)) changed_.insert(member.name);
+        const auto is_changed_input = [&](const Token& token) {
+            return token.kind == Token::Kind::name && changed_.contains(token.text);
+        };
+        for (std::size_t known = 0; std::exchange(known, changed_.size()) < changed_.size();)
+            for (const auto& member : members)
+                if (member.formula && std::ranges::any_of(member.formula->tokens, is_changed_input))
+                    changed_.insert(member.name);
+    }
+
+    /// Returns true if the right is only for rows in which the comparison holds.
+    [[nodiscard]] bool implies(const Json& comparison) const {
+        const auto holds_in = [&](const Token& state) {
+            return holds_for_value(comparison, Json{state.text});
+        };
+        if (right_.step && is_about_step(comparison) &&
+            std::ranges::all_of(right_.step->from, holds_in))
+            return true;
+        return std::ranges::any_of(where_, [&](const Json& own) {
+            const Json* value = own.find("value");
+            return own == comparison || (*own.find("member") == *comparison.find("member") &&
+                                         *own.find("op") == Json{"eq"} && value != nullptr &&
+                                         holds_for_value(comparison, *value));
+        });
+    }
+
+    [[nodiscard]] bool can_make_true(const Json& comparison) const {
+        const auto member = loose::text_or_empty(comparison, "member");
+        if (implies(comparison)) return false;
+        if (find_sign_off(collection_, member) != nullptr) {
+            if (right_.sign_off.empty()) return holds_without_value(comparison);
+            return right_.sign_off == member;
+        }
+        if (!changed_.contains(member)) return false;
+        if (right_.step && is_about_step(comparison))
+            return holds_for_value(comparison, Json{right_.step->to.text});
+        const bool only_clears =
+            right_.verb == "erase" && find_field(collection_.type, member)->type.has_private;
+        return !only_clears || holds_without_value(comparison);
+    }
+
+  private:
+    [[nodiscard]] bool is_about_step(const Json& comparison) const {
+        return covers_member(collection_, right_.columns,
+                             loose::text_or_empty(comparison, "member"));
+    }
+
+    [[nodiscard]] bool writes(const MemberRules& member) const {
+        if (right_.verb == "erase")
+            return find_field(collection_.type, member.name)->type.has_private;
+        return right_.verb == "update" && !member.is_key && is_taken_by("update", member) &&
+               covers_member(collection_, right_.columns, member.name) &&
+               (right_.step || !has_steps(collection_, member.name));
+    }
+
+    const Right& right_;
+    const Collection& collection_;
+    Json::Array where_;
+    std::set<std::string> changed_;
+};
+
+struct ReadingReach {
+    const ReadRight* right;
+    Json::Array where;
+    std::set<std::string> members;  // the private ones that it opens
+};
+
+std::vector<ReadingReach> list_reading_reaches(const Collection& collection, const File& file) {
+    std::vector<ReadingReach> reads;
+    for (const auto& right : collection.declared->reads) {
+        const auto members = right.columns.empty() ? list_erasable_members(collection, file)
+                                                   : list_column_members(collection, right.columns);
+        reads.push_back({&right,
+                         describe_where(right, collection, file).value(),
+                         {members.begin(), members.end()}});
+    }
+    return reads;
+}
+
+/// Returns the roles of a `read` that gain nothing from it in the rows that they can write.
+std::set<std::string> list_present_readers(const ReadingReach& read,
+                                           const std::vector<const ReadingReach*>& implied) {
+    std::set<std::string> roles;
+    for (const auto* other : implied)
+        if (std::ranges::includes(other->members, read.members))
+            roles.insert(other->right->roles.begin(), other->right->roles.end());
+    return roles;
+}
+
+std::vector<Diagnostic> find_self_grant(const Right& right, const WritingReach& write,
+                                        const std::vector<ReadingReach>& reads) {
+    std::vector<const ReadingReach*> implied;
+    for (const auto& read : reads)
+        if (std::ranges::all_of(read.where, [&](const Json& one) { return write.implies(one); }))
+            implied.push_back(&read);
+    for (const auto& read : reads) {
+        const auto gained = std::ranges::find_if(
+            read.where, [&](const Json& one) { return write.can_make_true(one); });
+        if (gained == read.where.end()) continue;
+        const auto readers = list_present_readers(read, implied);
+        for (const auto& role : read.right->roles)
+            if (!readers.contains(role) &&
+                (right.roles.empty() || std::ranges::count(right.roles, role) > 0))
+                return {Diagnostic{
+                    read.right->position,
+                    fmt::format("the role {} could give itself rows, because it may change {}",
+                                quoted(role), quoted(loose::text_or_empty(*gained, "member"))),
+                    fmt::format("limit the right in line {} to other columns, or give it the same "
+                                "condition",
+                                right.position.line)}};
+    }
+    return {};
+}
+
+}  // namespace
+
+std::vector<Diagnostic> find_self_grants(const Collection& collection, const File& file) {
+    const auto reads = list_reading_reaches(collection, file);
+    if (reads.empty()) return {};
+    auto rights = list_single_rights(*collection.declared);
+    if (auto erase = derive_erase_right(collection, file)) rights.push_back(std::move(*erase));
+    for (const auto& right : rights) {
+        // A new record has only the values that its creator gives it.
+        if (right.verb == "create" || right.verb == "delete") continue;
+        if (auto errors = find_self_grant(right, {right, collection, file}, reads); !errors.empty())
+            return errors;
+    }
+    return {};
+}
+
+}  // namespace lang

@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/derived/evaluator.hpp"
+
+#include <array>
+#include <span>
+#include <unordered_map>
+#include <utility>
+
+#include "lang/derived/derived_columns.hpp"
+#include "registers/columns.hpp"
+#include "registers/derived/operands.hpp"
+#include "registers/derived/plan.hpp"
+
+namespace registers {
+
+using lang::Operation;
+using lang::Term;
+
+class DerivedEvaluator::Run {
+  public:
+    Run(std::shared_ptr<const DerivedPlan> plan, DerivedSource& source, std::int64_t today)
+        : plan_{std::move(plan)}, source_{source}, today_{today}, known_(plan_->columns.size()) {}
+
+    MarkedValue evaluate(std::size_t column, const std::string& key) {
+        const auto& slot = plan_->slots.at(column);
+        return compute(*slot.formula, key).to_cell(slot.type, plan_->offset);
+    }
+
+  private:
+    Operand compute(const Term& term, const std::string& key) {
+        switch (term.operation) {
+            case Operation::literal: return Operand::of_literal(term);
+            case Operation::today: return {today_};
+            case Operation::column:
+                return term.slot < known_.size() ? read_derived(term.slot, key)
+                                                 : read_stored(plan_->slots[term.slot], key);
+            case Operation::follow: return follow(term, key);
+            case Operation::choose: return fill_number(term, choose(term, key));
+            case Operation::if_error: return fill_number(term, replace_error(term, key));
+            case Operation::least:
+            case Operation::greatest: return fill_number(term, fold_parts(term, key));
+            case Operation::sum_of:
+            case Operation::count_of: return fold_referring(term, key, Operation::add);
+            case Operation::least_of: return fold_referring(term, key, Operation::least);
+            case Operation::greatest_of: return fold_referring(term, key, Operation::greatest);
+            default: return apply(term, key);  // `apply_operation` names all operations
+        }
+    }
+
+    /// A function of a spreadsheet returns 0 for an empty cell.
+    static Operand fill_number(const Term& term, Operand result) {
+        if (result.state == Operand::State::empty && term.type.is(lang::TermType::Kind::number))
+            result.state = Operand::State::present;
+        return result;
+    }
+
+    Operand apply(const Term& term, const std::string& key) {
+        std::array<Operand, 3> operands;
+        for (std::size_t i = 0; i < term.parts.size(); ++i) {
+            operands.at(i) = compute(term.parts[i], key);
+            if (operands[i].is_marked()) return operands[i];
+        }
+        return apply_operation(term.operation, std::span{operands}.first(term.parts.size()));
+    }
+
+    Operand read_derived(std::size_t column, const std::string& key) {
+        if (const auto found = known_[column].find(key); found != known_[column].end())
+            return found->second;
+        const auto& slot = plan_->slots[column];
+        auto result = compute(*slot.formula, key);
+        if (result.is_unknown()) result = Operand::of_empty_cell(slot.type);
+        return known_[column][key] = std::move(result);
+    }
+
+    Operand read_stored(const DerivedPlan::Slot& slot, const std::string& key) {
+        const auto cell = source_.read(plan_->inputs[slot.input], key);
+        if (slot.replaced_input && cell && cell->is_null()) return read_replaced(slot, key);
+        return Operand::of_cell(cell, slot.type, plan_->offset);
+    }
+
+    Operand read_replaced(const DerivedPlan::Slot& slot, const std::string& key) {
+        auto cell = source_.read(plan_->inputs[*slot.replaced_input], key);
+        if (cell && !cell->is_null()) {
+            const auto converted =
+                read_in_type(*cell, read_member_type(lang::make_result_schema(slot.type)));
+            if (!converted) return Operand::of_mark(Mark::not_converted);
+            cell = *converted;
+        }
+        return Operand::of_cell(cell, slot.type, plan_->offset);
+    }
+
+    Operand follow(const Term& term, const std::string& key) {
+        const auto& slot = plan_->slots[term.parts[0].slot];
+        auto reference = read_stored({.type = slot.type, .input = slot.input}, key);
+        if (reference.is_present()) return compute(term.parts[1], reference.text);
+        // The text that a reference replaces need not be a key.
+        if (slot.replaced_input && !reference.is_marked()) reference = read_replaced(slot, key);
+        if (reference.is_marked()) return reference;
+        return reference.is_present() ? Operand::of_mark(Mark::not_converted)
+                                      : Operand::of_empty_cell(term.type);
+    }
+
+    Operand choose(const Term& term, const std::string& key) {
+        auto condition = compute(term.parts[0], key);
+        if (condition.is_marked() || condition.is_unknown()) return condition;
+        return compute(term.parts[condition.is_true() ? 1 : 2], key);
+    }
+
+    /// An input that the reader lacks is no error of the formula, so its mark stays.
+    Operand replace_error(const Term& term, const std::string& key) {
+        auto result = compute(term.parts[0], key);
+        if (result.is_marked() &&
+            (result.mark == Mark::division_by_zero || result.mark == Mark::too_large))
+            return compute(term.parts[1], key);
+        return result;
+    }
+
+    static Operand fold(Operation step, Operand result, Operand next) {
+        if (next.is_marked()) return next;
+        return apply_operation(step, std::array{std::move(result), std::move(next)});
+    }
+
+    Operand fold_parts(const Term& term, const std::string& key) {
+        auto result = Operand::of_empty_cell(term.type);
+        bool is_unknown = false;
+        for (const Term& part : term.parts) {
+            auto next = compute(part, key);
+            // `max(0, today - due)` has no result without `due`, but `max(start, due)` has one.
+            if (next.is_unknown() && part.type.is(lang::TermType::Kind::number)) is_unknown = true;
+            result = fold(term.operation, std::move(result), std::move(next));
+            if (result.is_marked()) return result;
+        }
+        if (is_unknown) return {.state = Operand::State::unknown};
+        return result;
+    }
+
+    Operand fold_referring(const Term& term, const std::string& key, Operation step) {
+        const auto& reference = plan_->slots[term.parts[0].slot];
+        if (reference.replaced_input) return Operand::of_mark(Mark::not_converted);
+        const auto keys = source_.list_referring(plan_->inputs[reference.input], key);
+        if (!keys) return Operand::of_mark(keys.error());
+        auto result = step == Operation::add ? Operand{} : Operand::of_empty_cell(term.type);
+        for (const auto& other : *keys) {
+            if (term.parts.size() > 2) {
+                auto condition = compute(term.parts[2], other);
+                if (condition.is_marked()) return condition;
+                if (!condition.is_true()) continue;
+            }
+            result = fold(step, std::move(result), compute(term.parts[1], other));
+            if (result.is_marked()) break;
+        }
+        return result;
+    }
+
+    std::shared_ptr<const DerivedPlan> plan_;
+    DerivedSource& source_;
+    Fraction today_;
+    std::vector<std::unordered_map<std::string, Operand>> known_;  // for each derived column
+};
+
+std::string_view name_mark(Mark mark) {
+    switch (mark) {
+        case Mark::withheld: return "withheld";
+        case Mark::erased: return "erased";
+        case Mark::not_delivered: return "not_delivered";
+        case Mark::not_converted: return "not_converted";
+        case Mark::outdated: return "outdated";
+        case Mark::too_many: return "too_many";
+        case Mark::invalid: return "invalid";
+        case Mark::division_by_zero: return "division_by_zero";
+        case Mark::too_large: return "too_large";
+    }
+    std::unreachable();
+}
+
+DerivedEvaluator::DerivedEvaluator(const DerivedColumns& columns, DerivedSource& source,
+                                   std::int64_t today)
+    : run_{std::make_unique<Run>(columns.plan_, source, today)} {}
+
+DerivedEvaluator::~DerivedEvaluator() = default;
+
+MarkedValue DerivedEvaluator::evaluate(const DerivedColumn& column, const std::string& key) {
+    return run_->evaluate(column.index, key);
+}
+
+}  // namespace registers

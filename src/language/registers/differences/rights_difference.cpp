@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/differences/rights_difference.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "lang/rights/columns.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/columns.hpp"
+#include "registers/rights.hpp"
+
+namespace registers {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+/// Columns, or the states from which a step leads.  It is nullopt for all.
+using GrantedItems = std::optional<std::vector<std::string>>;
+
+/// A right of any kind.  Its `columns` are its GrantedItems.
+struct Grant {
+    enum class Kind : std::uint8_t { read, update, step, create };
+    Kind kind;
+    ColumnRight right;
+    std::string column = {};  // with steps
+    std::string to = {};
+
+    [[nodiscard]] auto terms() const {
+        return std::tie(kind, column, to, right.needs_reason, right.needs_own_key);
+    }
+    /// The same source can mean another condition, because it can name a constant.
+    [[nodiscard]] bool has_rows_of(const Grant& other) const {
+        return right.where == other.right.where &&
+               (!right.where.empty() || right.condition == other.right.condition);
+    }
+};
+
+/// Gives each column the name that it has in the later version, so that a rename is no difference.
+Rights rename_rights(Rights rights, const Json& later) {
+    const auto description = CollectionDescription::parse(later);
+    const Columns columns{later};
+    const auto rename = [&](const std::string& name) {
+        return columns.present_name(description.current_name(name));
+    };
+    const auto rename_in = [&](ColumnRight& right) {
+        for (Json& comparison : right.where)
+            if (comparison.find("member") != nullptr)
+                comparison.set("member", rename(loose::text_or_empty(comparison, "member")));
+        if (!right.columns) return;
+        auto names = std::exchange(*right.columns, {});
+        std::ranges::transform(names, names.begin(), rename);
+        lang::add_new_names(*right.columns, names);
+    };
+    std::ranges::for_each(rights.reads, rename_in);
+    std::ranges::for_each(rights.updates, rename_in);
+    for (auto& step : rights.steps) {
+        step.column = rename(step.column);
+        rename_in(step.right);
+    }
+    for (auto& [name, state] : std::exchange(rights.states, {}))
+        rights.states[rename(name)] = std::move(state);
+    return rights;
+}
+
+std::vector<Grant> list_grants(const Rights& rights) {
+    std::vector<Grant> grants;
+    grants.reserve(rights.reads.size() + rights.updates.size() + rights.steps.size());
+    for (const auto& right : rights.reads) grants.push_back({Grant::Kind::read, right});
+    for (const auto& right : rights.updates) grants.push_back({Grant::Kind::update, right});
+    for (const auto& step : rights.steps) {
+        grants.push_back({Grant::Kind::step, step.right, step.column, step.to});
+        auto& states = grants.back().right.columns.emplace();
+        for (const auto& state : step.from) states.push_back(base::quote_json(state));
+    }
+    for (const auto& [column, state] : rights.states)
+        if (!state.creators.empty())
+            grants.push_back({Grant::Kind::create, {state.creators}, column});
+    return grants;
+}
+
+/// Returns the one right of an `update` that is not divided, if the collection has it.
+std::vector<ColumnRight> find_whole_update(const ContractDraft& draft, const std::string& table) {
+    for (const Json& function : draft.functions) {
+        const auto name = loose::text_or_empty(function, "name");
+        const Json& action = loose::part_or_null(draft.payload, {"description", "actions", name});
+        if (loose::text_or_empty(action, "collection") == table &&
+            loose::text_or_empty(action, "verb") == "update")
+            return {{.roles = loose::list_texts(function, "roles"),
+                     .condition = loose::text_or_empty(action, "condition"),
+                     .needs_reason = loose::text_or_empty(action, "reason") == "required",
+                     .needs_own_key = action.find("own_key") != nullptr}};
+    }
+    return {};
+}
+
+/// Returns what the grant gives a wallet with these roles, and none of the others does.
+GrantedItems find_surplus(const Grant& grant, const std::vector<std::string>& roles,
+                          const std::vector<Grant>& others) {
+    auto items = grant.right.columns;
+    for (const auto& other : others) {
+        if (other.terms() != grant.terms() || !other.has_rows_of(grant) ||
+            !other.right.is_held_with(roles))
+            continue;
+        if (!other.right.columns) return std::vector<std::string>{};
+        if (items) std::erase_if(*items, [&](auto& item) { return other.right.covers(item); });
+    }
+    return items;
+}
+
+Sentence name_ability(const Grant& grant, const GrantedItems& items) {
+    const auto names = items ? fmt::format("{}", fmt::join(*items, ", ")) : "";
+    switch (grant.kind) {
+        case Grant::Kind::read:
+            return items ? make_sentence({"ability.read", "read {}"}, names)
+                         : make_sentence({"ability.read_all", "read all private columns"});
+        case Grant::Kind::update:
+            return items ? make_sentence({"ability.update", "change {}"}, names)
+                         : make_sentence({"ability.update_all",
+                                          "change all columns except those that have steps"});
+        case Grant::Kind::step:
+            return make_sentence({"ability.step", "change {} from {} to {}"}, grant.column, names,
+                                 base::quote_json(grant.to));
+        case Grant::Kind::create: break;
+    }
+    return make_sentence({"ability.create", "create records with any {}"}, grant.column);
+}
+
+void describe_surplus(const std::string& table, const Grant& grant,
+                      const std::vector<Grant>& others, Wording wording,
+                      ContractDifference& result) {
+    const auto& right = grant.right;
+    std::map<GrantedItems, std::vector<std::string>> holders;
+    if (right.roles.empty()) holders.try_emplace(find_surplus(grant, {}, others));
+    for (const auto& role : right.roles)
+        holders[find_surplus(grant, {role}, others)].push_back(role);
+    for (const auto& [items, roles] : holders) {
+        if (items && items->empty()) continue;
+        result.say(wording, table, name_role_holders(roles), name_ability(grant, items));
+        if (!right.condition.empty())
+            result.say_also({"rights.condition", "This is for records with `{}`."},
+                            right.condition);
+        if (right.needs_reason) result.say_also({"rights.reason", "This right needs a reason."});
+        if (right.needs_own_key)
+            result.say_also({"rights.own_key", "This right needs an own key."});
+    }
+}
+
+void describe_state_changes(const std::string& table, const Rights& before, const Rights& after,
+                            ContractDifference& result) {
+    for (const auto& [column, state] : after.states)
+        if (!before.states.contains(column) || before.states.at(column).first != state.first)
+            result.say({"rights.first_state",
+                        "In the table {}, {} changes only by steps, and begins as {}."},
+                       table, column, base::quote_json(state.first));
+    for (const auto& state : before.states)
+        if (!after.states.contains(state.first))
+            result.say({"rights.no_steps", "In the table {}, {} no longer has steps."}, table,
+                       state.first);
+}
+
+}  // namespace
+
+void describe_rights_changes(const Json& before, const ContractDraft& draft,
+                             ContractDifference& result) {
+    for (const auto& [table, entry] : loose::members_or_none(draft.payload, "collections")) {
+        const Json& earlier = loose::part_or_null(before, {"collections", table});
+        if (earlier.find("rights") == nullptr && entry.find("rights") == nullptr) continue;
+        const auto old = rename_rights(Rights::parse(earlier), entry);
+        auto next = rename_rights(Rights::parse(entry), entry);
+        if (old.divides_update() && !next.divides_update())
+            next.updates = find_whole_update(draft, table);
+        const auto said = result.sentences.size();
+        describe_state_changes(table, old, next, result);
+        const auto old_grants = list_grants(old);
+        const auto grants = list_grants(next);
+        for (const auto& grant : old_grants)
+            describe_surplus(table, grant, grants,
+                             {"rights.removed", "In the table {}, {} may no longer {}."}, result);
+        for (const auto& grant : grants)
+            describe_surplus(table, grant, old_grants,
+                             {"rights.added", "In the table {}, {} may {}."}, result);
+        if (said == result.sentences.size() &&
+            !std::ranges::equal(old.steps, next.steps, {}, &StepRight::label, &StepRight::label))
+            result.say({"rights.labels", "The labels of the steps of {} change."}, table);
+    }
+}
+
+Sentence name_role_holders(const std::vector<std::string>& roles) {
+    if (roles.empty()) return name_every_wallet();
+    auto names = to_sentence_value(roles.front());
+    for (std::size_t index = 1; index < roles.size(); ++index)
+        append_sentence(names, make_sentence({"callers.or", "or {}"}, roles[index]));
+    return make_sentence({"callers.roles", "wallets with the role {}"}, names);
+}
+
+}  // namespace registers

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+// The member `rights` in the description of a collection.  The generated actions enforce the
+// writing rights, and each node those for reading.  The consensus rules do not check a description,
+// so any JSON is accepted, and a malformed right is left out.
+#pragma once
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+
+namespace registers {
+
+/// A `read` or an `update`.  Rights add up.
+struct ColumnRight {
+    std::vector<std::string> roles = {};  // one suffices; only a writing right can have none
+    /// Present names, or nullopt for all.  While a type changes, both members are listed.
+    std::optional<std::vector<std::string>> columns = {};
+    base::Json::Array where = {};  // as in a view
+    /// The source of the condition.  That of a writing right can be more than a view can say, and
+    /// then `where` is empty.
+    std::string condition = {};
+    bool needs_reason = false;
+    bool needs_own_key = false;
+
+    /// `member` is a present name.  An `update` never covers a column with steps, whatever this
+    /// returns.
+    [[nodiscard]] bool covers(const std::string& member) const;
+    [[nodiscard]] bool is_held_with(const std::vector<std::string>& wallet_roles) const;
+    bool operator==(const ColumnRight&) const = default;
+};
+
+struct StepRight {
+    std::string column;
+    std::vector<std::string> from;
+    std::string to;
+    std::string label;  // may be empty
+    ColumnRight right;  // without columns
+
+    bool operator==(const StepRight&) const = default;
+};
+
+/// A column with steps.
+struct StateColumn {
+    std::string first;                  // of a new record, and of one that lacks the column
+    std::vector<std::string> creators;  // the roles that may create a record in any state
+
+    bool operator==(const StateColumn&) const = default;
+};
+
+struct Rights {
+    std::vector<ColumnRight> reads = {};
+    std::vector<ColumnRight> updates = {};
+    std::vector<StepRight> steps = {};
+    std::map<std::string, StateColumn> states = {};  // by column
+
+    /// `entry` is a member of `collections` in a contract token, or null.
+    static Rights parse(const base::Json& entry);
+    /// Returns false if the roles and the condition of the action `update` say everything.
+    [[nodiscard]] bool divides_update() const { return !updates.empty() || !steps.empty(); }
+    bool operator==(const Rights&) const = default;
+};
+
+/// Returns the roles of all `read` rights in the token or the record of a contract.
+std::set<std::string> list_reading_roles(const base::Json& contract);
+
+}  // namespace registers

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace statements {
+
+struct RunningNumber {
+    std::string year;
+    std::int64_t number = 0;
+};
+
+/// `pattern` is like `TR-{year}-{0000}`, and `key` has no organisation before it.
+std::optional<RunningNumber> read_running_number(std::string pattern, std::string_view key);
+
+}  // namespace statements

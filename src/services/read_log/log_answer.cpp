@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_log/log_answer.hpp"
+
+#include <map>
+#include <set>
+#include <utility>
+
+#include "api/handler_checks.hpp"
+#include "api/json_response.hpp"
+#include "api/records/lists.hpp"
+#include "api/records/time_parameters.hpp"
+#include "contract/formats.hpp"
+#include "read_log/day_files.hpp"
+#include "read_log/log_search.hpp"
+#include "read_log/log_writer.hpp"
+#include "registers/collection_description.hpp"
+#include "registers/columns.hpp"
+
+namespace read_log {
+
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kQueryKeysMax = 200;
+constexpr const char* kNotice =
+    "This log is the word of the operator of this node, and no proof. It leaves out other nodes, "
+    "copies in PostgreSQL and public columns.";
+
+ReadQuery take_read_query(api::ListParameters& parameters) {
+    ReadQuery query{parameters.take("collection").value_or("")};
+    for (auto& key : parameters.take_all("key", kQueryKeysMax)) query.keys.insert(std::move(key));
+    if (!query.keys.empty() && query.collection.empty())
+        parameters.report("`key` needs `collection`.");
+    query.wallet = parameters.take("wallet").value_or("");
+    if (!query.wallet.empty() && query.wallet != kOperator && query.wallet != kVisitor &&
+        !base::id_from_text<base::WalletId>(query.wallet))
+        parameters.report("`wallet` must be the id of a wallet, `operator` or `visitor`.");
+    if (const auto after = parameters.take("after")) {
+        const auto dash = after->find('-');
+        const auto day = api::parse_number(after->substr(0, dash));
+        const auto bytes = api::parse_number(after->substr(dash + 1));
+        if (dash != std::string::npos && day && bytes)
+            query.before = {*day, *bytes};
+        else
+            parameters.report("`after` must be the value of `next` in the previous page.");
+    }
+    return query;
+}
+
+/// People and columns get the names that they have now.
+Json describe_read(const Read& read, const Json& entry, const ledger::State& state) {
+    const auto description = registers::CollectionDescription::parse(entry);
+    const registers::Columns history{entry};
+    std::set<std::string> columns;
+    for (const auto& name : read.columns)
+        columns.insert(description.current_name(history.present_name(name)));
+    auto item = Json::object({{"columns", Json::Array(columns.begin(), columns.end())},
+                              {"last_time", read.last_time.seconds},
+                              {"time", read.time.seconds},
+                              {"wallet", read.wallet},
+                              {"way", read.way}});
+    item.set("keys", Json::Array(read.keys.begin(), read.keys.end()));
+    if (!read.collection.empty()) item.set("collection", read.collection);
+    const auto id = base::id_from_text<base::WalletId>(read.wallet);
+    if (const auto person = id ? ledger::find_wallet(state, *id) : std::nullopt) {
+        item.set("name", person->name);
+        if (person->staff) item.set("organisation", person->organisation());
+    }
+    return item;
+}
+
+}  // namespace
+
+api::Response answer_reads(const std::string& text, const LogFacts& log,
+                           const ledger::State& state) {
+    api::ListParameters parameters{text};
+    auto query = take_read_query(parameters);
+    const auto from = api::take_moment(parameters, "from");
+    const auto until = api::take_moment(parameters, "until");
+    const auto zone = api::choose_zone(api::take_zone(parameters), state, {query.collection});
+    if (from) query.from = from->first(zone);
+    if (until) query.until = until->last(zone);
+    if (from && query.until < query.from) parameters.report("The period ends before it begins.");
+    if (auto refusal = parameters.refuse()) return std::move(*refusal);
+    if (!query.collection.empty())
+        if (auto refusal = api::refuse_unknown_collection(query.collection, state))
+            return std::move(*refusal);
+
+    const auto page = search_log(log.home, query);
+    const bool is_first = query.before.day == LogOffset{}.day;
+    auto answer = Json::object({{"damaged", page.damaged},
+                                {"days", log.days},
+                                {"notice", kNotice},
+                                {"unrecorded", page.unrecorded + (is_first ? log.pending : 0)},
+                                {"utc_offset", zone.minutes}});
+    auto entries = registers::list_collection_entries(state);
+    Json::Array reads;
+    for (const auto& read : page.reads)
+        reads.push_back(describe_read(read, entries[read.collection], state));
+    answer.set("reads", std::move(reads));
+    if (page.next)
+        answer.set("next", std::to_string(page.next->day) + '-' + std::to_string(page.next->bytes));
+    if (const auto days = list_days(log.home); !days.empty())
+        answer.set("begins", contract::write_date(days.front()).value_or(""));
+    auto response = api::json_response(answer);
+    response.headers.emplace_back("Cache-Control", "no-store");
+    return response;
+}
+
+}  // namespace read_log

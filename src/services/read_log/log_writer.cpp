@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_log/log_writer.hpp"
+
+#include <fcntl.h>
+#include <sys/stat.h>
+
+#include <cerrno>
+#include <functional>
+#include <system_error>
+
+#include "os/whole_file.hpp"
+#include "read_log/day_files.hpp"
+
+namespace read_log {
+
+using base::Json;
+
+namespace {
+
+// Beyond these limits, the writer forgets.  It then repeats a line, or leaves out a file's record.
+constexpr std::size_t kRememberedKeysMax = 500'000;
+constexpr std::size_t kRememberedFilesMax = 50'000;
+
+}  // namespace
+
+void LogWriter::record(api::ReadNotes& notes, const std::string& wallet, std::string_view way,
+                       base::Time now) {
+    const std::scoped_lock lock{mutex_};
+    const auto slot = now.seconds / kSlotSeconds;
+    if (std::exchange(slot_, slot) != slot || recorded_.size() > kRememberedKeysMax)
+        recorded_.clear();
+    follow_files(notes);
+    std::string lines;
+    for (const auto& [subject, keys] : notes.keys()) {
+        auto line = Json::object({{"collection", subject.collection},
+                                  {"wallet", wallet},
+                                  {"way", subject.is_input && way == "list" ? "derived" : way}});
+        line.set("columns", Json::Array(subject.columns.begin(), subject.columns.end()));
+        lines += write_new_lines(std::move(line), keys, now);
+    }
+    try {
+        if (!lines.empty()) append(lines, now);
+    } catch (const std::system_error&) {  // `flush` meets the cause again, and reports it
+        recorded_.clear();
+        ++unrecorded_;
+        ++pending_;
+    }
+}
+
+void LogWriter::follow_files(api::ReadNotes& notes) {
+    if (!notes.files().empty() && files_.size() > kRememberedFilesMax) files_.clear();
+    for (const auto& [root, cell] : notes.files()) files_[root] = cell;
+    if (notes.download().empty()) return;
+    const auto known = files_.find(notes.download());
+    if (known == files_.end()) return notes.add({});
+    const auto& cell = known->second;
+    notes.add({cell.record.collection, {cell.column}}, cell.record.key);
+}
+
+std::string LogWriter::write_new_lines(Json line, const std::vector<std::string>& keys,
+                                       base::Time now) {
+    const std::hash<std::string> hash;
+    const auto subject = hash(base::write_json(line));
+    line.set("at", now.seconds);
+    std::string lines;
+    const auto add_line = [&](Json::Array part) {
+        line.set("keys", std::move(part));
+        lines += base::write_json(line) + '\n';
+    };
+    Json::Array fresh;
+    for (const auto& key : keys) {
+        if (!recorded_.insert(subject ^ hash(key)).second) continue;
+        if (key.empty())
+            add_line({});
+        else
+            fresh.emplace_back(key);
+        if (std::ssize(fresh) == kLineKeysMax) add_line(std::exchange(fresh, {}));
+    }
+    if (!fresh.empty()) add_line(std::move(fresh));
+    return lines;
+}
+
+void LogWriter::append(std::string_view lines, base::Time now) {
+    const auto day = day_of(now);
+    const auto path = home_ + '/' + name_day_file(day);
+    if (!unsynced_.contains(day)) {
+        const auto folder = home_ + '/' + kFolder;
+        if (::mkdir(folder.c_str(), 0700) != 0 && errno != EEXIST) os::throw_errno(folder);
+        unsynced_.emplace(day, os::File{path, O_RDWR | O_CREAT | O_APPEND, 0600});
+    }
+    const auto& file = unsynced_.at(day);
+    // A full disk or a crash can have cut the last line, which must not spoil the next one.
+    if (const auto size = measure_file(file); size > 0 && read_range(file, size - 1, size) != "\n")
+        os::write_all(file, "\n", path);
+    os::write_all(file, lines, path);
+}
+
+void LogWriter::flush(base::Time now) {
+    std::unique_lock lock{mutex_};
+    if (pending_ > 0) {
+        append(
+            base::write_json(Json::object({{"at", now.seconds}, {"unrecorded", pending_.load()}})) +
+                '\n',
+            now);
+        pending_ = 0;
+    }
+    std::map<std::int64_t, os::File> files;
+    files.swap(unsynced_);
+    lock.unlock();
+    for (const auto& [day, file] : files)
+        if (!file.sync_data()) os::throw_errno(home_ + '/' + name_day_file(day));
+    if (!files.empty()) os::sync_directory(home_ + '/' + kFolder);
+}
+
+}  // namespace read_log

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/linked/derived_cells.hpp"
+
+#include <utility>
+
+namespace read_model {
+
+using base::Json;
+using registers::Mark;
+using registers::MarkedValue;
+
+namespace {
+
+Json describe_mark(Mark mark) { return Json::object({{"missing", std::string{name_mark(mark)}}}); }
+
+/// `ne` accepts a missing value too, but not only that.
+bool asks_for_empty(const Filter& filter) {
+    return filter.accepts(sort_key_of(nullptr)) && !filter.accepts(kContainerSortKey);
+}
+
+}  // namespace
+
+DerivedCells::DerivedCells(LinkedTables& tables, const api::RecordQuery& query,
+                           const Json& contract, const std::vector<std::string>& names)
+    : tables_{tables},
+      collection_{query.collection},
+      columns_{contract},
+      evaluator_{columns_, *this, query.today.value()},
+      shown_{columns_, *this, query.today.value()} {
+    for (const auto& name : names) own_[name] = columns_.find(collection_, name);
+}
+
+MarkedValue DerivedCells::read(const registers::DerivedInput& input, const std::string& key) {
+    auto& table = tables_.open(input.collection);
+    const auto record = table.find_record(key);
+    auto value = record ? table.read(*record, input.member) : MarkedValue{};
+    if (is_showing_ && value && !value->is_null()) table.note_input(key, input.member);
+    return value;
+}
+
+std::expected<std::vector<std::string>, Mark> DerivedCells::list_referring(
+    const registers::DerivedInput& reference, const std::string& key) {
+    auto& table = tables_.open(reference.collection);
+    // The index would miss some records, and the result would be a partial one.
+    if (table.is_unconverted(reference.member) ||
+        table.collection().description.type_of(reference.member).is_private)
+        return std::unexpected{Mark::not_converted};
+    std::vector<std::string> keys;
+    for (const auto record : table.list_referring(reference.member, key))
+        keys.push_back(table.key_of(record));
+    return keys;
+}
+
+MarkedValue DerivedCells::evaluate(const registers::DerivedColumn* column, const std::string& key) {
+    tables_.budget().spend(1);
+    if (column == nullptr) return std::unexpected{Mark::invalid};
+    return (is_showing_ ? shown_ : evaluator_).evaluate(*column, key);
+}
+
+Json DerivedCells::describe(const std::string& key) {
+    auto cells = Json::object();
+    for (const auto& [name, column] : own_) {
+        is_showing_ = column != nullptr && column->type.is_private;
+        try {
+            auto value = evaluate(column, key);
+            cells.set(name, value ? std::move(*value) : describe_mark(value.error()));
+        } catch (const TooManyCells&) {
+            cells.set(name, describe_mark(Mark::too_many));
+        }
+    }
+    is_showing_ = false;
+    return cells;
+}
+
+DerivedCells::Cell DerivedCells::compute_cell(const registers::DerivedColumn* column,
+                                              std::int64_t record) {
+    auto value = evaluate(column, tables_.open(collection_).key_of(record));
+    auto sort_key = value ? sort_key_of(&*value, column->type.kind) : sort_key_of(nullptr);
+    return {record, std::move(sort_key), std::move(value)};
+}
+
+std::vector<DerivedCells::Cell> DerivedCells::compute_column(
+    const std::string& name, const std::optional<RecordIds>& selected) {
+    const auto* column = own_.at(name);
+    const auto records =
+        selected ? *selected : tables_.open(collection_).collection().list_records();
+    std::vector<Cell> cells;
+    cells.reserve(records.size());
+    for (const auto record : records) cells.push_back(compute_cell(column, record));
+    return cells;
+}
+
+bool DerivedCells::passes(std::int64_t record, const std::vector<Filter>& filters) {
+    bool is_undecided = false;
+    for (const auto& filter : filters) {
+        if (!has(filter.member)) continue;
+        const auto cell = compute_cell(own_.at(filter.member), record);
+        if (cell.value && !filter.accepts(cell.sort_key)) return false;
+        // The group without a value has the marked records, and its filter must find them.
+        if (!cell.value && (filter.needs_value || !asks_for_empty(filter))) is_undecided = true;
+    }
+    if (is_undecided) ++undecided_;
+    return !is_undecided;
+}
+
+}  // namespace read_model

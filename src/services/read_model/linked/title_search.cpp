@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "read_model/linked/title_search.hpp"
+
+#include <algorithm>
+#include <map>
+#include <ranges>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "base/loose_json.hpp"
+#include "contract/contract.hpp"
+
+namespace read_model {
+
+namespace {
+
+/// A title can contain the title of another record, and records can refer to each other.
+constexpr int kInnerTitlesMax = 2;
+
+std::vector<std::string> list_title_members(const Collection& collection) {
+    if (!collection.description.is_declared) return {"name", "title"};
+    const auto pattern = base::loose::text_or_empty(
+        read_collection_entry(collection.database, collection.id), "title");
+    if (pattern.empty()) return collection.description.key;
+    auto members = collection.description.members;
+    std::erase_if(members, [&](const auto& name) { return !pattern.contains('{' + name + '}'); });
+    return members;
+}
+
+/// Without a declaration, `book`, `book_id` and `best_book` refer to `books`.  The web application
+/// shows titles by the same guess, in `findCollection`.
+std::string guess_target(Database& database, std::string noun) {
+    if (noun.ends_with("_id") || noun.ends_with("_ids")) noun.erase(noun.rfind('_'));
+    std::vector plurals{noun, noun + 's', noun + "es"};
+    if (noun.ends_with('y')) plurals.push_back(noun.substr(0, noun.size() - 1) + "ies");
+    if (noun.ends_with("person"))
+        plurals.push_back(noun.substr(0, noun.rfind("person")) + "people");
+    for (const auto& name : plurals)
+        if (!contract::is_protocol_collection(name) &&
+            database.find_integer("SELECT id FROM collections WHERE name = ?", {name}))
+            return name;
+    return noun.contains('_') ? guess_target(database, noun.substr(noun.find('_') + 1)) : "";
+}
+
+/// Returns an empty text unless the path is that of a public reference.
+std::string find_target(const Collection& collection, const std::string& path) {
+    const auto& type = collection.description.type_of(path);
+    if (type.is_private || collection.is_private(path) || is_items(path)) return "";
+    const bool is_certain = collection.description.is_declared || !type.target.empty() ||
+                            !collection.members.contains(path);
+    return is_certain ? type.target : guess_target(collection.database, path);
+}
+
+struct TitleSearch {
+    LinkedTables& tables;
+    const text::SearchTerm& term;
+    bool is_whole;
+    std::map<std::pair<std::string, int>, RecordIds> titled = {};  // by collection and depth
+
+    /// Adds the records that refer to a matching title at one of these paths.
+    RecordIds add_referring(RecordIds ids, CellReader& table, const std::vector<std::string>& paths,
+                            int depth) {
+        for (const auto& path : paths) {
+            const auto name = find_target(table.collection(), path);
+            if (name.empty() || depth > kInnerTitlesMax) continue;
+            auto& target = tables.open(name);
+            for (const auto record : find_titled(name, depth))
+                for (const auto referring : table.list_referring(path, target.key_of(record)))
+                    ids.push_back(referring);
+        }
+        std::ranges::sort(ids);
+        ids.erase(std::ranges::unique(ids).begin(), ids.end());
+        return ids;
+    }
+
+    const RecordIds& find_titled(const std::string& name, int depth) {
+        if (const auto known = titled.find({name, depth}); known != titled.end())
+            return known->second;
+        auto& table = tables.open(name);
+        const auto members = list_title_members(table.collection());
+        // The index does not know which member has a word.
+        auto ids = find_term(table.collection(), std::nullopt, term, is_whole);
+        std::erase_if(ids, [&](std::int64_t record) {
+            std::string words;
+            for (const auto& member : members)
+                if (const auto value = table.read(record, member)) append_words(*value, words);
+            return !has_term(words + ' ', term, is_whole);
+        });
+        return titled[{name, depth}] = add_referring(std::move(ids), table, members, depth + 1);
+    }
+};
+
+}  // namespace
+
+RecordIds find_by_titles(LinkedTables& tables, const std::string& collection,
+                         const text::SearchTerm& term, bool is_whole) {
+    auto& table = tables.open(collection);
+    std::set<std::string> paths;
+    for (const auto& path : table.collection().description.types | std::views::keys)
+        paths.insert(path);
+    for (const auto& name : table.collection().members | std::views::keys) paths.insert(name);
+    return TitleSearch{tables, term, is_whole}.add_referring({}, table,
+                                                             {paths.begin(), paths.end()}, 0);
+}
+
+}  // namespace read_model

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// Puts rights into words.  The node has decided them.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+
+namespace client {
+
+/// Returns the lines for an answer of `GET /v1/rights`.
+std::vector<std::string> describe_rights(const base::Json& answer);
+
+/// Returns a line for each `read` right of a contract, as `GET /v1/contracts/NAME` has it.
+std::vector<std::string> describe_read_rights(const base::Json& contract);
+
+}  // namespace client

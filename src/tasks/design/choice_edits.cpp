@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/choice_edits.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+
+#include "base/json.hpp"
+#include "design/file_survey.hpp"
+#include "design/member_uses.hpp"
+#include "design/rights/right_edits.hpp"
+
+namespace design {
+
+namespace {
+
+std::vector<std::string> require_choices(const EditedCollection& edited, const std::string& name) {
+    auto choices = edited.describe(name).choices;
+    if (choices.empty()) refuse("bad_type", "The member " + name + " has no choices.");
+    return choices;
+}
+
+/// Returns the stored text of the choice that has this text or this label.
+std::optional<std::string> find_named_choice(const EditedCollection& edited,
+                                             const std::string& member, const std::string& name) {
+    if (std::ranges::count(require_choices(edited, member), name) > 0) return name;
+    for (const auto& [language, path, label] : edited.file().labels)
+        if (label == name && path.size() == 3 && path[0].text == edited.collection().name &&
+            path[1].text == member)
+            return path[2].text;
+    return std::nullopt;
+}
+
+/// Returns the bracket after the last choice of a member.
+std::size_t find_end_of_choices(const SourceText& text, TokenRange member) {
+    auto first = member.first;
+    while (text.at(first).kind != lang::Token::Kind::text) ++first;
+    return text.find_partner(first - 1);
+}
+
+void replace_retired(EditedCollection& edited, const std::string& name,
+                     const std::vector<lang::Token>& retired) {
+    auto& text = edited.text();
+    const auto item = edited.find_member(name);
+    for (auto word = item.first; word < item.last; ++word) {
+        if (!text.is(word, "retired") || text.at(word + 1).kind != lang::Token::Kind::text)
+            continue;
+        auto last = word + 1;
+        while (text.is(last + 1, ",")) last += 2;
+        text.replace({word - 1, last}, text.spell({word - 1, word - 1}));
+    }
+    text.insert_before(item.last, write_retired(retired));
+}
+
+/// Adds a statement to the labels for all languages.
+void add_common_label(SourceText& text, const std::string& statement) {
+    const auto declarations = text.list_declarations();
+    for (const auto block : declarations)
+        if (text.is(block.first, "labels") && text.is(block.first + 1, "{") &&
+            !text.list_items(block).empty())
+            return text.add_after(text.list_items(block).back(), statement);
+    text.add_after(declarations.back(), "\nlabels {\n    " + statement + "\n}");
+}
+
+}  // namespace
+
+void require_stored_choice(const EditedCollection& edited, const std::string& member,
+                           const std::string& choice) {
+    if (std::ranges::count(require_choices(edited, member), choice) == 0)
+        refuse("no_choice", "The column has no such choice.");
+}
+
+void add_choices(EditedCollection& edited, const Member& member) {
+    auto retired = edited.find_rules(member.name).retired_choices;
+    std::size_t restored = 0;
+    std::string added;
+    for (const auto& choice : member.choices) {
+        const auto known = find_named_choice(edited, member.name, choice);
+        if (!known) added += ", " + base::quote_json(choice);
+        restored += std::erase_if(retired, [&](const auto& one) { return one.text == known; });
+    }
+    if (added.empty() && restored == 0) refuse("no_choices", "Name at least one new choice.");
+    auto& text = edited.text();
+    text.insert_before(find_end_of_choices(text, edited.find_member(member.name)), added);
+    if (restored > 0) replace_retired(edited, member.name, retired);
+}
+
+void label_choice(EditedCollection& edited, const Edit& edit) {
+    require_stored_choice(edited, edit.member.name, edit.value);
+    const auto& name = edit.member.name;
+    const auto label = require_label(edit.member.label);
+    // An import takes both the stored text and the label, so neither may mean two choices.
+    if (find_named_choice(edited, name, label).value_or(edit.value) != edit.value)
+        refuse("choice_taken", "Another choice has or had this name. Choose another one.");
+    auto& text = edited.text();
+    bool has_common_label = false;
+    for (const auto& [entry, language] : edited.list_labels(name)) {
+        if (!text.is(entry.first + 3, ".") || text.at(entry.first + 4).text != edit.value) continue;
+        if (language.empty()) has_common_label = true;
+        if (language.empty() || language == edit.language)
+            text.replace(entry.last - 1, base::quote_json(label));
+    }
+    if (!has_common_label)
+        add_common_label(text, fmt::format("{}.{}.{}: {};", edit.collection, name,
+                                           base::quote_json(edit.value), base::quote_json(label)));
+}
+
+void withdraw_choice(EditedCollection& edited, const Edit& edit) {
+    require_stored_choice(edited, edit.member.name, edit.value);
+    const auto& rules = edited.find_rules(edit.member.name);
+    auto retired = rules.retired_choices;
+    if (std::ranges::count(retired, edit.value, &lang::Token::text) > 0) return;
+    retired.emplace_back().text = edit.value;
+    if (retired.size() == require_choices(edited, rules.name).size())
+        refuse("last_choice", "At least one choice must remain.");
+    if (rules.value && rules.value->text == edit.value)
+        refuse("default_choice", "New records get this choice, so it cannot be retired.");
+    require_no_step_to(edited, rules.name, edit.value);
+    replace_retired(edited, rules.name, retired);
+}
+
+void make_first_choice(EditedCollection& edited, const Edit& edit) {
+    require_stored_choice(edited, edit.member.name, edit.value);
+    auto& text = edited.text();
+    const auto item = edited.find_member(edit.member.name);
+    const auto type = find_plain_type(text, item);
+    if (const auto word = text.find({type.last, item.last}, "default"))
+        return text.replace(word + 1, base::quote_json(edit.value));
+    auto member = edited.describe(edit.member.name);
+    std::erase(member.choices, edit.value);
+    member.choices.insert(member.choices.begin(), edit.value);
+    text.replace(type, write_member_type(member));
+}
+
+std::string write_retired(const std::vector<lang::Token>& choices) {
+    std::string rule;
+    for (const auto& choice : choices)
+        rule += (rule.empty() ? " retired " : ", ") + base::quote_json(choice.text);
+    return rule;
+}
+
+}  // namespace design

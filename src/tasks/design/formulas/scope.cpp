@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/formulas/scope.hpp"
+
+#include <algorithm>
+#include <ranges>
+#include <utility>
+
+#include "lang/derived/derived_columns.hpp"
+#include "lang/registers/expansion.hpp"
+#include "lang/types.hpp"
+
+namespace design {
+
+namespace {
+
+/// Adds the texts that the term can give.  Returns false if it can give other values too.
+bool collect_fixed_texts(const lang::Term& term, const FormulaScope& scope,
+                         std::set<std::string>& texts) {
+    using lang::Operation;
+    if (!term.type.is(lang::TermType::Kind::text)) return term.type.is(lang::TermType::Kind::blank);
+    if (term.operation == Operation::literal) {
+        texts.insert(term.text);
+        return true;
+    }
+    if (const auto known = scope.choices.find(term.collection + '.' + term.text);
+        known != scope.choices.end()) {
+        texts.insert(known->second.begin(), known->second.end());
+        return true;
+    }
+    const bool first_selects =
+        term.operation == Operation::choose || term.operation == Operation::follow;
+    if (!first_selects && term.operation != Operation::if_error) return false;
+    return std::ranges::all_of(
+        term.parts | std::views::drop(first_selects ? 1 : 0),
+        [&](const lang::Term& part) { return collect_fixed_texts(part, scope, texts); });
+}
+
+void add_stored_choices(const lang::Collection& collection, FormulaScope& scope) {
+    if (!collection.type.fields) return;
+    for (const auto& [name, type, optional] : *collection.type.fields) {
+        const auto& limits = (type.is(lang::Type::Kind::sealed) ? *type.item : type).limits;
+        if (limits && !limits->choices.empty())
+            scope.choices[collection.name + '.' + name].insert(limits->choices.begin(),
+                                                               limits->choices.end());
+    }
+}
+
+void add_derived_choices(FormulaScope& scope) {
+    for (int level = 1; level <= lang::kDerivedChainMax; ++level)
+        for (const auto& [collection, columns] : scope.tables)
+            for (const auto& column : columns)
+                if (std::set<std::string> texts;
+                    column.level == level && collect_fixed_texts(*column.formula, scope, texts))
+                    scope.choices[collection + '.' + column.name] = std::move(texts);
+}
+
+}  // namespace
+
+FormulaScope FormulaScope::of_source(lang::File file, const std::string& language) {
+    std::vector<lang::Diagnostic> ignored;
+    lang::TypeTable types{file, ignored};
+    lang::resolve_collections(file, types);
+    FormulaScope scope{lang::resolve_derived_columns(file, ignored)};
+    for (const auto& collection : file.collections) add_stored_choices(collection, scope);
+    add_derived_choices(scope);
+    const auto primary = language.substr(0, language.find('-'));
+    scope.is_german = primary == "de";
+    for (const auto& wanted : {std::string{}, primary, language})
+        for (const auto& label : file.labels) {
+            if (label.language != wanted) continue;
+            std::string subject;
+            for (const auto& step : label.path)
+                subject += (step.kind == lang::Token::Kind::text ? '=' : '.') + step.text;
+            if (subject.starts_with('.')) scope.labels[subject.substr(1)] = label.text;
+        }
+    return scope;
+}
+
+std::string FormulaScope::label_of(const std::string& collection, const std::string& column) const {
+    const auto found = labels.find(column.empty() ? collection : collection + '.' + column);
+    if (found != labels.end() && !found->second.empty()) return found->second;
+    auto label = column.empty() ? collection : column;
+    std::ranges::replace(label, '_', ' ');
+    if (label[0] >= 'a') label[0] = static_cast<char>(label[0] - 'a' + 'A');
+    return label;
+}
+
+std::vector<std::string> FormulaScope::list_references(const std::string& from,
+                                                       const std::string& to) const {
+    std::vector<std::string> names;
+    for (const auto& column : tables.at(from))
+        if (column.target == to) names.push_back(column.name);
+    return names;
+}
+
+Kind to_member_kind(lang::TermType type) {
+    return registers::read_kind(lang::make_result_schema(type));
+}
+
+}  // namespace design

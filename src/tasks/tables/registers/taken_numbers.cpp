@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/registers/taken_numbers.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "base/hash.hpp"
+#include "base/percent.hpp"
+#include "client/client.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "registers/collection_description.hpp"
+#include "statements/running_number.hpp"
+
+namespace tables {
+
+namespace {
+
+using NumberedRows = std::multimap<std::int64_t, ImportRow*>;
+
+bool may_mean_other_record(const ImportRow* row) {
+    return row->status == RowStatus::corrected && row->exported_revision.empty();
+}
+
+/// Groups the rows by the names of their ranges, which lang/registers/numbers.hpp describes.
+std::map<std::string, NumberedRows> group_by_range(
+    const std::string& name, const registers::CollectionDescription& collection,
+    const RowList& rows) {
+    const auto pattern = collection.number_pattern.empty() ? "{0}" : collection.number_pattern;
+    std::map<std::string, NumberedRows> ranges;
+    for (auto* row : rows) {
+        const auto key = row->record.substr(row->record.find('/') + 1);
+        const auto start = collection.is_owned ? key.find('-') + 1 : 0;
+        if (const auto read = statements::read_running_number(pattern, key.substr(start)))
+            ranges[fmt::format("{}+{}{}", name, key.substr(0, start), read->year)].emplace(
+                read->number, row);
+    }
+    return ranges;
+}
+
+/// The faulty rows whose numbers the contract can give are the last ones of the first import.  So
+/// they have the numbers from `first` on, and little in common with these records.
+RowList select_doubtful_rows(const NumberedRows& numbered, std::int64_t first, std::size_t values) {
+    RowList doubtful;
+    const bool has_imported_rows = numbered.begin()->first < first;
+    auto next = first;
+    for (const auto& [number, row] : numbered) {
+        if (number < first) continue;
+        // The author of the file knows the numbers that the contract has given.
+        if (row->status == RowStatus::unchanged) next = 0;
+        const bool continues_import = number == next;
+        if (continues_import) ++next;
+        const auto changes = row->changes.size();
+        const bool changes_most = changes * 2 > values;
+        const bool is_doubtful = continues_import ? has_imported_rows || changes > 1 || changes_most
+                                                  : next != 0 && changes > 1 && changes_most;
+        if (is_doubtful && may_mean_other_record(row)) doubtful.push_back(row);
+    }
+    return doubtful;
+}
+
+Remark describe_taken_number(const std::string& record) {
+    return {"number_taken",
+            record + " has got its number from the register, so the row may mean another record. "
+                     "To add the row, empty its number and pass --add-unnumbered. To replace the "
+                     "record, pass --allow-revert.",
+            base::Json::object({{"record", record}})};
+}
+
+}  // namespace
+
+void refuse_taken_numbers(const client::Node& node, const ImportColumns& columns,
+                          const RowList& rows) {
+    const auto& action = columns.fields().description();
+    const auto collection = registers::CollectionDescription::parse(action.collection_entry());
+    if (action.verb() != "create" || !collection.is_numbered ||
+        std::ranges::none_of(rows, may_mean_other_record))
+        return;
+    const auto owner = ledger::collection_owner_key(action.collection());
+    const auto contract = client::text_of(
+        node.get("/v1/state/" + owner.collection + '/' + base::percent_encode(owner.key)),
+        "contract");
+    for (const auto& [range, numbered] : group_by_range(action.collection(), collection, rows)) {
+        const auto counter = node.find(
+            fmt::format("/v1/state/{}_index/{}", contract, base::hex(base::sha256(range))));
+        const auto first = counter ? client::number_of(*counter, "first") : 0;
+        if (!counter || first == 0) continue;
+        const bool has_own_numbers = first > 1 || columns.is_export() ||
+                                     numbered.rbegin()->first > client::number_of(*counter, "last");
+        if (!has_own_numbers) continue;
+        const auto values = columns.paths().size() - columns.columns_of("").size() - 1;
+        for (auto* row : select_doubtful_rows(numbered, first, values))
+            row->refuse(describe_taken_number(row->record));
+    }
+}
+
+}  // namespace tables

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <string>
+
+#include "client/client.hpp"
+#include "lives/checks/checks.hpp"
+
+namespace lives {
+
+namespace {
+
+bool is_in_view(const Model& model, const Column& column, const Version& record) {
+    const auto text = record.cell(column.id).show();
+    if (column.type == Type::choice) return text == "passed";
+    // All numbers of a life are above zero.
+    return !text.empty() &&
+           (column.type != Type::date || text < write_day(model.today + kViewDays));
+}
+
+}  // namespace
+
+void check_views(const World& world) {
+    const auto& model = world.model;
+    if (std::ranges::none_of(model.declared.columns, &Column::has_view)) return;
+    const auto& admin = world.product.admin();
+    const auto answer =
+        admin.node.get_signed_in("/v1/attention/views?today=" + write_day(model.today), &admin.key);
+    std::map<std::string, std::int64_t> counts;
+    for (const auto& view : client::list_of(answer, "views"))
+        counts[client::text_of(view, "name")] = client::number_of(view, "count");
+    for (const auto& column : model.declared.columns) {
+        const auto expected =
+            std::ranges::count_if(model.list_records(model.today), [&](const Version& record) {
+                return is_in_view(model, column, record);
+            });
+        if (column.has_view && counts[column.id] != expected)
+            throw BrokenPromise{
+                "a view has a wrong count",
+                fmt::format("{} has {}, and not {}", column.name, counts[column.id], expected)};
+    }
+}
+
+}  // namespace lives

@@ -1,0 +1,358 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lives/worlds/questions.hpp"
+
+#include <fmt/format.h>
+
+#include <cstddef>
+
+#include "base/json.hpp"
+#include "base/percent.hpp"
+#include "client/client.hpp"
+#include "contract/disclosure.hpp"
+
+namespace lives {
+
+using api::Endpoint;
+using base::Json;
+
+namespace {
+
+using Strings = std::vector<std::string>;
+
+Questions ask_with(const Subject& subject, const Endpoint& endpoint, const Strings& queries) {
+    Questions questions;
+    for (const auto& path : subject.fill_path(endpoint.path))
+        for (const auto& query : queries)
+            questions.push_back(
+                {fmt::format("{}?{}", path, query), endpoint.method == "POST" ? "{}" : ""});
+    return questions;
+}
+
+Questions post_each(const Subject& subject, const Endpoint& endpoint, const Strings& bodies) {
+    Questions questions;
+    for (const auto& body : bodies)
+        questions.push_back({subject.fill_path(endpoint.path).front(), body});
+    return questions;
+}
+
+Questions ask_plainly(const Subject& subject, const Endpoint& endpoint) {
+    return ask_with(subject, endpoint, {""});
+}
+
+/// The first one lies before the last correction.
+Strings list_earlier_blocks(const Subject& subject) {
+    Strings heights;
+    for (const auto index :
+         {std::size_t{3}, subject.changes.size() * 2 / 3, subject.changes.size() - 1})
+        heights.push_back(std::to_string(client::number_of(subject.changes.at(index), "height")));
+    return heights;
+}
+
+Questions ask_at_heights(const Subject& subject, const Endpoint& endpoint) {
+    Strings queries{""};
+    for (const auto& height : list_earlier_blocks(subject)) queries.push_back("at=" + height);
+    return ask_with(subject, endpoint, queries);
+}
+
+Strings list_selections(const Subject& subject, const std::string& collection) {
+    Strings queries{"", "view=watched"};
+    for (const auto& column : subject.world.model.declared.columns)
+        if (column.has_view) queries.push_back("view=" + column.id);
+    for (const auto& word : subject.words)
+        queries.push_back("titles=true&q=" + base::percent_encode(word));
+    queries.push_back("as=" + subject.world.product.admin().wallet());
+    queries.insert(queries.end(), {"q=7000", "q=3000"});  // most values begin like one of these
+    for (const auto& probe : subject.probes) {
+        if (probe.collection != collection) continue;
+        queries.push_back(fmt::format("empty.{}=false", probe.column));
+        for (const auto& guess : probe.guesses)
+            for (const char* op : {"where", "ne", "gt"})
+                queries.push_back(
+                    fmt::format("{}.{}={}", op, probe.column, base::percent_encode(guess)));
+    }
+    return queries;
+}
+
+Strings list_orders(const Subject& subject, const std::string& collection) {
+    Strings queries{"earlier=true&emptied=true&sign_offs=true", "key=T2"};
+    for (const auto& [key, versions] : subject.world.model.histories)
+        queries.back() += "&key=" + key;
+    queries.push_back(queries.back() + "&earlier=true");
+    const auto heights = list_earlier_blocks(subject);
+    for (const auto& height : heights) queries.push_back("at=" + height);
+    for (const auto& probe : subject.probes) {
+        if (probe.collection != collection) continue;
+        queries.push_back("sort=" + probe.column);
+        queries.push_back("limit=1&offset=1&sort=-" + probe.column);
+        if (!probe.guesses.empty())
+            queries.push_back(fmt::format("at={}&ge.{}={}", heights.front(), probe.column,
+                                          base::percent_encode(probe.guesses.front())));
+    }
+    return queries;
+}
+
+Strings list_sums(const Subject& subject, const std::string& collection) {
+    Strings queries;
+    for (const auto& probe : subject.probes)
+        if (probe.collection == collection)
+            for (const char* start : {"of=", "group=", "group=year:", "group=id&of="})
+                queries.push_back(start + probe.column);
+    return queries;
+}
+
+/// All lists share the code that selects records.  So most get only every nth question.
+std::size_t choose_sample_step(const Endpoint& endpoint) {
+    if (endpoint.method == "POST") return 23;
+    if (endpoint.access != api::Access::reader) return 7;
+    return endpoint.path.starts_with("/v1/keys") ? 5 : 1;
+}
+
+Questions ask_list(const Subject& subject, const Endpoint& endpoint) {
+    const auto phase = subject.changes.size();  // gives each life another sample
+    Questions questions;
+    const auto today = write_day(subject.world.model.today);
+    for (const auto& path : subject.fill_path(endpoint.path)) {
+        if (path.contains("wallets")) continue;
+        const std::string collection = path.contains("items") ? "items" : "tools";
+        auto queries = list_selections(subject, collection);
+        if (!path.starts_with("/v1/keys"))
+            for (const auto& query :
+                 (path.starts_with("/v1/totals") ? list_sums : list_orders)(subject, collection))
+                queries.push_back(query);
+        for (std::size_t index = 0; index < queries.size(); ++index) {
+            if (index > 1 && (index + phase) % choose_sample_step(endpoint) != 0) continue;
+            const auto query = fmt::format("linked=true&today={}&{}", today, queries[index]);
+            if (endpoint.method == "GET")
+                questions.push_back({fmt::format("{}?{}", path, query)});
+            else
+                questions.push_back({path, base::write_json(Json::object({{"query", query}}))});
+        }
+    }
+    return questions;
+}
+
+/// Asks for each digest under its own key, and under that of a record which the reader may see.
+Questions ask_disclosures(const Subject& subject, const Endpoint& endpoint) {
+    std::string open_key;
+    for (const auto& record : subject.world.model.list_records(subject.world.model.today))
+        if (record.owner == "alpha" && record.cell("district").show() == "passed")
+            open_key = record.key;
+    Strings bodies;
+    for (const Json& change : subject.changes) {
+        Json::Array values;
+        const auto text = base::write_json(change);
+        for (const auto digest : contract::find_digests(text))
+            for (const auto& key : {client::text_of(change, "key"), open_key})
+                values.push_back(
+                    Json::object({{"digest", digest},
+                                  {"height", client::number_of(change, "height")},
+                                  {"key", key},
+                                  {"transaction", client::text_of(change, "transaction")}}));
+        bodies.push_back(
+            base::write_json(Json::object({{"collection", "items"}, {"values", values}})));
+    }
+    return post_each(subject, endpoint, bodies);
+}
+
+Strings list_exports(const Subject& subject) {
+    Strings lists{
+        R"({"collection":"items"})", R"({"collection":"tools"})",
+        R"({"collection":"items","labels":"en"})", R"({"collection":"items","q":"7000"})",
+        fmt::format(R"({{"collection":"items","at":{}}})", list_earlier_blocks(subject).front())};
+    for (const auto& probe : subject.probes)
+        if (probe.is_number || probe.column == "tool")
+            lists.push_back(
+                fmt::format(R"({{"collection":"{0}","labels":"en","group":"{1}","sort":"{1}"}})",
+                            probe.collection, probe.column));
+    return lists;
+}
+
+Questions ask_workbooks(const Subject& subject, const Endpoint& endpoint) {
+    return post_each(subject, endpoint,
+                     {list_exports(subject).front(),
+                      R"({"name":"items","labels":"en","rows":[["tool"],["T1"],["T2"]]})"});
+}
+
+Questions ask_spreadsheets(const Subject& subject, const Endpoint& endpoint) {
+    Strings bodies{R"({"format":"csv","list":{"collection":"items"}})",
+                   R"({"format":"csv","changes":{"collection":["items","tools"]}})"};
+    for (const auto& list : list_exports(subject))
+        bodies.push_back(fmt::format(R"({{"format":"xlsx","list":{}}})", list));
+    return post_each(subject, endpoint, bodies);
+}
+
+Questions ask_statements(const Subject& subject, const Endpoint& endpoint) {
+    return post_each(subject, endpoint, {R"({"collections":["items","tools"],"private":true})"});
+}
+
+/// A preview says whether a cell changes its record, and whether it has an earlier value.
+Questions ask_previews(const Subject& subject, const Endpoint& endpoint) {
+    Strings bodies;
+    for (const auto& column : subject.world.model.declared.list_columns()) {
+        if (!subject.hidden.contains(column.id) ||
+            (!column.is_for_cashier && column.id != "person"))
+            continue;
+        auto body =
+            fmt::format("{{\"check\":true,\"decimal_mark\":\"point\"}}\nid,{}\n", column.name);
+        for (const auto& value : subject.hidden.at(column.id))
+            body += fmt::format("{},{}\n", value.key, value.first);
+        bodies.push_back(body);
+    }
+    return post_each(subject, endpoint, bodies);
+}
+
+Questions ask_dry_runs(const Subject& subject, const Endpoint& endpoint) {
+    const Json& change = subject.changes.front();
+    const auto& model = subject.world.model;
+    const auto stored = subject.world.product.admin().node.get("/v1/records/items?key=" +
+                                                               client::text_of(change, "key"));
+    const Json& value = client::member_of(client::list_of(stored, "records").at(0), "value");
+    auto record = Json::object({{"id", client::text_of(change, "key")}});
+    for (const auto& column : model.declared.list_columns())
+        if (const Json* cell = value.find(column.name); cell != nullptr && !column.is_computed())
+            record.set(column.name, *cell);
+    const auto action = Json::object({{"action", "update_item"},
+                                      {"reason", "A test"},
+                                      {"record", record},
+                                      {"revision", client::number_of(value, "revision")}});
+    Strings bodies;
+    for (const auto& wallet : {subject.wallet, subject.world.product.node().user("alice").wallet()})
+        bodies.push_back(base::write_json(
+            Json::object({{"actions", Json::Array(1, action)}, {"wallet", wallet}})));
+    return post_each(subject, endpoint, bodies);
+}
+
+Questions ask_own_views(const Subject& subject, const Endpoint& endpoint) {
+    Strings bodies;
+    for (const auto& probe : subject.probes)
+        if (!probe.guesses.empty())
+            bodies.push_back(
+                fmt::format(R"({{"id":"a","collection":"{}","name":"A","base":"","query":"",)"
+                            R"("filters":[{{"member":"{}","op":"in","values":["{}"]}}]}})",
+                            probe.collection, probe.column, probe.guesses.front()));
+    return post_each(subject, endpoint, bodies);
+}
+
+Questions ask_keys(const Subject& subject, const Endpoint& endpoint) {
+    const Json::Array texts(subject.words.begin(), subject.words.end());
+    return post_each(subject, endpoint, {base::write_json(Json::object({{"texts", texts}}))});
+}
+
+Questions ask_mentions(const Subject& subject, const Endpoint& endpoint) {
+    Strings queries;
+    for (const auto& probe : subject.probes)
+        for (const auto& guess : probe.guesses)
+            queries.push_back(
+                fmt::format("member={}&text={}", probe.column, base::percent_encode(guess)));
+    return ask_with(subject, endpoint, queries);
+}
+
+/// The designer counts the records that a change would break.
+Questions ask_designer(const Subject& subject, const Endpoint& endpoint) {
+    auto source = subject.world.product.request_source();
+    const auto edit = Json::object({{"collection", "items"},
+                                    {"member", "district"},
+                                    {"value", "absent"},
+                                    {"verb", "retire_choice"}});
+    return post_each(
+        subject, endpoint,
+        {base::write_json(Json::object({{"source", source}})),
+         base::write_json(Json::object({{"edits", Json::Array(1, edit)}, {"source", source}}))});
+}
+
+Questions ask_changes(const Subject& subject, const Endpoint& endpoint) {
+    return ask_with(
+        subject, endpoint,
+        {"collection=items&collection=tools&limit=1000", "collection=items&after=start"});
+}
+
+Questions ask_events(const Subject& subject, const Endpoint& endpoint) {
+    return ask_with(subject, endpoint, {"collection=items"});
+}
+
+Questions ask_proofs(const Subject& subject, const Endpoint& endpoint) {
+    return ask_with(subject, endpoint,
+                    {"record=" + subject.path_values.at("{collection}/{key}").back()});
+}
+
+Questions ask_applied(const Subject& subject, const Endpoint& endpoint) {
+    return ask_with(subject, endpoint, {"id=" + subject.path_values.at("{transaction}").front()});
+}
+
+Questions ask_about_others(const Subject& subject, const Endpoint& endpoint) {
+    return ask_with(subject, endpoint, {"", "wallet=" + subject.world.product.admin().wallet()});
+}
+
+std::vector<Topic> list_topics() {
+    using enum Reach;
+    // clang-format off
+    return {
+        {private_values, ask_list, {"/v1/private/{collection}", "/v1/totals/{collection}/private",
+            "/v1/keys/{collection}/private"}},
+        {private_values, ask_at_heights, {"/v1/private/{collection}/{key}"}},
+        {private_values, ask_plainly, {"/v1/private/{collection}/{key}/history",
+            "/v1/attention/views"}},
+        {private_values, ask_changes, {"/v1/change-log/private"}},
+        {private_values, ask_disclosures, {"/v1/disclosures"}},
+        {private_values, ask_previews, {"/v1/import/{action}"}},
+        {private_values, ask_workbooks, {"/v1/workbook"}},
+        {private_values, ask_spreadsheets, {"/v1/spreadsheets"}},
+        {private_values, ask_statements, {"/v1/statements"}},
+        {success, ask_list, {"/v1/records/{collection}", "/v1/totals/{collection}",
+            "/v1/keys/{collection}"}},
+        {success, ask_changes, {"/v1/change-log", "/v1/changes"}},
+        {success, ask_events, {"/v1/events"}},
+        {success, ask_dry_runs, {"/v1/dry-run"}},
+        {success, ask_own_views, {"POST /v1/own-views"}},
+        {success, ask_keys, {"/v1/keys"}},
+        {success, ask_mentions, {"/v1/mentions/{collection}"}},
+        {success, ask_designer, {"/v1/design/compile"}},
+        {success, ask_proofs, {"/v1/proofs"}},
+        {success, ask_applied, {"/v1/applied"}},
+        {success, ask_about_others, {"/v1/rights", "/v1/attention", "/v1/transactions"}},
+        {success, ask_plainly, {"/v1/status", "/v1/network", "/v1/welcome", "/v1/chain",
+            "/v1/blocks", "/v1/blocks/{block}", "/v1/transactions/{transaction}", "/v1/functions",
+            "/v1/functions/{function}", "/v1/contracts", "/v1/contracts/{contract}",
+            "/v1/organisations", "/v1/wallets/{wallet}", "/v1/collections",
+            "/v1/state/{collection}", "/v1/state/{collection}/{key}",
+            "/v1/history/{collection}/{key}", "/v1/trails/{collection}",
+            "/v1/proofs/{collection}/{key}", "/v1/proofs/{transaction}", "/v1/succession",
+            "GET /v1/own-views"}},
+        // These are only for operators, managers, or the sender of a lost transaction.
+        {refusal, ask_plainly, {"/metrics", "/v1/exports", "/v1/backup", "/v1/backup/receipt",
+            "/v1/reads", "/v1/rights/acceptances", "/v1/disclosures/{transaction}"}},
+        // The node of a test has no bytes of files.  They are encrypted with a private value.
+        {refusal, ask_plainly, {"/v1/files", "/v1/files/{file}", "/v1/files/{file}/status",
+            "/v1/files/{file}/torrent", "/v1/torrents", "/v1/torrents/{file}", "/announce"}},
+        // The reader writes during the life, and both worlds must tell the same story.
+        {refusal, ask_plainly, {"/v1/tokens", "/v1/batches"}},
+        // These read no records of a register.
+        {refusal, ask_plainly, {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs",
+            "/docs/style.css", "/docs/{document}", "/healthz", "/readyz", "/v1/openapi.json",
+            "/v1/errors/{code}", "/.well-known/jwks.json", "/v1/login", "/v1/login/challenge",
+            "/v1/login/jwks.json", "/v1/sessions", "/v1/logout", "/v1/browser/open",
+            "/v1/browser/poll", "/v1/browser/enter", "/v1/browser/renew", "/v1/browser/request",
+            "/v1/sign-on", "/v1/sign-on/begin", "/v1/sign-on/finish", "/v1/sign-on/renew",
+            "/v1/sign-on/end", "/v1/sign-on/confirm", "/v1/sign-on/sign", "/v1/sign-on/token",
+            "/v1/sign-on/take-over", "/v1/sign-on/link", "/v1/sign-on/approve",
+            "/v1/sign-on/decline", "/v1/mail", "/v1/mail/subscribe", "/v1/mail/confirm",
+            "/v1/mail/unsubscribe", "/v1/join-requests", "/v1/join-requests/decline",
+            "/v1/organisation-requests", "/v1/organisation-requests/{request}",
+            "/v1/organisations/{organisation}", "/v1/protocol-check", "/v1/vouchers",
+            "/v1/checkpoint", "/v1/design/proposal", "/v1/design/cells", "/v1/own-views/remove"}}};
+    // clang-format on
+}
+
+}  // namespace
+
+const Topic& find_topic(const Endpoint& endpoint) {
+    static const auto topics = list_topics();
+    const auto name = fmt::format("{} {}", endpoint.method, endpoint.path);
+    for (const auto& topic : topics)
+        for (const auto path : topic.paths)
+            if (path == endpoint.path || path == name) return topic;
+    throw BrokenPromise{"an endpoint has no questions",
+                        "Add " + name + " to src/testing/lives/worlds/questions.cpp."};
+}
+
+}  // namespace lives

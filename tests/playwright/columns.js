@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+import {expect} from "@playwright/test";
+
+/** Chooses an item in the menu of a column. */
+export async function chooseInHeading(page, column, item) {
+  await page.getByRole("button", {name: `Options: ${column}`, exact: true}).click();
+  await page.locator(":popover-open").getByRole("button", {name: item}).click();
+}
+
+/** Expects exactly these sentences in the open dialog, and applies the change. */
+export async function applyChange(page, ...sentences) {
+  const dialog = page.getByRole("dialog");
+  await expect(dialog.locator(".sentences[aria-live] li")).toHaveText(sentences);
+  await dialog.getByRole("button", {name: "Apply the change"}).click();
+  await expect(dialog).toBeHidden();
+}

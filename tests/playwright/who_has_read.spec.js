@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+// The office tells a member of the usual register who has read their record.
+import {readFile} from "node:fs/promises";
+import {expect} from "@playwright/test";
+import {test} from "./fixtures.js";
+import {takePicture} from "./grid.js";
+
+test("the answer names each reader, and no other record", async ({office, usualRegister: node}) => {
+  const rows = office.locator("table.log tbody tr");
+  const ofOperator = rows.filter({hasText: "The operator of the node"});
+  await node.get("/v1/private/members?limit=50");
+  await node.get("/v1/private/members/M020");
+
+  await test.step("from the record to the paper", async () => {
+    await office.goto(`${node.url}/#records/members/M010`);
+    await expect(office.locator(".history")).toContainText("Århus");
+    await takePicture(office, "reads_link");
+    await office.getByRole("link", {name: "Who has read this?"}).click();
+    await expect(office.locator("h1")).toHaveText("Who has read Members M010");
+    await expect(ofOperator).toHaveText([/Members: M010.*City.*List$/]);
+    await expect(rows.filter({hasText: "History"})).not.toHaveCount(0);
+    await takePicture(office, "reads_of_record");
+    await office.evaluate(() => {
+      window.print = () => {};
+    });
+    await office.getByRole("button", {name: "Print"}).click();
+    await office.emulateMedia({media: "print"});
+    const paper = office.locator(".printout");
+    await expect(paper).toBeVisible();
+    await expect(paper).toContainText(
+      /no proof.*other nodes, copies in PostgreSQL and public columns.*M010/,
+    );
+    await expect(paper).not.toContainText(/M0(?!10)|Århus/);
+    await takePicture(office, "reads_on_paper");
+    await office.emulateMedia({media: "screen"});
+  });
+
+  await test.step("by person", async () => {
+    await office.getByRole("link", {name: "Log of reads"}).click();
+    await expect(ofOperator).toHaveCount(2);
+    await takePicture(office, "reads");
+    const {wallet} = await node.get("/v1/status");
+    await office.getByLabel("Person").selectOption(wallet);
+    await expect(ofOperator).toHaveCount(0);
+    await expect(rows).not.toHaveCount(0);
+  });
+
+  await test.step("all data and its export", async () => {
+    await office.goto(`${node.url}/#data/members/M010`);
+    await expect(ofOperator).toHaveCount(1);
+    await rows.last().scrollIntoViewIfNeeded();
+    await takePicture(office, "reads_in_all_data");
+    const download = office.waitForEvent("download");
+    await office.getByRole("button", {name: "Export"}).click();
+    const stored = await readFile(await (await download).path(), "utf8");
+    expect(stored).toMatch(
+      /Who has read this data.*The operator of the node.*"wallet": "operator"/s,
+    );
+    expect(stored).not.toContain("M020");
+  });
+});

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// A small dialog that makes the next version of a register, while its table stays on the screen.
+import type {ComponentChildren as Children, JSX} from "preact";
+import {useEffect, useState} from "preact/hooks";
+import {neededApprovals} from "../members/common";
+import {findContract} from "../registers/contract_words";
+import {describeCollection} from "../state/descriptions";
+import {t} from "../texts";
+import {Sheet, closeDialog} from "../widgets/sheet";
+import {Approval, useOpenChange} from "./approval";
+import type {TypedColumn} from "./columns";
+import {Applied, type Sent, useNextVersion} from "./next_version";
+import type {Edit} from "./requests";
+import {Objections, describeRefusal, listObstacles} from "./submit";
+
+/** `source` is the version that the user has seen.  The node refuses it once there is a later one. */
+export type ChangeBasis = {title: string; collection: string; source: string};
+export type ColumnProps = {basis: ChangeBasis; column: TypedColumn};
+
+type Props = {
+  basis: ChangeBasis;
+  /** It is empty while the user's entries are incomplete, or change nothing. */
+  edits: Edit[];
+  children: Children;
+};
+
+export function ChangeSheet({
+  basis: {title, collection, source},
+  edits,
+  children,
+}: Props): JSX.Element {
+  const description = describeCollection(collection);
+  const contract = findContract(description.contract)!;
+  const [otherChange] = useOpenChange(contract);
+  const [isSending, setSending] = useState(false);
+  const [sent, setSent] = useState<Sent>();
+  const {compiled, error, isLoading, summary, send} = useNextVersion(source, edits);
+  const [formulas] = useState([...description.computed].join());
+  const isApplied = sent?.sourceId === contract.source_id;
+  const recalculates =
+    edits[0]?.verb === "compute" && [...description.computed].join() !== formulas;
+  const isDone = isApplied && sent.roles.read.length === 0 && !recalculates;
+  useEffect(() => (isDone ? closeDialog() : undefined), [isDone]);
+  async function submit(): Promise<boolean> {
+    setSending(true);
+    try {
+      setSent(await send());
+    } catch (cause) {
+      throw new Error(describeRefusal(cause), {cause});
+    } finally {
+      setSending(false);
+    }
+    return false;
+  }
+  const waiting = sent?.change ?? (!isSending && otherChange);
+  if (waiting)
+    return (
+      <Sheet key="sent" title={title}>
+        <div class="designer small" role="status">
+          {isApplied ? (
+            !isDone && <Applied contract={contract} sent={sent} />
+          ) : (
+            <Approval id={waiting} advice={sent ? undefined : t.column.otherWaits} />
+          )}
+        </div>
+      </Sheet>
+    );
+  const others = neededApprovals.value - 1;
+  const progress = isSending
+    ? t.designer.signing
+    : isLoading && edits.length > 0 && t.column.checking;
+  return (
+    <Sheet
+      title={title}
+      action={others > 0 ? t.designer.proposeChange : t.designer.apply}
+      isDangerous={edits[0]?.verb === "remove"}
+      isBlocked={isLoading || !compiled || listObstacles(compiled).length > 0}
+      onSubmit={submit}
+    >
+      <div class="designer small">
+        <fieldset disabled={isSending}>{children}</fieldset>
+        {summary}
+        <Objections
+          versions={compiled ? [compiled] : []}
+          errors={[error]}
+          advice={compiled?.errors && edits[0]?.member ? t.column.isUsed : t.designer.cannotChange}
+        />
+        <p class="under" role="status">
+          {progress || (others > 0 && t.members.othersApprove(others))}
+        </p>
+      </div>
+    </Sheet>
+  );
+}

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+// Renames, retires and adds the choices of a column.  None of this changes a record.
+import type {JSX} from "preact";
+import {useState} from "preact/hooks";
+import {hasSteps} from "../registers/rights";
+import {labelChoice} from "../registers/scope";
+import {describeCollection, textsOf} from "../state/descriptions";
+import {language, t} from "../texts";
+import {Note} from "../ui/basics";
+import {ChangeSheet, type ColumnProps} from "./change_sheet";
+import {type TypedColumn, nameColumn} from "./columns";
+import {ChoicesField} from "./controls";
+import type {Edit} from "./requests";
+
+type Choice = {value: string; label: string; isOffered: boolean};
+
+function listChoices({name, path, scope, schema}: TypedColumn): Choice[] {
+  const retired = describeCollection(scope.name).retired.get(name) ?? [];
+  return textsOf(schema.enum).map((value) => ({
+    value,
+    label: labelChoice(scope, path, value),
+    isOffered: !retired.includes(value),
+  }));
+}
+
+/** Choices are added before others are retired, because a column must always offer one. */
+function listEdits(
+  column: TypedColumn,
+  before: Choice[],
+  after: Choice[],
+  lines: string[],
+): Edit[] {
+  const about = nameColumn(column);
+  const switched = after.filter(({isOffered}, at) => isOffered !== before[at].isOffered);
+  const choices = [
+    ...switched.filter(({isOffered}) => isOffered).map(({value}) => value),
+    ...lines.filter((line) => line.trim()),
+  ];
+  const edits: Edit[] = [];
+  for (const [at, {value, label}] of after.entries())
+    if (label !== before[at].label)
+      edits.push({...about, verb: "rename_choice", value, label, language: language.value});
+  if (choices.length > 0) edits.push({...about, verb: "add_choice", choices});
+  for (const {value, isOffered} of switched)
+    if (!isOffered) edits.push({...about, verb: "retire_choice", value});
+  return edits;
+}
+
+export function ChoicesSheet({basis, column}: ColumnProps): JSX.Element {
+  const [before] = useState(() => listChoices(column));
+  const [choices, setChoices] = useState(before);
+  const [lines, setLines] = useState<string[]>([]);
+  const change = (at: number, part: Partial<Choice>): void =>
+    setChoices(choices.with(at, {...choices[at], ...part}));
+  const words = t.column;
+  return (
+    <ChangeSheet basis={basis} edits={listEdits(column, before, choices, lines)}>
+      <ul class="choices">
+        {choices.map(({value, label, isOffered}, at) => (
+          <li key={value}>
+            <input
+              dir="auto"
+              aria-label={words.choice(before[at].label)}
+              value={label}
+              onInput={({currentTarget}) => change(at, {label: currentTarget.value})}
+            />
+            <label class="tickbox">
+              <input
+                type="checkbox"
+                aria-label={`${words.offered}: ${before[at].label}`}
+                checked={isOffered}
+                onChange={() => change(at, {isOffered: !isOffered})}
+              />
+              {words.offered}
+            </label>
+          </li>
+        ))}
+      </ul>
+      <ChoicesField label={words.newChoices} value={lines} onChange={setLines} />
+      {hasSteps(basis.collection, column.name) && lines.some((line) => line.trim()) && (
+        <Note kind="warn" title={words.needsStep} />
+      )}
+      <p class="hint">{words.choicesStay}</p>
+    </ChangeSheet>
+  );
+}

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// The way from edits to the next version of a register, for the long form and for each dialog.
+import type {Contract} from "jotchain/types";
+import type {JSX} from "preact";
+import {useState} from "preact/hooks";
+import {ContractSentences, type ReceiversOf, plainSentencesOf} from "../members/contract_sentences";
+import {listUsedRoles} from "../members/roles";
+import {describeCollection} from "../state/descriptions";
+import {t} from "../texts";
+import {joinTexts} from "../texts/coded_text";
+import "../texts/en_organisations";
+import {NodeText} from "../texts/node_text";
+import {Note} from "../ui/basics";
+import {
+  Access,
+  type Roles,
+  type Ticks,
+  listGivenRole,
+  listNewReadingRoles,
+  nameReceivers,
+  planGrants,
+} from "./access";
+import {OwnGrants} from "./approval";
+import {Recomputation} from "./recompute";
+import {register} from "./registration";
+import {type Compiled, type Edit, compile, useAnswer} from "./requests";
+import {titleChange} from "./submit";
+
+export type Sent = {change: string; sourceId: string; roles: Roles};
+
+type NextVersion = {
+  compiled?: Compiled;
+  error: unknown;
+  isLoading: boolean;
+  /** Asks who gets the new roles, and says what changes. */
+  summary: JSX.Element;
+  send: () => Promise<Sent>;
+};
+
+type DifferencesProps = {compiled?: Compiled; receiversOf: ReceiversOf};
+
+function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
+  const {draft, coded_corrections: corrections = []} = compiled ?? {};
+  const readers = joinTexts(draft?.coded_new_readers ?? []);
+  return (
+    <section>
+      {draft && <h2>{t.designer.differences}</h2>}
+      <ContractSentences
+        sentences={[...corrections, ...(draft?.coded_sentences ?? [])]}
+        proposed={draft?.contract}
+        receiversOf={receiversOf}
+      />
+      {readers.text && (
+        <Note kind="warn" title={t.contracts.warnings.contract_readers}>
+          <NodeText text={plainSentencesOf(draft?.contract).reword(readers)} />
+        </Note>
+      )}
+    </section>
+  );
+}
+
+/** Without edits, there is no next version yet. */
+export function useNextVersion(source: string, edits: (Edit | {verb: "correct"})[]): NextVersion {
+  const [ticks, setTicks] = useState<Ticks>({});
+  const {data, error, isLoading} = useAnswer(edits, async (signal) => ({
+    compiled: edits.length > 0 ? await compile(source, edits, signal) : undefined,
+  }));
+  const compiled = data?.compiled;
+  const [used] = useState(listUsedRoles);
+  const named = edits.flatMap((edit) => ("roles" in edit ? edit.roles! : []));
+  const roles = {
+    hold: named.filter((role) => !used.includes(role)),
+    write: [],
+    read: listNewReadingRoles(compiled),
+    sign: edits.flatMap((edit) => ("sign" in edit ? listGivenRole(edit.sign?.role) : [])),
+  };
+  async function send(): Promise<Sent> {
+    const {name, source: sourceId} = compiled!.draft!.contract;
+    const grants = await planGrants(compiled!, roles, ticks);
+    return {change: await register(compiled!, grants, titleChange(name)), sourceId, roles};
+  }
+  const summary = (
+    <>
+      {roles.read.length + roles.sign.length + roles.hold.length > 0 && (
+        <Access roles={roles} ticks={ticks} onChange={setTicks} />
+      )}
+      <Differences compiled={compiled} receiversOf={(role) => nameReceivers(role, roles, ticks)} />
+    </>
+  );
+  return {compiled, error, isLoading, summary, send};
+}
+
+/** Does what is left once the network has the version: it takes roles, and recalculates. */
+export const Applied = ({contract, sent}: {contract: Contract; sent: Sent}): JSX.Element => (
+  <>
+    <Note kind="good" title={t.designer.changed} />
+    <OwnGrants roles={sent.roles} />
+    {Object.keys(contract.collections)
+      .filter((name) => describeCollection(name).computed.size)
+      .map((name) => (
+        <Recomputation key={name} collection={name} />
+      ))}
+  </>
+);

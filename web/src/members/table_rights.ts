@@ -1,0 +1,114 @@
+// SPDX-License-Identifier: Apache-2.0
+// The rights that a table declares for its roles, and their words.  What one person may do on this
+// node is the answer of /v1/rights instead.
+import {labelColumns} from "../records/column_labels";
+import {describeRule} from "../records/reading_note";
+import {findContract, labelExpression} from "../registers/contract_words";
+import {
+  type Right,
+  type StateStep,
+  listFirstStates,
+  listSteps,
+  readRight,
+} from "../registers/rights";
+import {labelChoice, scopeOfCollection} from "../registers/scope";
+import {
+  type Verb,
+  describeAction,
+  describeCollection,
+  entriesOf,
+  hasDividedUpdate,
+  isDeclared,
+  itemsOf,
+  memberOf,
+} from "../state/descriptions";
+import {collections, functions} from "../state/network";
+import {t} from "../texts";
+import "../texts/en_rights";
+import {formatList} from "../texts/format";
+
+export type TableRights = Record<
+  "read" | "create" | "create_any" | "update" | "delete" | "erase",
+  Right[]
+> & {steps: StateStep[]};
+
+export const listDeclaredTables = (): string[] => collections.value.filter(isDeclared);
+
+export function readTableRights(table: string): TableRights {
+  const {contract, rights} = describeCollection(table);
+  const part = (name: string): unknown => memberOf(rights, name);
+  const actions = memberOf(findContract(contract)?.description, "actions");
+  const generated = functions.value.filter(({name}) => describeAction(name)?.collection === table);
+  const readAction = (verb: Verb): Right[] =>
+    generated
+      .filter(({name}) => describeAction(name)?.verb === verb)
+      .map(({name, roles}) => readRight({...Object(memberOf(actions, name)), roles}));
+  return {
+    read: itemsOf(part("read")).map(readRight),
+    create: readAction("create"),
+    create_any: entriesOf(part("states"))
+      .map(([column, state]) => readRight({columns: [column], roles: memberOf(state, "creators")}))
+      .filter(({roles}) => roles.length > 0),
+    update: hasDividedUpdate(table) ? itemsOf(part("update")).map(readRight) : readAction("update"),
+    delete: readAction("delete"),
+    erase: readAction("erase"),
+    steps: listSteps(table),
+  };
+}
+
+/** The empty name means what everyone may do. */
+export const isHeld = ({roles}: {roles: string[]}, held: string[]): boolean =>
+  roles.length === 0 ? held.includes("") : roles.some((role) => held.includes(role));
+
+export const selectRights = (rights: TableRights, roles: string[]): TableRights =>
+  Object.fromEntries(
+    Object.entries(rights).map(([verb, list]) => [verb, list.filter((one) => isHeld(one, roles))]),
+  ) as TableRights;
+
+export const nameColumns = (table: string, names: string[]): string =>
+  formatList(labelColumns(table, names));
+
+export const labelState = (table: string, column: string, state: string): string =>
+  labelChoice(scopeOfCollection(table), [column], state);
+
+function describeStep(table: string, {column, from, to, label}: StateStep): string {
+  const states = from.map((state) => labelState(table, column, state));
+  return `${label}: ${formatList(states, "disjunction")} → ${labelState(table, column, to)}`;
+}
+
+const hasConditionalReading = (roles: string[]): boolean =>
+  listDeclaredTables()
+    .flatMap((table) => itemsOf(memberOf(describeCollection(table).rights, "read")).map(readRight))
+    .some((right) => right.where.length > 0 && isHeld(right, roles));
+
+/** Returns one short line for each right.  Roles that see only some records may change others. */
+export function describeRights(table: string, rights: TableRights, roles: string[]): string[] {
+  const words = t.rights.lines;
+  const reach = hasConditionalReading(roles) ? words.inAllRecords : "";
+  const describe = <R extends Right>(
+    list: R[],
+    write: (right: R) => string,
+    otherwise = "",
+  ): string[] =>
+    list.map((right) => {
+      const records = describeRule(table, right) || labelExpression(table, right.condition);
+      if (records) return words.where(write(right), records);
+      return otherwise ? `${write(right)} (${otherwise})` : write(right);
+    });
+  const label = (names: string[] = []): string => nameColumns(table, names);
+  const stepped = [...listFirstStates(table).keys()];
+  const changesAll = stepped.length > 0 ? words.changesAllBut(label(stepped)) : words.changesAll;
+  return [
+    ...describe(rights.read, ({columns}) => (columns ? words.sees(label(columns)) : words.seesAll)),
+    ...describe(rights.create, () => words.create),
+    ...describe(rights.create_any, ({columns}) => words.createsAny(label(columns))),
+    ...describe(
+      rights.update,
+      ({columns}) => (columns ? words.changes(label(columns)) : changesAll),
+      reach,
+    ),
+    ...describe(rights.steps, (step) => describeStep(table, step), reach),
+    ...describe(rights.delete, () => words.delete, reach),
+    ...describe(rights.erase, () => words.erase, reach),
+  ];
+}

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says which part of a table the user does not see, and who can change that.
+import type {VNode} from "preact";
+import {listConcealed} from "../registers/concealed";
+import {findMember, listMembers} from "../registers/members";
+import {scopeOfCollection} from "../registers/scope";
+import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {type ReadRule, listReadRules, readsSomeRows, rights} from "../state/rights";
+import {t} from "../texts";
+import "../texts/en_allowed";
+import {formatList, labelOf, showDirections} from "../texts/format";
+import {Note} from "../ui/basics";
+import {HiddenNote, askManager} from "../widgets/hidden_note";
+import {listAdmins} from "../widgets/values";
+import {describeCondition} from "./filters";
+
+export function describeRule(collection: string, {where}: Pick<ReadRule, "where">): string {
+  const [members, scope] = [listMembers(collection), scopeOfCollection(collection)];
+  return formatList(
+    where.map((condition) => {
+      const member = findMember(members, scope, [textOf(memberOf(condition, "member"))]);
+      return `${member.label} ${describeCondition(member, condition)}`;
+    }),
+  );
+}
+
+function describePart(collection: string): string {
+  const conditions = formatList(
+    listReadRules(collection).flatMap((rule) => describeRule(collection, rule) || []),
+    "disjunction",
+  );
+  const columns = formatList(listConcealed(collection).map(({label}) => label));
+  const describeRows = readsSomeRows(collection) ? t.allowed.onlyRows : t.allowed.moreInRows;
+  return [conditions && describeRows(conditions), columns && t.allowed.hiddenColumns(columns)]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function explainClosedValues(why?: string): string | undefined {
+  switch (why) {
+    case "not_accepted":
+      return `${t.allowed.notAccepted} ${askManager() ?? ""}`;
+    case "other_organisation":
+      return t.staff.otherNode;
+    case "unconfirmed":
+      return t.staff.needsConfirmation;
+    case "node_lacks_role":
+      return t.allowed.nodeLacks;
+    default:
+      return undefined;
+  }
+}
+
+export function ReadingNote({collection}: {collection: string}): VNode | null {
+  const {access, why} = rights.value.get(collection)?.read ?? {};
+  const {isForOwners, rights: declared} = describeCollection(collection);
+  const obstacle = declared ? explainClosedValues(why) : undefined;
+  if (obstacle)
+    return (
+      <Note kind="lock" title={t.allowed.hiddenTitle(labelOf(collection))}>
+        {obstacle}
+      </Note>
+    );
+  if (access !== "part") return <HiddenNote collection={collection} isForOwners={isForOwners} />;
+  const part = describePart(collection);
+  return !part ? null : (
+    <Note kind="lock" title={showDirections(part)}>
+      {askManager() ?? t.allowed.toSeeMore(listAdmins())}
+    </Note>
+  );
+}

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+// The log of reads, as its page, the page with all data about a person, and its export show it.
+import {verify} from "jotchain/errors";
+import type {RecordName, Row} from "jotchain/types";
+import type {VNode} from "preact";
+import {formatDate} from "../registers/types/date";
+import {maySeeReads} from "../state/network";
+import {useQuery} from "../state/query";
+import {linkToRecord} from "../state/router";
+import {client} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_audit";
+import {formatNumber, labelOf, showDirections} from "../texts/format";
+import {type Column, Table} from "../ui/table";
+import {Loaded} from "../widgets/loaded";
+import {Affiliation} from "../widgets/values";
+import {labelColumns} from "./column_labels";
+import {nameZone, toZone} from "./days";
+
+export type Read = {
+  time: number;
+  last_time: number;
+  wallet: string;
+  name?: string;
+  organisation?: string;
+  collection?: string;
+  way: string;
+  columns: string[];
+  keys: string[];
+};
+export type ReadOptions = {
+  collection?: string;
+  key?: string[];
+  wallet?: string;
+  from?: string;
+  until?: string;
+  utc_offset?: number;
+};
+/** `gaps` counts the reads that the log lacks. */
+export type ReadLog = {
+  reads: Read[];
+  hasMore: boolean;
+  gaps: number;
+  offset: number;
+  days: number;
+  begins?: string;
+};
+
+const SHOWN_KEYS_MAX = 5;
+/** This many of the longest keys fit into a URL. */
+const KEYS_PER_REQUEST = 30;
+
+/** Returns at least the newest `count` reads, if there are that many. */
+export async function requestReads(
+  options: ReadOptions,
+  count: number,
+  signal?: AbortSignal,
+): Promise<ReadLog> {
+  const reads: Read[] = [];
+  const cursors = new Set<string>();
+  for (let after: string | undefined, gaps = 0; ;) {
+    // oxlint-disable-next-line no-await-in-loop -- each page names the next one
+    const page = await client.request("/v1/reads", {query: {...options, after}, signal});
+    reads.push(...page.reads);
+    gaps += page.unrecorded + page.damaged;
+    after = page.next;
+    if (after === undefined || reads.length >= count)
+      return {
+        reads,
+        gaps,
+        hasMore: !!after,
+        offset: page.utc_offset,
+        days: page.days,
+        begins: page.begins,
+      };
+    verify(!cursors.has(after), "The node repeats its pages. Try again, or use another node.");
+    cursors.add(after);
+  }
+}
+
+/** Returns all reads of a person's record and of the others.  It has no key of any further record. */
+export async function requestReadsAbout(
+  person: RecordName,
+  others: RecordName[],
+  signal?: AbortSignal,
+): Promise<ReadLog> {
+  const records = [person, ...others];
+  const logs: ReadLog[] = [];
+  for (const collection of new Set(records.map((one) => one.collection))) {
+    const keys = [
+      ...new Set(records.filter((one) => one.collection === collection).map(({key}) => key)),
+    ];
+    while (keys.length > 0) {
+      const key = keys.splice(0, KEYS_PER_REQUEST);
+      // oxlint-disable-next-line no-await-in-loop -- the node searches for one request at a time
+      logs.push(await requestReads({collection, key}, Infinity, signal));
+    }
+  }
+  // A read without keys is in several answers.
+  const reads = new Map(logs.flatMap((log) => log.reads).map((one) => [JSON.stringify(one), one]));
+  return {...logs[0], reads: [...reads.values()].toSorted((a, b) => b.time - a.time)};
+}
+
+function Records({read: {collection, keys}, isPlain}: {read: Read; isPlain: boolean}): VNode {
+  if (!collection) return <>{t.reads.anyRecord}</>;
+  const showKey = (key: string, index: number): VNode => {
+    const text = <bdi>{showDirections(key)}</bdi>;
+    return (
+      <>
+        {index > 0 && ", "}
+        {isPlain ? text : <a href={linkToRecord(collection, key)}>{text}</a>}
+      </>
+    );
+  };
+  const rest = keys.length - SHOWN_KEYS_MAX;
+  return (
+    <>
+      {labelOf(collection)}: {keys.length === 0 && t.reads.anyRecord}
+      {keys.slice(0, SHOWN_KEYS_MAX).map(showKey)}
+      {rest > 0 && ` ${t.reads.andMore(formatNumber(rest))}`}
+    </>
+  );
+}
+
+function nameColumns({collection = "", columns}: Read): string {
+  const others = columns.filter((name) => Object.hasOwn(t.reads.parts, name));
+  const own = columns.filter((name) => !others.includes(name));
+  return [...labelColumns(collection, own), ...others.map((name) => t.reads.parts[name])].join(
+    ", ",
+  );
+}
+
+export const makeReadColumns = ({offset}: ReadLog, isPlain = false): Column<Read>[] => [
+  {
+    title: t.audit.time,
+    cell: ({value}) =>
+      new Intl.DateTimeFormat(t.locale, {
+        dateStyle: "medium",
+        timeStyle: "short",
+        timeZone: "UTC",
+      }).formatRange(toZone(value.time, offset), toZone(value.last_time, offset)),
+  },
+  {
+    title: t.audit.person,
+    cell: ({value: {wallet, name, organisation}}) => (
+      <>
+        <bdi title={wallet}>{showDirections(name ?? t.reads.callers[wallet] ?? wallet)}</bdi>
+        <Affiliation id={organisation} />
+      </>
+    ),
+  },
+  {title: t.audit.record, cell: ({value}) => <Records read={value} isPlain={isPlain} />},
+  {title: t.reads.columns, cell: ({value}) => nameColumns(value)},
+  {title: t.reads.way, cell: ({value}) => t.reads.ways[value.way] ?? value.way},
+];
+
+export const toReadRows = ({reads}: ReadLog): Row<Read>[] =>
+  reads.map((value, index) => ({key: `${index}`, value, height: 0}));
+
+/** Says what the log covers.  No answer to a person may lack this. */
+export const describeCoverage = ({begins, days, offset, gaps}: ReadLog): string =>
+  [
+    t.reads.notice,
+    t.reads.rules(formatNumber(days), nameZone(offset)),
+    ...(begins ? [t.reads.begins(formatDate(begins))] : []),
+    ...(gaps > 0 ? [t.reads.gaps(formatNumber(gaps))] : []),
+  ].join(" ");
+
+export const ReadTable = ({log, isPlain}: {log: ReadLog; isPlain?: boolean}): VNode =>
+  log.reads.length === 0 ? (
+    <p>{t.reads.none}</p>
+  ) : (
+    <Table class="log" rows={toReadRows(log)} columns={makeReadColumns(log, isPlain)} />
+  );
+
+/** The part of the page with all data about a person. */
+export function ReadsSection({
+  person,
+  records,
+}: {
+  person: RecordName;
+  records: RecordName[];
+}): VNode {
+  const query = useQuery(
+    [],
+    async (signal) => (maySeeReads() ? requestReadsAbout(person, records, signal) : null),
+    [maySeeReads(), records.map(({collection, key}) => [collection, key])],
+  );
+  return (
+    <section class="reads" aria-busy={query.isLoading}>
+      <h2>{t.reads.ofData}</h2>
+      <Loaded query={query}>
+        {(log) =>
+          log ? (
+            <>
+              <ReadTable log={log} isPlain />
+              <p class="under after">{describeCoverage(log)}</p>
+            </>
+          ) : (
+            <p>{t.reads.notForYou}</p>
+          )
+        }
+      </Loaded>
+    </section>
+  );
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+// A register with rights shows a person only the columns of their job.  Any other register keeps
+// the columns that the user cannot read, and marks their values as hidden.
+import {effect} from "@preact/signals";
+import {
+  describeCollection,
+  hasDeclaredRights,
+  listDescriptions,
+  memberOf,
+  savedViews,
+} from "../state/descriptions";
+import {nameRegister} from "../state/registers";
+import {concealedViews, rights} from "../state/rights";
+import {isReadable, listInputs, withDerived} from "./derived";
+import {type Member, listMembers} from "./members";
+
+function isLimited(collection: string): boolean {
+  const {access = "all"} = rights.value.get(collection)?.read ?? {};
+  const register = nameRegister(describeCollection(collection).contract);
+  return (
+    access !== "all" &&
+    listDescriptions().some((one) => one.rights && nameRegister(one.contract) === register)
+  );
+}
+
+/** Whether the user can read this column, or one of its inputs, in no record. */
+export const isConcealed = (member: Member): boolean =>
+  member.isPrivate &&
+  hasDeclaredRights() &&
+  (member.isDerived ? listInputs(member) : [member]).some(
+    (one) => !isReadable(one) && isLimited(one.scope.name),
+  );
+
+export const listConcealed = (collection: string): Member[] =>
+  withDerived(collection, listMembers(collection)).filter(isConcealed);
+
+effect(() => {
+  concealedViews.value = savedViews.value
+    .filter(({collection, where}) =>
+      listConcealed(collection).some(({name}) =>
+        where.some((condition) => memberOf(condition, "member") === name),
+      ),
+    )
+    .map(({collection, name}) => `${collection}/${name}`);
+});

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// Keeps the changes of a role to the records that it sees.  A private column is converted first.
+import type {JSX} from "preact";
+import {type TypedColumn, listColumns, listNextTypes} from "../designer/columns";
+import {Tick} from "../designer/controls";
+import {ConversionSheet} from "../designer/conversion_sheet";
+import {describeCollection} from "../state/descriptions";
+import {t} from "../texts";
+import {Button, Note} from "../ui/basics";
+import {closeDialog, showDialog} from "../widgets/sheet";
+import {type RoleChoices, followPublicColumn, listConditionalRules} from "./role_choices";
+
+type Props = {
+  table: string;
+  value: RoleChoices;
+  onChange: (value: RoleChoices) => void;
+  /** Opens the dialog again after a conversion. */
+  onReturn: (value: RoleChoices) => void;
+};
+
+function findPrivateColumn(table: string, chosen: RoleChoices): TypedColumn | undefined {
+  const tested = listConditionalRules(chosen).flatMap(({where}) => where);
+  return listColumns(table).find(
+    ({name, isPrivate}) => isPrivate && tested.some(({member}) => member === name),
+  );
+}
+
+export const canLimit = (table: string, chosen: RoleChoices): boolean =>
+  listConditionalRules(chosen).length === 1 && !findPrivateColumn(table, chosen);
+
+function Obstacle({table, value, onReturn}: Props): JSX.Element | null {
+  const words = t.rights.limit;
+  if (listConditionalRules(value).length > 1) return <Note kind="bad" title={words.oneRule} />;
+  const column = findPrivateColumn(table, value);
+  if (!column) return null;
+  const {name, label} = column;
+  if (!listNextTypes(describeCollection(table), column).includes("choice"))
+    return <Note kind="bad" title={words.staysPrivate(label)} />;
+  function finish(): void {
+    const next = listColumns(table).find((one) => one.label === label);
+    closeDialog();
+    if (next) onReturn(followPublicColumn(value, name, next.name));
+  }
+  const convert = (): void =>
+    showDialog(
+      <ConversionSheet column={column} preset={{type: "choice", public: true}} onDone={finish} />,
+    );
+  return (
+    <Note
+      kind="warn"
+      title={t.rights.step.mustBePublic(label)}
+      buttons={<Button onClick={convert}>{words.makePublic(label)}</Button>}
+    >
+      {words.publicMeans} {column.kind !== "choice" && t.rights.step.needsChoices}
+    </Note>
+  );
+}
+
+export function LimitField(props: Props): JSX.Element {
+  const {value, onChange} = props;
+  const words = t.rights.limit;
+  return (
+    <fieldset>
+      <legend>{words.heading}</legend>
+      <Tick
+        label={words.tick}
+        value={value.isLimited}
+        onChange={(isLimited) => onChange({...value, isLimited})}
+      />
+      {value.isLimited ? <Obstacle {...props} /> : <Note kind="warn" title={words.without} />}
+    </fieldset>
+  );
+}

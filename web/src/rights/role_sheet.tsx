@@ -1,0 +1,298 @@
+// SPDX-License-Identifier: Apache-2.0
+// The dialogs that make a role, and say what it sees and does in one table.
+import type {ComponentChildren as Children, JSX} from "preact";
+import {useState} from "preact/hooks";
+import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
+import {showWithSource} from "../designer/column_sheets";
+import {type TypedColumn, hasRule, listColumns} from "../designer/columns";
+import {Conditions, isCompleteCondition} from "../designer/conditions";
+import {SelectField, TextField, Tick} from "../designer/controls";
+import {isPowerful} from "../members/roles";
+import {
+  nameColumns,
+  listDeclaredTables,
+  readTableRights,
+  selectRights,
+} from "../members/table_rights";
+import {type Member, isSignOff} from "../registers/members";
+import {type Right, listFirstStates, readRight} from "../registers/rights";
+import {describeCollection} from "../state/descriptions";
+import {t} from "../texts";
+import {labelOf} from "../texts/format";
+import {Button, Note} from "../ui/basics";
+import {Sheet, closeDialog} from "../widgets/sheet";
+import {LimitField, canLimit} from "./limit_field";
+import {
+  type Columns,
+  type Reading,
+  type RoleChoices,
+  hasColumns,
+  hasReadingCondition,
+  listChosen,
+  listConditionalRules,
+  planRoleEdits,
+  toRoleChoices,
+  toRoleName,
+} from "./role_choices";
+import {Ticks} from "./ticks";
+import {listSelfGrants} from "./warnings";
+
+const NO_READING: Reading = {columns: [], where: []};
+
+const toRight = ({columns, where}: Reading): Right =>
+  readRight({
+    columns: listChosen(columns),
+    where: where.map(({member, op, values}) => ({member, op, value: values})),
+  });
+
+const hasPrivatePart = ({isPrivate, members}: Member): boolean =>
+  isPrivate || members.some(hasPrivatePart);
+
+const listStoredColumns = (table: string): TypedColumn[] =>
+  listColumns(table).filter(
+    (one) => !one.isDerived && !isSignOff(one) && !describeCollection(table).replaced.has(one.name),
+  );
+
+const covers = (columns: Columns, name: string): boolean =>
+  columns === "all" || columns.includes(name);
+
+/** Other roles probably differ from this one only in the value of their condition. */
+function guessTestedColumn(table: string, columns: TypedColumn[]): TypedColumn {
+  const used = listConditionalRules(toRoleChoices(readTableRights(table))).at(0)?.where[0].member;
+  return (
+    columns.find(({name}) => name === used) ??
+    columns.find(({kind}) => kind === "choice") ??
+    columns[0]
+  );
+}
+
+type FieldProps<T> = {table: string; value: T; onChange: (value: T) => void};
+type ColumnsProps = Omit<FieldProps<Columns>, "table"> & {all: string; offered: TypedColumn[]};
+
+const ColumnTicks = ({all, offered, value, onChange}: ColumnsProps): JSX.Element => (
+  <>
+    <Tick
+      label={all}
+      advice={t.rights.alsoLater}
+      value={value === "all"}
+      onChange={(to) => onChange(to ? "all" : [])}
+    />
+    {value !== "all" && (
+      <Ticks
+        options={offered.map(({name, label}) => [name, label])}
+        value={value}
+        onChange={onChange}
+      />
+    )}
+  </>
+);
+
+function ReadingFields({table, value, onChange}: FieldProps<Reading[]>): JSX.Element {
+  const words = t.rights;
+  const columns = listStoredColumns(table);
+  const open = columns.filter((one) => !hasPrivatePart(one)).map(({name}) => name);
+  // Unlike a view, a right can compare any column with a value, and a reference with a key.
+  const compared = columns.map((one) => ({
+    ...one,
+    isPrivate: false,
+    kind: one.kind === "ref" ? "string" : one.kind,
+  }));
+  const references = columns.filter(({kind}) => kind === "ref").map(({name}) => name);
+  const rules = value.length > 0 ? value : [NO_READING];
+  return (
+    <>
+      {rules.map((rule, index) => (
+        <fieldset>
+          <legend>{index === 0 ? words.sees : words.seesAlso}</legend>
+          {index === 0 && <p class="under">{words.everyoneSees(nameColumns(table, open))}</p>}
+          <ColumnTicks
+            all={words.allPrivate}
+            offered={columns.filter(hasPrivatePart)}
+            value={rule.columns}
+            onChange={(chosen) => onChange(rules.with(index, {...rule, columns: chosen}))}
+          />
+          {hasColumns(rule.columns) && (
+            <Conditions
+              columns={compared}
+              proposed={guessTestedColumn(table, compared)}
+              isCheck={false}
+              advice={rule.where.length > 0 ? words.conditionIsPublic : words.inAllRecords}
+              value={rule.where}
+              onChange={(where) => onChange(rules.with(index, {...rule, where}))}
+            />
+          )}
+          {index === 0 && hasColumns(rule.columns) && references.length > 0 && (
+            <p class="under">{words.ownColumnsOnly(nameColumns(table, references))}</p>
+          )}
+          {index === rules.length - 1 && hasColumns(rule.columns) && (
+            <Button class="quiet" icon="plus" onClick={() => onChange([...rules, NO_READING])}>
+              {words.addReading}
+            </Button>
+          )}
+        </fieldset>
+      ))}
+    </>
+  );
+}
+
+type WritingProps = FieldProps<RoleChoices> & {children: Children};
+
+function WritingFields({table, value, onChange, children}: WritingProps): JSX.Element {
+  const words = t.rights;
+  const description = describeCollection(table);
+  const stepped = [...listFirstStates(table).keys()];
+  const fixed = new Set([...description.key, ...description.computed.keys(), ...stepped]);
+  const offered = listStoredColumns(table).filter(
+    ({name, isOwner}) => !fixed.has(name) && !isOwner && !hasRule(description, "initial", name),
+  );
+  const unseen = offered
+    .filter(hasPrivatePart)
+    .map(({name}) => name)
+    .filter(
+      (name) =>
+        covers(value.update, name) && !value.read.some(({columns}) => covers(columns, name)),
+    );
+  const tick = (right: "create" | "delete" | "erase"): JSX.Element => (
+    <Tick
+      label={words.lines[right]}
+      value={value[right]}
+      onChange={(to) => onChange({...value, [right]: to})}
+    />
+  );
+  return (
+    <>
+      <fieldset>
+        <legend>{words.changes}</legend>
+        {stepped.length > 0 && (
+          <p class="under">{words.onlyBySteps(nameColumns(table, stepped))}</p>
+        )}
+        <ColumnTicks
+          all={words.allColumns}
+          offered={offered}
+          value={value.update}
+          onChange={(update) => onChange({...value, update})}
+        />
+        {unseen.length > 0 && (
+          <Note kind="warn" title={words.changesUnseen(nameColumns(table, unseen))}>
+            {words.changesUnseenAdvice}
+          </Note>
+        )}
+      </fieldset>
+      {children}
+      <fieldset>
+        <legend>{words.wholeRecords}</legend>
+        {listConditionalRules(value).length > 0 && (
+          <p class="under">{words.limit.notWholeRecords}</p>
+        )}
+        {tick("create")}
+        {value.create && (
+          <Ticks
+            options={stepped.map((name) => [
+              name,
+              words.lines.createsAny(nameColumns(table, [name])),
+            ])}
+            value={value.anyState}
+            onChange={(anyState) => onChange({...value, anyState})}
+          />
+        )}
+        {tick("delete")}
+        {description.hasPrivate && tick("erase")}
+      </fieldset>
+    </>
+  );
+}
+
+type RoleProps = {basis: ChangeBasis; role: string; draft?: RoleChoices};
+
+function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
+  const table = basis.collection;
+  const [rights] = useState(() => selectRights(readTableRights(table), [role]));
+  const before = toRoleChoices(rights);
+  const [chosen, setChosen] = useState(draft ?? before);
+  const offersLimit =
+    listConditionalRules(chosen).length > 0 &&
+    (hasColumns(chosen.update) || rights.steps.length > 0);
+  const isLimited = offersLimit && chosen.isLimited;
+  const read = chosen.read.filter(({columns}) => hasColumns(columns));
+  const isComplete = read.every(({where}) => where.every(isCompleteCondition));
+  // Only the compiler can tell whether a writing right with a condition keeps to the same records.
+  const isPlain =
+    !isLimited &&
+    [...rights.update, ...rights.steps].every(
+      (one) => !one.condition || (before.isLimited && hasReadingCondition(rights, one)),
+    );
+  const selfGrants = listSelfGrants(table, {
+    ...rights,
+    read: isPlain && isComplete ? read.map(toRight) : [],
+    update: [readRight({columns: listChosen(chosen.update)})],
+  });
+  const isReady = isComplete && selfGrants.length === 0 && (!isLimited || canLimit(table, chosen));
+  const edits = isReady ? planRoleEdits(table, role, before, {...chosen, isLimited}) : [];
+  return (
+    <ChangeSheet basis={basis} edits={edits}>
+      <div class="rights-form">
+        {describeCollection(table).hasPrivate && role && !isPowerful(role) && (
+          <ReadingFields
+            table={table}
+            value={chosen.read}
+            onChange={(to) => setChosen({...chosen, read: to})}
+          />
+        )}
+        {selfGrants.length > 0 && (
+          <Note kind="bad" title={t.rights.roleSelfGrant(nameColumns(table, selfGrants))} />
+        )}
+        <WritingFields table={table} value={chosen} onChange={setChosen}>
+          {offersLimit && (
+            <LimitField
+              table={table}
+              value={chosen}
+              onChange={setChosen}
+              onReturn={(kept) => void showRoleSheet(role, table, kept)}
+            />
+          )}
+        </WritingFields>
+      </div>
+    </ChangeSheet>
+  );
+}
+
+export const titleRights = (role: string, table: string): string =>
+  t.rights.ofRole(role || t.rights.everyone, labelOf(table));
+
+export const showRoleSheet = (role: string, table: string, draft?: RoleChoices): Promise<void> =>
+  showWithSource(titleRights(role, table), table, (basis) => (
+    <RoleSheet basis={basis} role={role} draft={draft} />
+  ));
+
+/** A role exists once it has a right. */
+export function NewRoleSheet(): JSX.Element {
+  const words = t.rights;
+  const tables = listDeclaredTables();
+  const [name, setName] = useState("");
+  const [table, setTable] = useState(tables[0]);
+  const role = toRoleName(name);
+  async function submit(): Promise<boolean> {
+    if (!/^[a-z]\w{0,63}$/.test(role) || isPowerful(role)) throw new Error(words.badRole);
+    closeDialog();
+    await showRoleSheet(role, table);
+    return false;
+  }
+  return (
+    <Sheet title={words.newRole} action={words.chooseRights} isBlocked={!role} onSubmit={submit}>
+      <div class="designer small">
+        <TextField
+          label={words.roleName}
+          placeholder={words.roleExample}
+          value={name}
+          onChange={setName}
+        />
+        <SelectField
+          label={words.firstTable}
+          value={table}
+          options={tables.map((one) => [one, labelOf(one)])}
+          onChange={setTable}
+        />
+      </div>
+    </Sheet>
+  );
+}
