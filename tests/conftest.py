@@ -7,6 +7,8 @@ import pathlib
 import sys
 
 PROGRAM = pathlib.Path(os.environ.get("JOT_PROGRAM", pathlib.Path(__file__).parents[1] / "build/demo/jotchain"))
+TEST = next((word.partition("::")[0] for word in sys.argv[1:] if "_test.py" in word), __file__)
 
-sys.argv = [__file__, str(PROGRAM.absolute())]  # The harness expects the arguments of a script.
+# The harness expects the arguments of a script, and chooses by its folder how key files are encrypted.
+sys.argv = [TEST, str(PROGRAM.absolute())]
 pytest_plugins = ["node_fixtures"]
