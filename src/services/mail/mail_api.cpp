@@ -102,8 +102,9 @@ bool may_get_mail(const ledger::State& state, const base::WalletId& wallet,
                   const std::optional<base::KeyId>& node) {
     const auto person = ledger::find_wallet(state, wallet);
     const auto own = node ? ledger::find_wallet_by_key(state, *node) : std::nullopt;
-    return person && !person->revoked &&
-           person->organisation() == (own ? own->organisation() : std::string_view{});
+    if (!person || person->revoked) return false;
+    if (!own || !own->staff) return !person->staff || person->has_role("admin");
+    return person->staff ? person->organisation() == own->organisation() : own->has_role("admin");
 }
 
 api::Response answer_mail_request(const MailCall& call, Subscriptions* subscriptions) {

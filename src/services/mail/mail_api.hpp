@@ -11,7 +11,8 @@
 namespace mail {
 
 /// Returns true if the wallet is active, and belongs to the organisation of the node or, like the
-/// node, to none.  `node` is the key of the node's wallet.
+/// node, to none.  An admin's wallet also counts as one without an organisation, so nobody loses
+/// the mail when an admin creates one.  `node` is the key of the node's wallet.
 bool may_get_mail(const ledger::State& state, const base::WalletId& wallet,
                   const std::optional<base::KeyId>& node);
 

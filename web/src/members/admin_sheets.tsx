@@ -21,6 +21,7 @@ import {
   describeNetworkStaff,
   listNetworkStaff,
   listReadersOf,
+  listRoleGuards,
   saveForOrganisation,
 } from "./organisations";
 import {
@@ -129,10 +130,7 @@ export function CreateSheet({request}: RequestProps) {
     const name = node ? given! : String(data.get("name")).trim();
     if (!isValidName(name)) throw new Error(t.organisations.wrongName);
     const roles = readChosenRoles(form).toSorted();
-    // A role that was granted once needs approval from then on (docs/CONTRACTS.md, "Owners").
-    const give = network.value.unguarded_roles.filter((role) => !roles.includes(role));
-    const guards =
-      give.length > 0 ? [{action: "organisation.grant", organisation: id, give, take: give}] : [];
+    const guards = listRoleGuards(id!, roles);
     const forNode = node
       ? [registerWallet(node.token, data.has("promote") ? ["miner", "witness"] : [])]
       : [];

@@ -5,7 +5,7 @@ import {useState} from "preact/hooks";
 import {downloadTable} from "../records/export";
 import {ExportButton} from "../records/record_table";
 import {
-  type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations,
+  type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations, status,
 } from "../state/network";
 import type {PageProps} from "../state/router";
 import {t} from "../texts";
@@ -48,7 +48,7 @@ function MemberRow({member, showsOrganisation}: {member: Member; showsOrganisati
     <th scope="row"><span class="row">
       <span class="wide"><Avatar name={name}/></span><b title={id}>{name}</b>
       {showsOrganisation && <Affiliation id={organisation}/>}
-      <HeldKey held={member.held}/>
+      <HeldKey held={member.held} name={member.name}/>
       {id === me.value?.id && <span class="pill">{t.members.you}</span>}
       {linkToProposal(id) ?? <RecordBadge collection="wallets" id={id}/>}
     </span><Admission id={id}/></th>
@@ -108,10 +108,12 @@ function Requests({args: [kind, pasted = ""]}: PageProps) {
   return <Note kind="lock" title={title} buttons={signIn}/>;
 }
 
-/** The colleagues of a manager are the staff of the organisation. */
+/** The colleagues of a manager are staff, unless the organisation only serves service accounts. */
 function InviteButton() {
   const own = me.value?.organisation;
-  const invite = own && isManager(own) ? () => showStaffInvitation(own)
+  const isLoneOffice =
+    hasRole("admin") && organisations.value.size === 1 && !status.value.organisation;
+  const invite = own && isManager(own) && !isLoneOffice ? () => showStaffInvitation(own)
     : hasRole("admin") && showInvitation;
   if (!invite) return null;
   return <Button class="main" icon="plus" onClick={invite}>{t.members.invite}</Button>;

@@ -26,6 +26,17 @@ export const saveForOrganisation = (id: string, actions: Action | Action[], titl
     records: [{collection: "roles", key: recordKey(id)}],
   });
 
+/**
+ * Returns the actions that follow the creation of an organisation with these roles.  A role that
+ * was granted once needs approval from then on (docs/CONTRACTS.md, "Owners").
+ */
+export function listRoleGuards(id: string, roles: string[]): Action[] {
+  const give = network.value.unguarded_roles.filter((role) => !roles.includes(role));
+  return give.length > 0
+    ? [{action: "organisation.grant", organisation: id, give, take: give}]
+    : [];
+}
+
 /** Returns the roles that the user has ticked and unticked.  A role without a box stays. */
 export function compareRoles(form: HTMLFormElement, now: string[]): RoleChange {
   const boxes = [...form.querySelectorAll<HTMLInputElement>("[name=role]")];

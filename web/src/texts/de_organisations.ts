@@ -4,6 +4,32 @@ import type {Texts} from ".";
 import type {OrganisationTexts} from "./en_organisations";
 
 const texts: OrganisationTexts & Pick<Texts, "staff"> = {
+  offer: {
+    title: "Dienstkonten brauchen eine einmalige Vorbereitung.",
+    about: (name) =>
+      `Dabei wird „${name}“ als Organisation der Dienstkonten eingetragen, mit Ihnen als ` +
+      "Leitung. Alle Personen und dieser Knoten behalten ihre Rollen.",
+    permanent:
+      "Das lässt sich nicht rückgängig machen. Andere Admins können danach weder Ihr Wallet " +
+      "sperren noch seinen Schlüssel ersetzen.",
+    withOthers:
+      "Ihre eigenen Rollen können Sie dann allein an Dienstkonten vergeben. Für Personen " +
+      "brauchen diese Rollen die Freigabe der Admins.",
+    accept: "Dienstkonten vorbereiten",
+    obstacles: {
+      old_protocol: "Dienstkonten brauchen Protokollversion 3. Ein Admin wechselt dorthin mit:",
+      no_node_wallet: "Dieser Knoten hat kein registriertes Wallet. Verwenden Sie einen anderen.",
+      node_is_staff: "Dienstkonten legt die Leitung der Organisation dieses Knotens an.",
+      not_admin: "Bitten Sie einen Admin um ein Dienstkonto.",
+      is_staff: "Bitten Sie die Leitung Ihrer Organisation um ein Dienstkonto.",
+      shares_wallet:
+        "Überlassen Sie die Vorbereitung einem anderen Admin. Dieser Knoten läuft mit Ihrem " +
+        "Wallet, sodass die anderen sonst seine Sicherungen und sein Leseprotokoll verlören.",
+      restricted_values:
+        "Dieses Register hält private Werte innerhalb jeder Organisation. Legen Sie Ihre zuerst " +
+        "unter „Organisationen“ an, und nehmen Sie diesen Knoten auf.",
+    },
+  },
   staff: {
     notForYou: (organisations) => `nur für ${organisations}`,
     otherNode: "Dieser Knoten gehört nicht Ihrer Organisation. Melden Sie sich an Ihrem an.",

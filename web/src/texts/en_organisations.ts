@@ -4,6 +4,32 @@
 import en from "./en";
 
 const texts = {
+  offer: {
+    title: "Service accounts need one step of preparation.",
+    about: (name: string): string =>
+      `It enters “${name}” as the organisation to which they belong, with you as its manager. ` +
+      "You, your colleagues and this node keep all roles.",
+    permanent:
+      "You cannot undo this. Afterwards, other admins can neither revoke your wallet nor " +
+      "replace its key.",
+    withOthers:
+      "You can then give your own roles to service accounts alone. Giving them to a colleague " +
+      "needs the approval of the admins.",
+    accept: "Prepare service accounts",
+    obstacles: {
+      old_protocol: "Service accounts need protocol version 3. An admin switches to it with:",
+      no_node_wallet: "This node has no registered wallet. Use another node.",
+      node_is_staff: "The managers of this node's organisation create its service accounts.",
+      not_admin: "Ask an admin for a service account.",
+      is_staff: "Ask a manager of your organisation for a service account.",
+      shares_wallet:
+        "Let another admin prepare service accounts here. This node runs with your wallet, so " +
+        "the others would lose its backups and its log of reads if you did.",
+      restricted_values:
+        "This register keeps private values within each organisation. First create yours under " +
+        "Organisations, and add this node to it.",
+    },
+  },
   closed: {
     onlyMembers: "Only participants can read this network. Sign in, or ask to join.",
     askToJoin: "Ask to join",

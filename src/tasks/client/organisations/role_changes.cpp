@@ -4,12 +4,15 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
+#include <string_view>
 
 #include "base/json.hpp"
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/wallets/members.hpp"
+#include "contract/contract.hpp"
 #include "jose/jws.hpp"
 #include "ledger/organisations/organisation.hpp"
 
@@ -26,6 +29,31 @@ RoleDifference extract_staff_roles(RoleDifference& all) {
     for (auto* roles : {&all.give, &all.take})
         std::erase_if(*roles, std::not_fn(ledger::is_network_role));
     return staff;
+}
+
+/// Whether the role reads a collection whose records belong to organisations.
+bool needs_no_grant(const Node& node, const std::string& role) {
+    constexpr std::string_view kPrefix = "reads_";
+    if (!role.starts_with(kPrefix) || !contract::is_name(role)) return false;
+    const auto record = node.find("/v1/state/epochs/collection." + role.substr(kPrefix.size()));
+    return record && base::loose::member_or_null(*record, "owned") == Json{true};
+}
+
+/// Returns those of the roles that the admins must grant before this manager can take them.  It
+/// returns none if that grant would concern anybody else.
+Json::Array list_own_grants(const Node& node, const Json& manager, RoleSet roles) {
+    if (!is_admin(manager) || roles.empty()) return {};
+    const auto organisation = request_organisation(node, organisation_of(manager));
+    if (texts_of(organisation, "managers").size() > 1 ||
+        texts_of(node.get("/v1/state/roles/admin"), "wallets").size() > 1 ||
+        texts_of(node.get("/v1/state/roles/organisations"), "ids").size() > 1)
+        return {};
+    for (const auto& role : texts_of(organisation, "roles")) roles.erase(role);
+    // Staff still list a role whose grant was taken, and would get it back.
+    for (const Json& member : list_of(organisation, "staff"))
+        for (const auto& role : texts_of(member, "roles")) roles.erase(role);
+    std::erase_if(roles, [&](const std::string& role) { return needs_no_grant(node, role); });
+    return Json::Array(roles.begin(), roles.end());
 }
 
 }  // namespace
@@ -75,6 +103,13 @@ Json make_roles_action(const char* name, const std::string& wallet,
                          {"wallet", wallet}});
 }
 
+Json make_grant_action(const std::string& organisation, const Json& roles) {
+    return Json::object({{"action", "organisation.grant"},
+                         {"give", roles},
+                         {"organisation", organisation},
+                         {"take", Json::Array{}}});
+}
+
 Json::Array plan_staff_actions(const RoleRequest& request, const Node& node, const Json& wallet,
                                const jose::Signer& signer, RoleDifference& difference) {
     const auto id = text_of(wallet, "id");
@@ -87,6 +122,9 @@ Json::Array plan_staff_actions(const RoleRequest& request, const Node& node, con
     if (!difference.empty() && !is_admin(own))
         throw RefusedError{"Only the admins give and take the roles admin, miner and witness."};
     Json::Array actions;
+    if (id == text_of(own, "id"))
+        if (const auto roles = list_own_grants(node, own, staff.give); !roles.empty())
+            actions.push_back(make_grant_action(organisation, roles));
     if (!staff.empty()) actions.push_back(make_roles_action("staff.set_roles", id, staff));
     if (flag_of(wallet, "manager") ? request.no_manager : request.manager)
         actions.push_back(Json::object(

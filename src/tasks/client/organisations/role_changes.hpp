@@ -40,7 +40,10 @@ void check_typed_roles(const RoleRequest& request, const Node& node, const RoleS
 base::Json make_roles_action(const char* name, const std::string& wallet,
                              const RoleDifference& difference);
 
-/// Returns the actions of a manager, and leaves those of the admins in `difference`.
+base::Json make_grant_action(const std::string& organisation, const base::Json& roles);
+
+/// Returns the actions of a manager, and leaves those of the admins in `difference`.  If the only
+/// admin manages the only organisation alone, and takes a new role, its grant comes first.
 base::Json::Array plan_staff_actions(const RoleRequest& request, const Node& node,
                                      const base::Json& wallet, const jose::Signer& signer,
                                      RoleDifference& difference);

@@ -22,8 +22,10 @@ using base::Json;
 namespace {
 
 std::string sign_consent(jose::Signer& signer, const std::string& name,
-                         const base::NetworkId& network, const std::string& subject) {
-    auto payload = *base::parse_json(make_wallet_payload(signer.key(), name, &network));
+                         const base::NetworkId& network, const std::string& subject,
+                         base::Time time) {
+    auto payload =
+        *base::parse_json(make_wallet_payload(signer.key(), name, &network, nullptr, time));
     payload.set("sub", subject);
     return jose::sign_token(signer, jose::Typ::wallet, base::write_json(payload));
 }
@@ -107,16 +109,17 @@ std::string write_request_command(const std::string& organisation, ledger::Post 
 
 std::string sign_staff_token(jose::Signer& signer, const std::string& name,
                              const base::NetworkId& network, const std::string& organisation,
-                             ledger::Post post) {
+                             ledger::Post post, base::Time time) {
     check_organisation_id(organisation);
-    return sign_consent(signer, name, network, ledger::staff_subject(organisation, post));
+    return sign_consent(signer, name, network, ledger::staff_subject(organisation, post), time);
 }
 
 std::string sign_resume_token(jose::Signer& signer, const std::string& name,
                               const base::NetworkId& network, const std::string& organisation,
                               std::int64_t left_at) {
     check_organisation_id(organisation);
-    return sign_consent(signer, name, network, ledger::resume_subject(organisation, left_at));
+    return sign_consent(signer, name, network, ledger::resume_subject(organisation, left_at),
+                        now());
 }
 
 Json request_appointment(const Node& node, const std::string& organisation, std::int64_t number) {

@@ -7,6 +7,7 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "client/clock.hpp"
 #include "client/node.hpp"
 #include "jose/jws.hpp"
 #include "ledger/organisations/organisation.hpp"
@@ -42,7 +43,7 @@ std::string write_request_command(const std::string& organisation, ledger::Post 
 /// Returns the wallet token with which the signer agrees to this post in the organisation.
 std::string sign_staff_token(jose::Signer& signer, const std::string& name,
                              const base::NetworkId& network, const std::string& organisation,
-                             ledger::Post post);
+                             ledger::Post post, base::Time time = now());
 /// Returns the wallet token with which a manager agrees to the return of the organisation.
 std::string sign_resume_token(jose::Signer& signer, const std::string& name,
                               const base::NetworkId& network, const std::string& organisation,
