@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <ranges>
 
+#include "node/files/restored_sessions.hpp"
 #include "node/tick.hpp"
 #include "private_data/exchange.hpp"
 #include "store/restore_mark.hpp"
@@ -61,7 +62,10 @@ void Signers::save_recovery(const store::DataDir& dir, const engine::Engine& eng
     const auto& recovery = engine.vote_recovery();
     if (!restore_mark_ || !recovery) return;
     if (recovery->state() != engine::VoteRecovery::State::done) {
-        if (recovery->found() != *restore_mark_) store::write_restore_mark(dir, recovery->found());
+        if (recovery->found() != *restore_mark_) {
+            store::write_restore_mark(dir, recovery->found());
+            note_restore_mark(dir, options_.home);
+        }
         restore_mark_ = recovery->found();
         return;
     }

@@ -11,6 +11,7 @@
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
+#include "registers/service_name.hpp"
 
 namespace statements {
 
@@ -131,6 +132,10 @@ std::string CellWriter::identify_person(const std::string& id, std::int64_t heig
 
 const char* CellWriter::remark_on_key(const std::string& id, std::int64_t height) const {
     if (!people.was_key_held(id, height)) return "";
+    if (const Person* author = people.find(id, height);
+        author != nullptr && registers::is_service_name(author->name))
+        return words.choose(" [the organisation's node has signed for this service account]",
+                            " [der Knoten der Organisation hat für dieses Dienstkonto signiert]");
     return words.choose(" [the organisation's node has signed for this person]",
                         " [der Knoten der Organisation hat für diese Person signiert]");
 }

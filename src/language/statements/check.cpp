@@ -10,6 +10,7 @@
 
 #include "base/base64url.hpp"
 #include "base/loose_json.hpp"
+#include "registers/service_name.hpp"
 #include "statements/refusal.hpp"
 #include "statements/workbook.hpp"
 
@@ -186,9 +187,14 @@ class Checker {
         found.names_owner = found.names_owner || label.after == scope.owner;
         if (!scope.is_change(change.entry)) return;
         ++found.changes;
-        if (people_.was_key_held(loose::text_or_empty(change.entry.body, "wallet"),
-                                 loose::number_or(change.entry.body, "height", 0)))
+        const auto wallet = loose::text_or_empty(change.entry.body, "wallet");
+        const auto height = loose::number_or(change.entry.body, "height", 0);
+        if (people_.was_key_held(wallet, height)) {
             ++found.held_changes;
+            const Person* author = people_.find(wallet, height);
+            found.has_service_author |=
+                author != nullptr && registers::is_service_name(author->name);
+        }
         found.undisclosed_changes += count_undisclosed(change);
         if (change.before) note_shown_files(*change.before);
         if (change.after != nullptr) note_shown_files(*change.after);

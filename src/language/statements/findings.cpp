@@ -127,15 +127,20 @@ void describe_collection(const CollectionFindings& found, const Subject& subject
         out.emplace_back(words.choose("  sign-off", "  Abzeichnung"),
                          say(words, "{}: {} of {} rows", "{}: {} von {} Zeilen", guard_phrase(name),
                              count, found.rows));
+    // The workbooks of existing statements have the second wording, and must still match.
+    const std::string author =
+        found.has_service_author
+            ? words.choose("a service account or a person", "ein Dienstkonto oder eine Person")
+            : words.choose("the person", "die Person");
     if (found.held_changes + found.held_sign_offs > 0)
         out.emplace_back(
             words.choose("  held keys", "  verwahrte Schlüssel"),
             say(words,
-                "The organisation's node has signed for the person in {} of the changes, and in {} "
+                "The organisation's node has signed for {2} in {0} of the changes, and in {1} "
                 "of the sign-offs of the rows.",
-                "Bei {} der Änderungen und bei {} der Abzeichnungen der Zeilen hat der Knoten der "
-                "Organisation für die Person signiert.",
-                found.held_changes, found.held_sign_offs));
+                "Bei {0} der Änderungen und bei {1} der Abzeichnungen der Zeilen hat der Knoten "
+                "der Organisation für {2} signiert.",
+                found.held_changes, found.held_sign_offs, author));
     describe_cautions(found, words, out);
     if (found.disclosed == 0 && found.lacking.empty()) return;
     auto lacking = found.lacking;

@@ -47,9 +47,10 @@ struct CollectionFindings {
     std::int64_t erasures = 0;  // that are listed
     std::vector<Total> totals = {};
     std::map<std::string, std::int64_t> signed_rows = {};  // by the name of the sign-off
-    // Those of the changes, and of the sign-offs of the rows, that a node has signed for a person.
+    // Those of the changes, and of the sign-offs of the rows, that a node has signed.
     std::int64_t held_changes = 0;
     std::int64_t held_sign_offs = 0;
+    bool has_service_author = false;     // a service account has made one of those changes
     std::int64_t partial_sign_offs = 0;  // that do not cover all values of their rows
     std::int64_t erased_cells = 0;
     std::int64_t outdated_rows = 0;

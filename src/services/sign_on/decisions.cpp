@@ -14,6 +14,8 @@
 #include "ledger/limits.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/organisations/staff_actions.hpp"
+#include "registers/service_name.hpp"
+#include "sign_on/signing.hpp"
 #include "text/search_folding.hpp"
 
 namespace sign_on {
@@ -42,10 +44,6 @@ Json act_on(const char* action, const base::WalletId& wallet, Json arguments = J
     arguments.set("action", action);
     arguments.set("wallet", base::text(wallet));
     return arguments;
-}
-
-bool is_privileged(const ledger::Wallet& wallet) {
-    return wallet.staff->is_manager || std::ranges::any_of(wallet.roles, ledger::is_network_role);
 }
 
 bool is_open_token(const std::string& token, base::Time now) {
@@ -140,7 +138,7 @@ const std::map<std::string, base::WalletId>& Decider::list_unknown_wallets() con
             known != accounts_.end() && known->second.subject)
             continue;
         if (const auto wallet = ledger::find_wallet(tip_.state, id).value();
-            !wallet.revoked && is_managed(wallet))
+            !wallet.revoked && may_be_person(wallet))
             unknown.emplace(text::fold_for_search(wallet.name), id);
     }
     return unknown;
@@ -149,7 +147,8 @@ const std::map<std::string, base::WalletId>& Decider::list_unknown_wallets() con
 std::optional<Refusal> Decider::find_second_node() const {
     for (const auto& id : organisation_.managers) {
         const auto manager = ledger::find_wallet(tip_.state, id).value();
-        if (manager.is_held() && id != node_.manager && !accounts_.contains(id))
+        if (manager.is_held() && id != node_.manager && !accounts_.contains(id) &&
+            !registers::is_service_name(manager.name))
             return Refusal{Reason::second_node, "The other wallet is " + base::text(id) + '.'};
     }
     // A node in the mode `confirm` has no such wallet, so only its people show it.  A restored node
@@ -228,6 +227,10 @@ bool Decider::is_unused(const Account& account, base::Time now) const {
 bool Decider::is_managed(const ledger::Wallet& wallet) const {
     return wallet.is_held() && wallet.organisation() == organisation_.id &&
            !is_privileged(wallet) && wallet.id != node_.manager;
+}
+
+bool Decider::may_be_person(const ledger::Wallet& wallet) const {
+    return is_managed(wallet) && !registers::is_service_name(wallet.name);
 }
 
 bool Decider::has_active_link(const Account& account) const {
@@ -339,6 +342,7 @@ std::optional<Change> Decider::revoke_if_unused(const Account& account, base::Ti
     if (!account.subject && !is_manager_ && find_second_node()) return std::nullopt;
     const auto wallet = ledger::find_wallet(tip_.state, account.wallet);
     if (!wallet || wallet->revoked || !is_managed(*wallet)) return std::nullopt;
+    if (!account.subject && !may_be_person(*wallet)) return std::nullopt;
     return Change{Change::Kind::revoke, wallet->id, wallet->name, !is_automatic()};
 }
 
@@ -391,7 +395,7 @@ Accounts Decider::tidy_accounts(base::Time now) const {
     }
     for (const auto& record : tip_.state.collection("wallets")) {
         const auto id = base::id_from_text<base::WalletId>(record.key.key).value();
-        if (!kept.contains(id) && is_managed(ledger::find_wallet(tip_.state, id).value()))
+        if (!kept.contains(id) && may_be_person(ledger::find_wallet(tip_.state, id).value()))
             kept.emplace(id, Account{id, now});
     }
     return kept;

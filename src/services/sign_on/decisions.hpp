@@ -98,6 +98,8 @@ class Decider {
     [[nodiscard]] bool is_automatic() const { return is_manager_ && !settings_.confirm; }
     [[nodiscard]] bool is_unused(const Account& account, base::Time now) const;
     [[nodiscard]] bool is_managed(const ledger::Wallet& wallet) const;
+    /// For a wallet with which nobody has signed in here.  It can also be a service account.
+    [[nodiscard]] bool may_be_person(const ledger::Wallet& wallet) const;
     [[nodiscard]] bool has_active_link(const Account& account) const;
     [[nodiscard]] bool is_name_used(const std::string& name) const;
     [[nodiscard]] bool was_revoked_by_node(const ledger::Wallet& wallet) const;

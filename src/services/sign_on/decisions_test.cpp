@@ -135,6 +135,18 @@ TEST_F(Decisions, the_node_leaves_a_wallet_with_a_network_role_alone) {
     EXPECT_FALSE(decider().revoke_if_unused(dave, later));
 }
 
+TEST_F(Decisions, a_service_account_is_neither_unused_nor_a_sign_of_a_second_node) {
+    settings.confirm = true;
+    facts.manager = {};
+    const auto token =
+        sign_staff_request(net.signer("carol"), "Shop (API)", "alpha", net.network(), now);
+    make("bob", {Kind::add, id("carol"), "Shop (API)", true, {"clerk"}, {}, token});
+    EXPECT_THAT(decider().list_obstacles(), IsEmpty());
+    EXPECT_FALSE(decider().tidy_accounts(now).contains(id("carol")));
+    make("bob", decide().change.value());
+    EXPECT_FALSE(decider().revoke_if_unused({id("carol"), now}, later));
+}
+
 TEST_F(Decisions, a_second_node_admits_nobody) {
     accept_node();
     facts.manager = id("alice");

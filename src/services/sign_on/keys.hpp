@@ -20,6 +20,11 @@ Subject subject_of(std::string_view issuer, std::string_view id);
 
 inline base::WalletId wallet_of(const jose::Signer& key) { return {key.key().id().hash}; }
 
+/// Returns the key for a purpose.  It takes about 0.1 s.  Any thread may use the signer.
+std::shared_ptr<jose::Signer> derive_held_key(const jose::DataKeys& data_keys,
+                                              const base::NetworkId& network,
+                                              const std::string& purpose);
+
 /// Any thread may use this class and its signers.
 class Keys {
   public:
@@ -34,13 +39,13 @@ class Keys {
 
   private:
     [[nodiscard]] std::string derive(const std::string& purpose) const;
-    [[nodiscard]] std::shared_ptr<jose::Signer> derive_signer(const std::string& purpose) const;
 
     const std::shared_ptr<const jose::DataKeys> data_keys_;
     const base::NetworkId network_;
     const jose::Secret tickets_{derive("tickets")};
     const jose::Secret sessions_{derive("sessions")};
-    const std::shared_ptr<jose::Signer> manager_ = derive_signer("manager");
+    const std::shared_ptr<jose::Signer> manager_ =
+        derive_held_key(*data_keys_, network_, "manager");
     std::mutex mutex_;  // guards `people_`
     std::map<Subject, std::shared_ptr<jose::Signer>> people_;
 };

@@ -71,6 +71,10 @@ std::string sign_staff_request(jose::Signer& key, const std::string& name,
     return jose::sign_token(key, jose::Typ::wallet, base::write_json(payload));
 }
 
+bool is_privileged(const ledger::Wallet& wallet) {
+    return wallet.staff->is_manager || std::ranges::any_of(wallet.roles, ledger::is_network_role);
+}
+
 Result<bool> check_actions(const Json::Array& actions, const ledger::State& state) {
     std::set<std::string> names;
     for (const Json& action : actions) names.insert(loose::text_or_empty(action, "action"));

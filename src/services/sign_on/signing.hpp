@@ -30,6 +30,9 @@ std::string sign_staff_request(jose::Signer& key, const std::string& name,
                                const std::string& organisation, const base::NetworkId& network,
                                base::Time now);
 
+/// Returns true for a manager, an admin, a miner and a witness, for whom the node signs nothing.
+/// Requires: the wallet is staff.
+bool is_privileged(const ledger::Wallet& wallet);
 /// Refuses all but actions of contracts.  Returns true if one of them is a sign-off.
 Result<bool> check_actions(const base::Json::Array& actions, const ledger::State& state);
 /// Refuses all but the signing inputs of a journal, a proof and a credential of this wallet.

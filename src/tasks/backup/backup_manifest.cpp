@@ -30,7 +30,8 @@ bool is_attached_file(const BackupFile& file) {
 
 /// Returns the first format that can have a small file with this name.
 std::int64_t first_format_with(std::string_view name) {
-    if (name == "mail.secret" || name == "acceptances.json") return 4;
+    if (name == "mail.secret" || name == "acceptances.json" || name == "service_accounts.json")
+        return 4;
     if (name == "mail.txt" || name == "sign_on.secret" || name == "sign_on.txt") return 3;
     const bool is_new_in_2 = name == "log.key" || name == "vouchers.txt" ||
                              name == kPrivateRegisterFile || webhooks::is_webhook_file(name);

@@ -128,9 +128,9 @@ function describeHeldKeys({held}: CollectionReport): HTMLElement[] {
     ? []
     : [
         paragraph(
-          "The organisation’s node has signed for the person in " +
+          "The organisation’s node has signed for the author in " +
             `${formatCount(held.changes)} of the changes, and in ${formatCount(held.sign_offs)} of the ` +
-            "sign-offs of the rows. The operator of this node could have done that without the person.",
+            "sign-offs of the rows. The operator of this node could have done that without the author.",
         ),
       ];
 }

@@ -14,6 +14,7 @@
 #include "client/user_files.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
+#include "service_accounts/store.hpp"
 #include "store/config_location.hpp"
 #include "store/file_names.hpp"
 #include "wallet/file.hpp"
@@ -114,6 +115,9 @@ void restore_backup(const RestoreOptions& options) {
         print("The old machine had a configuration file. Read it, and install it with: install -D "
               "-m 644 " +
               home + '/' + backup::kMachineConfigCopy + ' ' + store::kServiceConfigFile);
+    if (manifest.contains(service_accounts::kAccountsFile))
+        print("API keys work again after a manager has confirmed them. When the node runs, see "
+              "`jotchain service-account list`.");
     if (!manifest.contains(store::kGenesisFile))
         return print("The backup has no network. Join one with `jotchain join`.");
     print("Start the node as usual, while the other nodes are reachable. It rebuilds its state, "

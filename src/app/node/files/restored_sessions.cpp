@@ -5,12 +5,27 @@
 #include <filesystem>
 
 #include "node/no_space.hpp"
+#include "service_accounts/store.hpp"
 #include "store/restore_mark.hpp"
 
 namespace node {
 
+namespace {
+
+constexpr const char* kSeenFile = "restored.seen";
+
+std::string read_mark_time(const std::string& home) {
+    const auto changed = std::filesystem::last_write_time(home + '/' + store::kRestoreMarkFile);
+    return std::to_string(changed.time_since_epoch().count());
+}
+
+}  // namespace
+
+void note_restore_mark(const store::DataDir& dir, const std::string& home) {
+    write_if_space([&] { dir.write_file(kSeenFile, read_mark_time(home), 0600); });
+}
+
 void end_restored_sessions(const store::DataDir& dir, const std::string& home) {
-    constexpr const char* kSeenFile = "restored.seen";
     constexpr std::size_t kSeenBytesMax = 65'536;
     const std::filesystem::path folder{home};
     const auto mark = folder / store::kRestoreMarkFile;
@@ -18,11 +33,11 @@ void end_restored_sessions(const store::DataDir& dir, const std::string& home) {
         std::filesystem::remove(folder / kSeenFile);
         return;
     }
-    const auto changed = std::to_string(last_write_time(mark).time_since_epoch().count());
-    if (dir.read_file(kSeenFile, kSeenBytesMax) == changed) return;
+    if (dir.read_file(kSeenFile, kSeenBytesMax) == read_mark_time(home)) return;
     remove_all(folder / "sign_on.sessions");
+    remove_all(folder / service_accounts::kConfirmedKeysFolder);
     dir.remove_file("sessions.json");
-    write_if_space([&] { dir.write_file(kSeenFile, changed, 0600); });
+    note_restore_mark(dir, home);
 }
 
 }  // namespace node

@@ -6,10 +6,12 @@
 
 namespace node {
 
-/// Deletes all sessions if `restored.json` is new, because the disk does not know which of them
-/// have ended.  Call it before anything reads them.
+/// Deletes all sessions and the confirmations of API keys if `restored.json` is new, because the
+/// disk does not know which of them have ended.  Call it before anything reads them.
 ///
 /// A node that does not vote keeps that file.  So `restored.seen` has the time of its last change.
 void end_restored_sessions(const store::DataDir& dir, const std::string& home);
+/// Call it when the node itself has changed `restored.json`, which is no new restore.
+void note_restore_mark(const store::DataDir& dir, const std::string& home);
 
 }  // namespace node

@@ -371,6 +371,9 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.read_log.is_failing)
         add("The node cannot write its log of reads, and shows private values without a record. "
             "Free disk space. The log of the node has the cause.");
+    if (info.has_unconfirmed_keys)
+        add("The node was restored, so its API keys do not work until a manager confirms them. Use "
+            "the page Service accounts, or `jotchain service-account list`.");
     if (info.sign_on)
         for (const auto& text : info.sign_on->problems) add(text);
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));

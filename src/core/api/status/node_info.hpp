@@ -180,6 +180,7 @@ struct NodeInfo {
     std::vector<WebhookInfo> webhooks;
     std::optional<MailInfo> mail;
     ReadLogInfo read_log;
+    bool has_unconfirmed_keys = false;          // API keys, after a restore
     std::shared_ptr<const SignOnInfo> sign_on;  // null if the node does not offer it
     std::int64_t attempts = 0;                  // of the miner, since the start
     std::int64_t attempts_per_second = 0;

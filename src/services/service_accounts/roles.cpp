@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "service_accounts/roles.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "base/loose_json.hpp"
+#include "ledger/organisations/staff_actions.hpp"
+#include "registers/collection_description.hpp"
+
+namespace service_accounts {
+
+namespace loose = base::loose;
+
+namespace {
+
+std::set<std::string> list_reading_roles(const ledger::Organisation& organisation,
+                                         const ledger::State& state) {
+    std::set<std::string> roles;
+    for (const auto& [name, entry] : registers::list_collection_entries(state))
+        if (registers::CollectionDescription::parse(entry).has_private &&
+            ledger::may_give(organisation, "reads_" + name, state))
+            roles.insert("reads_" + name);
+    return roles;
+}
+
+std::vector<std::string> list_generated_actions(const ledger::State& state, const char* verb) {
+    std::vector<std::string> names;
+    for (const auto& record : registers::read_contract_records(state)) {
+        if (record.find("retired")) continue;
+        const auto& actions = loose::part_or_null(record, {"description", "actions"});
+        for (const auto& [name, action] : loose::members_or_none(actions))
+            if (contract::is_name(name) && loose::text_or_empty(action, "verb") == verb)
+                names.push_back(name);
+    }
+    return names;
+}
+
+}  // namespace
+
+std::vector<std::string> list_givable_roles(const ledger::Organisation& organisation,
+                                            const ledger::State& state) {
+    auto roles = list_reading_roles(organisation, state);
+    roles.insert(organisation.roles.begin(), organisation.roles.end());
+    return {roles.begin(), roles.end()};
+}
+
+std::vector<std::string> list_default_roles(const ledger::Organisation& organisation,
+                                            const ledger::State& state) {
+    auto roles = list_reading_roles(organisation, state);
+    for (const char* verb : {"create", "update"})
+        for (const auto& name : list_generated_actions(state, verb)) {
+            const auto version =
+                registers::read_version(registers::read_record(state, {"functions", name}));
+            const auto function =
+                registers::read_record(state, {"functions", name + '@' + std::to_string(version)});
+            // One of the roles of an action is enough.
+            const auto choices = loose::list_texts(function, "roles");
+            if (std::ranges::find_first_of(choices, roles) != choices.end()) continue;
+            const auto granted = std::ranges::find_first_of(choices, organisation.roles);
+            if (granted != choices.end()) roles.insert(*granted);
+        }
+    return {roles.begin(), roles.end()};
+}
+
+}  // namespace service_accounts

@@ -1,0 +1,21 @@
+"""Gives a test a service account with an API key."""
+import json
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from harness import Node
+
+
+class Account(NamedTuple):
+    name: str
+    wallet: str
+    key_id: str
+    key: str
+
+
+def add_account(node: Node, name: str = "Shop", roles: Sequence[str] | None = None) -> Account:
+    """The wallet of the node must be a manager, as in the usual register.  Without roles, the account can read and
+    write all tables.  In the chain, its name is "Shop (API)"."""
+    options = [f"--role={role}" for role in roles or ()]
+    made = json.loads(node.cli("service-account", "create", name, "--json", *options))
+    return Account(made["name"], made["wallet"], made["key_id"], made["key"])
