@@ -110,6 +110,8 @@ visit("#notarise", "This page does not exist")  # page_verify.py has names that 
 visit("#sign-on", "This page does not exist")  # office_sign_on.py has names that look like HTML
 visit("#rights")
 visit("#reads")
+visit("#service-accounts")  # sharing.spec.js has an account and a choice that look like HTML
+visit(f"#published/students/{quote(IMAGE, safe='')}", "Nothing is published.")
 visit("#design")  # office_designer.py has cells that look like HTML
 visit("#import/register_student")
 sheet = FOLDER / f"{IMAGE}.csv"

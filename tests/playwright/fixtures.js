@@ -46,6 +46,9 @@ export const test = base.extend({
         async restart(...options) {
           headers.Authorization = `Bearer ${await ask("restart", ...options)}`;
         },
+        async restore(backup) {
+          headers.Authorization = `Bearer ${await ask("restore", backup)}`;
+        },
       });
     } finally {
       script.stdin.end();

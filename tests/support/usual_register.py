@@ -6,9 +6,10 @@ releases/record_register.py has made it, and releases/register.py names its days
 the node is an admin, and has all roles of the register.
 
 As a script with the argument PROGRAM, it prints a line of JSON for a browser, and runs the node until stdin ends.
-Each line of stdin is a JSON array with "cli" or "restart", and arguments.  The answer is a line with a JSON string."""
+Each line of stdin is a JSON array with "cli", "restart" or "restore", and arguments.  The answer is a JSON string."""
 import json
 import pathlib
+import shutil
 import signal
 import socket
 import sys
@@ -29,13 +30,16 @@ def start_usual_register() -> Node:
     return wait_until_readable(node.start("--alone"))
 
 
-def restart(node: Node, collection: str, *options: str) -> str:
+def restart(node: Node, collection: str, *options: str, backup: str = "") -> str:
     """Returns the new API key.  The API keeps its port, so that an open page finds the node again."""
     port = int(node.api.rpartition(":")[2])
     node.kill(signal.SIGTERM)
     with socket.socket() as reservation:
         reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         reservation.bind(("127.0.0.1", port))
+        if backup:
+            shutil.rmtree(node.home)
+            node.cli("restore", backup, "--old-node-is-gone")
         wait_until_readable(node.start("--alone", "--api-port", port, *options), collection)
     return node.api_key()
 
@@ -46,7 +50,10 @@ def serve_browser(node: Node, wallet_file: pathlib.Path, collection: str) -> Non
                       "folder": str(pathlib.Path.cwd()),
                       "passphrase": ENV["JOTCHAIN_PASSPHRASE"], "timeMs": int(time.time() * 1000)}), flush=True)
     for verb, *arguments in map(json.loads, sys.stdin):
-        answer = restart(node, collection, *arguments) if verb == "restart" else node.cli(*arguments)
+        if verb == "restore":
+            answer = restart(node, collection, "--only-member", backup=arguments[0])
+        else:
+            answer = restart(node, collection, *arguments) if verb == "restart" else node.cli(*arguments)
         print(json.dumps(answer), flush=True)
     print_last_lines()
 

@@ -108,7 +108,7 @@ const makeColumns = (log: Shown): Column<LoggedChange>[] => [
       <>
         <bdi title={value.wallet}>{showDirections(value.name)}</bdi>
         <Affiliation id={value.organisation} />
-        <SignedByNode held={value.held} />
+        <SignedByNode held={value.held} name={value.name} />
       </>
     ),
   },

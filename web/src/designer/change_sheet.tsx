@@ -21,12 +21,15 @@ type Props = {
   basis: ChangeBasis;
   /** It is empty while the user's entries are incomplete, or change nothing. */
   edits: Edit[];
+  /** It replaces closing the dialog, once the network has the version. */
+  onDone?: () => void;
   children: Children;
 };
 
 export function ChangeSheet({
   basis: {title, collection, source},
   edits,
+  onDone = closeDialog,
   children,
 }: Props): JSX.Element {
   const description = describeCollection(collection);
@@ -40,7 +43,7 @@ export function ChangeSheet({
   const recalculates =
     edits[0]?.verb === "compute" && [...description.computed].join() !== formulas;
   const isDone = isApplied && sent.roles.read.length === 0 && !recalculates;
-  useEffect(() => (isDone ? closeDialog() : undefined), [isDone]);
+  useEffect(() => (isDone ? onDone() : undefined), [isDone]);
   async function submit(): Promise<boolean> {
     setSending(true);
     try {

@@ -95,7 +95,10 @@ function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX
       <SelectField
         label={words.relation}
         value={op}
-        options={listRelations(column).map((one) => [one, words.relations[one]])}
+        options={[...new Set([...listRelations(column), op])].map((one) => [
+          one,
+          words.relations[one],
+        ])}
         onChange={(chosen) => onChange({...condition, op: chosen as Condition["op"]})}
       />
       {compares && (own || operands.length > 1) && (

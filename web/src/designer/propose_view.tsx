@@ -50,7 +50,7 @@ function convertCondition(described: unknown): Condition {
   };
 }
 
-function convertView(view: ViewProposal): Edit {
+export function convertView(view: ViewProposal): Edit {
   const {collection, base, sort, group, columns} = view;
   const where = [
     ...(base?.where.map(convertCondition) ?? []),

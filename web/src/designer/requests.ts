@@ -121,6 +121,7 @@ export type Edit = {
     | "add_sign_off"
     | "add_view"
     | "remove_view"
+    | "publish_view"
     | "add_collection"
     | "give_right"
     | "take_right"
@@ -144,6 +145,7 @@ export type Edit = {
   sort?: string;
   group?: string;
   columns?: string[];
+  published?: string[];
   formula?: string;
   characters?: number;
   right?: "create" | "create_any" | "update" | "delete" | "erase" | "read" | "limit";

@@ -2,6 +2,7 @@
 // What admins and managers must know about the loss of a node.  The first page does not load it.
 import type {VNode} from "preact";
 import {Backups} from "../network/backups";
+import {KeysPrompt, PublishingPrompt} from "../sharing/prompts";
 import {offlineSince} from "../state/events";
 import {members, status} from "../state/network";
 import {t} from "../texts";
@@ -11,6 +12,8 @@ import {Survival} from "./survival";
 export const Problems = (): VNode => (
   <div class="problems unprinted">
     <AfterRestore />
+    <KeysPrompt />
+    <PublishingPrompt />
     <Backups isQuiet />
   </div>
 );

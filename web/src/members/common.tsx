@@ -64,16 +64,18 @@ export function nameMember(id: string) {
 export const nameWithOrganisation = (id: string, own = members.value.get(id)?.organisation) =>
   nameMember(id) + (own ? ` (${showOrganisation(own)})` : "");
 
+export const isLocalAddress = (url: string): boolean =>
+  /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
+
 type LinkProps = {link: string; origin?: string; children: string};
 
 export function SharedLink({link, origin = nodeAddress, children}: LinkProps) {
   const url = `${origin}/${link}`;
-  const isLocal = /^(localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname);
   return <div class="shared-link" data-long={url.length > 300 || undefined}>
     <p>{children}</p>
     <Copyable text={url}/>
     <QrCode text={url}/>
-    {isLocal && <p class="under after">{t.members.localLink}</p>}
+    {isLocalAddress(url) && <p class="under after">{t.members.localLink}</p>}
   </div>;
 }
 

@@ -54,6 +54,10 @@ const MEANINGS: Record<string, Meaning[]> = {
   "subject.each_value": ["table"],
   "subject.member": ["column", "table"],
   "takeover.collection": ["table"],
+  "view.all_records": ["table"],
+  "view.published": ["", "columns"],
+  "view.published_private": ["columns", "table"],
+  "view.some_records": ["table", "expression"],
 };
 
 /** The heading of a proposal, or a note below it, says the same. */
@@ -63,8 +67,8 @@ const listMeanings = ({code}: CodedText): Meaning[] =>
   (memberOf(MEANINGS, code) ?? memberOf(MEANINGS, code.split(".")[0]) ?? []) as Meaning[];
 
 function findSubject(sentence: CodedText): Subject {
-  const [first] = sentence.values;
-  if (typeof first === "object") return findSubject(first);
+  const part = sentence.values.at(sentence.code === "view.published" ? -1 : 0);
+  if (typeof part === "object") return findSubject(part);
   const find = (meaning: Meaning): string =>
     textOf(sentence.values[listMeanings(sentence).indexOf(meaning)]);
   return {table: find("table"), column: find("column")};

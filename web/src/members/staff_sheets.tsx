@@ -5,6 +5,7 @@ import type {Action, Appointment} from "jotchain/types";
 import {type Member, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
+import {isServiceAccount} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import type {OrganisationProps} from "./admin_sheets";
 import {mayAdminister, mayManage, nameMember, showOrganisation} from "./common";
@@ -128,7 +129,10 @@ export const StaffSheet = ({member}: MemberProps) => (
     {mayManage(member.organisation) ? (
       <>
         {needsOwnKey(member) ? (
-          <Note kind="lock" title={t.members.isHeld} />
+          <Note
+            kind="lock"
+            title={isServiceAccount(member) ? t.held.accountHint : t.members.isHeld}
+          />
         ) : (
           <ManagerField member={member} />
         )}

@@ -104,7 +104,7 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
     <div>
       {version.from_snapshot ? <p>{t.records.fromSnapshot}</p>
         : <p><b><bdi>{author}</bdi></b><Affiliation id={version.organisation}/>
-          <SignedByNode held={version.held}/> {words}</p>}
+          <SignedByNode held={version.held} name={version.name}/> {words}</p>}
       <Reasons version={version}/>
       <p class="under">
         {actions.length > 0 && <><b class="action">{label}</b>{" · "}</>}

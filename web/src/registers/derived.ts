@@ -67,6 +67,11 @@ export function listInputs({name, scope}: Member): Member[] {
   return [...words].flatMap((word) => findInput(scope.name, word.split(".", 2)) ?? []);
 }
 
+export const readsOtherRecords = (collection: string, column: string): boolean =>
+  listEntries(collection).some(
+    (entry) => memberOf(entry, "name") === column && textsOf(memberOf(entry, "reads")).length > 0,
+  );
+
 /** Returns the events after which a result can differ. */
 export function listDerivedTopics(collection: string): Topic[] {
   return listEntries(collection).flatMap((entry) => [

@@ -5,7 +5,7 @@ import {type ChangeState, changes} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {hasDeclaredRights} from "../state/descriptions";
 import {
-  attention, functions, hasRole, isForMe, listUnanswered, mayCall, maySeeReads,
+  attention, functions, hasRole, isForMe, listUnanswered, looksAfterNode, mayCall, maySeeReads,
   me, network, organisations, readableCollections,
 } from "../state/network";
 import {listBrowserViews, listOwnLinks} from "../state/own_views";
@@ -91,6 +91,8 @@ export function Sidebar() {
       pageLink("members", "members", requests.filter(isForMe).length),
       ...hasOrganisations ? [pageLink("organisations", "building", unconfirmed.length)] : [],
       pageLink("rights", "lock"),
+      ...looksAfterNode()
+        ? [pageLink("service-accounts", "token"), pageLink("published", "view")] : [],
       pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
       pageLink("network", "network")]}/>
     <div class="me">

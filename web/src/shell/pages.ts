@@ -31,6 +31,8 @@ export const PAGES = new Map<string, Page>([
     ? (await import("../designer/change_page")).ChangeRegisterPage
     : (await import("../designer/page")).DesignPage}],
   ["rights", {load: async () => (await import("../rights/page")).RightsPage}],
+  ["service-accounts", {load: async () => (await import("../sharing")).AccountsPage}],
+  ["published", {load: async () => (await import("../sharing")).PublishedPage}],
   ["notarise", {load: async () => (await import("../notary/page")).loadNotaryPage()}],
   ["certified", {load: async () => (await import("../certificates/page")).loadCertifiedPage()}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],

@@ -87,6 +87,8 @@ export type SavedView = {
   where: unknown[];
   attention: boolean;
   columns: string[];
+  /** The columns that a node may show to anybody. */
+  published: string[];
   /** It is empty, `MEMBER`, `month:MEMBER` or `year:MEMBER`. */
   group: string;
 };
@@ -232,6 +234,7 @@ export const savedViews = computed(() =>
         where: itemsOf(memberOf(view, "where")),
         attention: memberOf(view, "attention") === true,
         columns: textsOf(memberOf(view, "columns")),
+        published: textsOf(memberOf(view, "published")),
         group: textOf(memberOf(view, "group")),
       }))
       .filter(({name, collection}) => name && owns(contract, collection)),

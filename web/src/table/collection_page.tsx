@@ -20,6 +20,7 @@ import {isConcealed} from "../registers/concealed";
 import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type Member, withInnerReferences} from "../registers/members";
 import {labelIn, scopeOfCollection} from "../registers/scope";
+import {PublishingPrompt} from "../sharing/prompts";
 import {type SavedView, contracts, describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
@@ -309,6 +310,7 @@ export function CollectionPage(given: Props): VNode {
       </Heading>
       {members.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <ConversionNote collection={collection} />
+      <PublishingPrompt />
       {lostFilters.map(({member}) => (
         <Note
           key={member}

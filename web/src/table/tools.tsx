@@ -2,6 +2,7 @@
 // The buttons above the grid.
 import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
+import {mayChangeColumns} from "../designer/column_tasks";
 import {openCall} from "../forms/call";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {listAdding} from "../records/actions";
@@ -34,6 +35,27 @@ import type {ShownList} from "./shown_list";
 import {reverseStep} from "./undo";
 import type {Worksheet} from "./worksheet";
 
+const openRequests = async ({collection}: ShownList): Promise<void> =>
+  (await import("../sharing")).showRequests(collection);
+
+async function openPublishing({
+  collection,
+  view,
+  filters,
+  columns,
+  options,
+}: ShownList): Promise<void> {
+  const {showPublishSheet} = await import("../sharing");
+  await showPublishSheet({
+    collection,
+    filters,
+    base: view,
+    sort: options.sort ?? "",
+    columns: columns.flatMap(({member}) => member?.name ?? []),
+    hasSearch: !!options.q,
+  });
+}
+
 type HeadProps = {list: ShownList; added: ListAdditions; own?: OwnView};
 
 export function HeadButtons({list, added, own}: HeadProps): VNode {
@@ -58,6 +80,20 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
           {t.navigation["change-log"]}
         </Button>
         <StatementButton collection={collection} />
+        <Button
+          icon="token"
+          onClick={() => openRequests(list).catch(reportFailure(t.grid.useFromProgram))}
+        >
+          {t.grid.useFromProgram}
+        </Button>
+        {mayChangeColumns(collection) && (
+          <Button
+            icon="view"
+            onClick={() => openPublishing(list).catch(reportFailure(t.grid.publish))}
+          >
+            {t.grid.publish}
+          </Button>
+        )}
         {singular && hasRole("admin") && (
           <Button icon="settings" href={linkTo("design", contract)}>
             {t.register.change}

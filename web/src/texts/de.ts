@@ -18,6 +18,7 @@ import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
 import nodeSentences from "./de_sentences";
 import rightTexts from "./de_rights";
+import sharingTexts from "./de_sharing";
 import signOnTexts from "./de_sign_on";
 import statementTexts from "./de_statement";
 import transferTexts from "./de_transfer";
@@ -40,6 +41,7 @@ const texts: Texts = {
   ...pageTexts,
   ...registerTexts,
   ...rightTexts,
+  ...sharingTexts,
   ...signOnTexts,
   ...statementTexts,
   ...transferTexts,
@@ -96,6 +98,8 @@ const texts: Texts = {
     home: "Start",
     records: "Register",
     rights: "Rechte",
+    "service-accounts": "Dienstkonten",
+    published: "Veröffentlichungen",
     work: "Arbeit",
     import: "Import",
     functions: "Funktionen",

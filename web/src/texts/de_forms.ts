@@ -6,6 +6,9 @@ const texts: FormTexts = {
     key: "Schlüssel beim Knoten",
     signed: "vom Knoten signiert",
     hint: "Der Knoten der Organisation signiert für diese Person.",
+    account: "Dienstkonto",
+    accountHint:
+      "Ein Programm nutzt dieses Konto mit einem API-Schlüssel, und der Knoten signiert dafür.",
     withOwnKey: (callers) => `${callers}, mit eigenem Schlüssel`,
     needsOwnKey:
       "Dafür brauchen Sie einen eigenen Schlüssel, aber der Knoten signiert für Sie. " +

@@ -8,6 +8,8 @@ const texts: GridTexts = {
     saveRow: "Zeile speichern",
     discard: "Verwerfen",
     show: "Zeigen",
+    useFromProgram: "Aus einem Programm nutzen",
+    publish: "Veröffentlichen",
     unsaved: (count) => `${count} ${count === 1 ? "Zeile ist" : "Zeilen sind"} nicht gespeichert.`,
     held: {
       title: (count) => `${count} Zeilen speichern`,

@@ -58,8 +58,9 @@ const texts: MemberTexts = {
     damagedLink:
       "Dieser Link ist beschädigt oder gilt für ein anderes Netzwerk. Bitten Sie um einen neuen.",
     everyday: "Alltägliche Rollen",
-    noRole: "Nichts ist ausgewählt. Die Person sieht keine Namen und darf nur, was alle dürfen.",
-    cannotRead: "Die Person könnte private Werte eintragen, aber weder sehen noch suchen.",
+    noRole:
+      "Nichts ist ausgewählt. Der Teilnehmer sieht keine Namen und darf nur, was alle dürfen.",
+    cannotRead: "Der Teilnehmer könnte private Werte eintragen, aber weder sehen noch suchen.",
     tickReading: (names) => `Um das zu erlauben, wählen Sie unter „Darf lesen“: ${names}.`,
     important: "Wichtige Rollen",
     roleHints: {

@@ -233,6 +233,14 @@ const texts: NodeSentences = {
   "view.removed": "Die Ansicht $1 entfällt.",
   "view.new": "Die Ansicht $1 ist neu.",
   "view.changed": "Die Ansicht $1 ändert sich.",
+  "view.published":
+    "Die Ansicht $1 kann veröffentlicht werden: Alle können dann ohne Anmeldung $2 in $3 lesen. Die Leitung muss sie für einen Knoten einschalten.",
+  "view.all_records": "allen Einträgen von $1",
+  "view.some_records": "den Einträgen von $1 mit `$2`",
+  "view.published_private": "Das veröffentlicht die privaten Spalten $1 von $2.",
+  "view.unpublished": "Die Ansicht $1 kann nicht mehr veröffentlicht werden.",
+  "view.switched_off":
+    "Diese Version schaltet die veröffentlichte Ansicht $1 aus, bis die Leitung sie wieder einschaltet.",
   "view.order": "Die Reihenfolge der Ansichten ändert sich.",
 };
 export default texts;

@@ -53,6 +53,8 @@ const texts = {
     home: "Home",
     records: "Records",
     rights: "Rights",
+    "service-accounts": "Service accounts",
+    published: "Published views",
     work: "Work",
     import: "Import",
     functions: "Functions",

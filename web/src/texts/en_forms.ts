@@ -7,6 +7,8 @@ const texts = {
     key: "key held by the node",
     signed: "signed by the node",
     hint: "The node of the organisation signs for this person.",
+    account: "service account",
+    accountHint: "A program uses this account with an API key, and the node signs for it.",
     withOwnKey: (callers: string) => `${callers}, with an own key`,
     needsOwnKey:
       "This needs a key of your own, but the node signs for you. Take your wallet " +

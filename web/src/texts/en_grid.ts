@@ -10,6 +10,8 @@ const texts = {
     saveRow: "Save the row",
     discard: "Discard",
     show: "Show",
+    useFromProgram: "Use from a program",
+    publish: "Publish",
     unsaved: (count: number): string =>
       `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
     held: {

@@ -53,8 +53,8 @@ const texts = {
     damagedLink: "This link is damaged, or is for another network. Ask for a new one.",
     everyday: "Everyday roles",
     noRole:
-      "Nothing is ticked. This person sees no names, and can do only what every participant can.",
-    cannotRead: "This person could enter private values, but not see or search them.",
+      "Nothing is ticked. This participant sees no names, and can do only what every participant can.",
+    cannotRead: "This participant could enter private values, but not see or search them.",
     tickReading: (names: string) => `To allow that, tick under “May read”: ${names}.`,
     important: "Important roles",
     roleHints: {

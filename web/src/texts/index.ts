@@ -20,6 +20,7 @@ import type {OrganisationTexts} from "./en_organisations";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
 import type {RightTexts} from "./en_rights";
+import type {SharingTexts} from "./en_sharing";
 import type {SignOnTexts} from "./en_sign_on";
 import type {StatementTexts} from "./en_statement";
 import type {TransferTexts} from "./en_transfer";
@@ -27,7 +28,7 @@ import type {NodeSentences} from "./coded_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
   RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts;
-export type Texts = BackupTexts & ColumnTexts & IncidentTexts &
+export type Texts = BackupTexts & ColumnTexts & IncidentTexts & SharingTexts &
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts & RightTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Marks the people for whom the node of their organisation signs.
+// Marks the people and programs for whom the node of their organisation signs.
 import type {VNode} from "preact";
 import {contracts, memberOf} from "../state/descriptions";
 import {me} from "../state/network";
@@ -7,22 +7,28 @@ import {t} from "../texts";
 import "../texts/en_forms";
 import {Note} from "../ui/basics";
 
-const Mark = ({text}: {text: string}): VNode => (
+type Signer = {held?: boolean; name?: string};
+
+/** The node gives this ending to the name of each service account. */
+export const isServiceAccount = ({held, name}: Signer): boolean =>
+  !!held && !!name?.endsWith(" (API)");
+
+const Mark = ({text, signer}: {text: string; signer: Signer}): VNode => (
   <>
     {" "}
-    <span class="pill" title={t.held.hint}>
-      {text}
+    <span class="pill" title={isServiceAccount(signer) ? t.held.accountHint : t.held.hint}>
+      {isServiceAccount(signer) ? t.held.account : text}
     </span>
   </>
 );
 
 /** For a wallet, or a request to join. */
-export const HeldKey = ({held}: {held?: boolean}): VNode | null =>
-  held ? <Mark text={t.held.key} /> : null;
+export const HeldKey = (signer: Signer): VNode | null =>
+  signer.held ? <Mark signer={signer} text={t.held.key} /> : null;
 
 /** For a transaction. */
-export const SignedByNode = ({held}: {held?: boolean}): VNode | null =>
-  held ? <Mark text={t.held.signed} /> : null;
+export const SignedByNode = (signer: Signer): VNode | null =>
+  signer.held ? <Mark signer={signer} text={t.held.signed} /> : null;
 
 export const markSigner = (name: string, held?: boolean): string =>
   held ? `${name} (${t.held.signed})` : name;

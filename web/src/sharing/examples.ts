@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+// The example record of a table, and a change to it.  A dry run tries it against the checks.
+import type {LedgerFunction, Schema} from "jotchain/types";
+import {checkFirst} from "../bulk/check";
+import {REASON, findReason} from "../forms/reason";
+import {describeFailure} from "../forms/refusals";
+import {listMembers, withInnerReferences} from "../registers/members";
+import {plainSchema, propertiesOf, propertyOf} from "../registers/properties";
+import {hasSteps, listFirstStates} from "../registers/rights";
+import {REMOVE_FILES, isShownAsPrivate, takesFiles} from "../registers/schema";
+import {
+  type Verb,
+  describeAction,
+  describeCollection,
+  memberOf,
+  textOf,
+  textsOf,
+} from "../state/descriptions";
+import {functions, mayCall, me, organisations} from "../state/network";
+import {client} from "../state/session";
+import {t} from "../texts";
+import {writeToday} from "../texts/format";
+import {type Samples, makeExample} from "./example_values";
+
+type Values = Record<string, unknown>;
+export type Examples = {
+  create?: Values;
+  /** Why the register would refuse the new record. */
+  refusal?: string;
+  /** The key of the new record, if it is known beforehand and no record has it. */
+  key?: string;
+  change?: Values;
+};
+
+const findAction = (table: string, verb: Verb): LedgerFunction | undefined =>
+  functions.value.find(({name}) => {
+    const action = describeAction(name);
+    return action?.verb === verb && action.collection === table;
+  });
+
+async function findSamples(table: string): Promise<Samples> {
+  const targets = withInnerReferences(listMembers(table)).flatMap(({target}) => target ?? []);
+  const existing = new Map([
+    ["wallet", me.value?.id],
+    ["organisation", me.value?.organisation ?? [...organisations.value.keys()].at(0)],
+  ]);
+  for (const target of new Set(targets))
+    existing.set(`ref:${target}`, (await client.list(target, {limit: 1})).records.at(0)?.key);
+  // The number keeps a key or a unique column apart from that of an earlier example.
+  const text = `${t.programs.example}-${Date.now() % 1_000_000}`;
+  return {text, number: 1, today: writeToday(), existing};
+}
+
+/** Returns the columns that an action takes, in the order of the table and without retired choices. */
+function listWritable(table: string, {params}: LedgerFunction): [string, Schema][] {
+  const {replaced, retired, order} = describeCollection(table);
+  return [...propertiesOf(propertyOf(params, "record"))]
+    .filter(([name, schema]) => name !== REMOVE_FILES && !replaced.has(name) && !takesFiles(schema))
+    .toSorted(([a], [b]) => order.indexOf(a) - order.indexOf(b))
+    .map(([name, declared]) => {
+      const schema = plainSchema(declared);
+      const choices = schema.enum?.filter((one) => !retired.get(name)?.includes(String(one)));
+      return [name, Object.assign({}, schema, {enum: choices})];
+    });
+}
+
+const makeReason = (called: LedgerFunction, name: string): Values =>
+  findReason(called) ? {[name]: t.programs.exampleReason} : {};
+
+function makeRecord(table: string, create: LedgerFunction, samples: Samples): Values {
+  const {number, key} = describeCollection(table);
+  const {required = []} = propertyOf(create.params, "record");
+  const isShown = ([name, {format}]: [string, Schema]): boolean =>
+    required.includes(name) || (!(number && key.includes(name)) && !samples.existing.has(format!));
+  return Object.fromEntries(
+    listWritable(table, create)
+      .filter(isShown)
+      .map(([name, schema]) => [
+        name,
+        listFirstStates(table).get(name) ??
+          makeExample(
+            schema,
+            key.includes(name) ? {...samples, number: Date.now() % 1e6} : samples,
+          ),
+      ]),
+  );
+}
+
+/** Checks read only public columns, and a stored record has passed them. */
+async function borrowPublicValues(table: string, create: LedgerFunction): Promise<Values> {
+  const {key, entry} = describeCollection(table);
+  const stored = (await client.list(table, {limit: 1})).records.at(0)?.value;
+  const distinct = [...key, ...textsOf(memberOf(entry, "unique"))];
+  const record = propertyOf(create.params, "record");
+  return Object.fromEntries(
+    listWritable(table, create)
+      .filter(([name]) => stored && !distinct.includes(name) && !hasSteps(table, name))
+      .filter(([name]) => !isShownAsPrivate(propertyOf(record, name)))
+      .map(([name]) => [name, memberOf(stored, name)]),
+  );
+}
+
+/** Only a user who may add records can try one. */
+async function findRefusal(create: LedgerFunction, record: Values): Promise<string | undefined> {
+  if (!mayCall(create.name)) return undefined;
+  const action = {action: create.name, record, ...makeReason(create, REASON)};
+  const [{error}] = await checkFirst([{actions: [action]}], functions.value).catch(
+    (failure: Error) => [{error: failure}],
+  );
+  return error && describeFailure(error);
+}
+
+/** The example of a change must never name a real record. */
+async function findUnusedKey(table: string, record: Values): Promise<string | undefined> {
+  const columns = describeCollection(table).key;
+  const key = columns.length === 1 && textOf(memberOf(record, columns[0]));
+  return key && (await client.list(table, {key: [key]})).records.length === 0 ? key : undefined;
+}
+
+async function makeCreation(table: string, samples: Samples): Promise<Examples> {
+  const create = findAction(table, "create");
+  if (!create) return {};
+  let record = makeRecord(table, create, samples);
+  let refusal = await findRefusal(create, record);
+  if (refusal) {
+    record = {...record, ...(await borrowPublicValues(table, create))};
+    refusal = await findRefusal(create, record);
+  }
+  const key = await findUnusedKey(table, record);
+  return {create: {...record, ...makeReason(create, "_reason")}, refusal, key};
+}
+
+/** It prefers a column that no check names, and one that gets another value. */
+function makeChange(table: string, samples: Samples): Values | undefined {
+  const update = findAction(table, "update");
+  if (!update) return undefined;
+  const {key, entry} = describeCollection(table);
+  const fixed = [...key, ...textsOf(memberOf(entry, "initial"))];
+  const checked = textsOf(memberOf(entry, "checks")).flatMap((check) => check.split(/\W+/));
+  const others = {...samples, text: `${samples.text}-2`, number: 2};
+  const [best] = listWritable(table, update)
+    .filter(([name]) => !fixed.includes(name) && !hasSteps(table, name))
+    .map(([name, schema]) => {
+      const value = schema.enum?.at(-1) ?? makeExample(schema, others);
+      const differs = JSON.stringify(value) !== JSON.stringify(makeExample(schema, samples));
+      const rank = Number(differs) - 2 * Number(checked.includes(name));
+      return {name, value, rank};
+    })
+    .toSorted((a, b) => b.rank - a.rank);
+  return best && {[best.name]: best.value, ...makeReason(update, "_reason")};
+}
+
+export async function makeExamples(table: string): Promise<Examples> {
+  const samples = await findSamples(table);
+  return {...(await makeCreation(table, samples)), change: makeChange(table, samples)};
+}

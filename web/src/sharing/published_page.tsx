@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// #published, and the preview of one view at #published/TABLE/VIEW.
+import type {JSX} from "preact";
+import {mayChangeColumns} from "../designer/column_tasks";
+import {isLocalAddress, nameMember} from "../members/common";
+import {nameColumns} from "../members/table_rights";
+import {reportFailure} from "../records/failure";
+import {describeRule} from "../records/reading_note";
+import {savedViews} from "../state/descriptions";
+import {me} from "../state/network";
+import {type PageProps, linkToList} from "../state/router";
+import {nodeAddress} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_sharing";
+import {labelOf, labelOfView} from "../texts/format";
+import {showInvisible} from "../texts/names";
+import {NodeText} from "../texts/node_text";
+import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
+import {Menu} from "../ui/menu";
+import {Loaded} from "../widgets/loaded";
+import {CopyField} from "./copy_field";
+import {Preview} from "./preview";
+import {showColumnsOf, showWithdrawal} from "./publish_sheet";
+import {
+  type PublishedView,
+  type PublishedViews,
+  linkToPreview,
+  switchView,
+  usePublished,
+} from "./published";
+
+const PILLS = {on: "good", off: undefined, outdated: "warn"};
+
+type CardProps = {item: PublishedView; maySwitch: boolean; hasPreview: boolean};
+
+function Links({item}: {item: PublishedView}): JSX.Element {
+  const words = t.publishing.links;
+  const url = nodeAddress + item.path;
+  return (
+    <>
+      <CopyField label={words.page} text={url} />
+      <CopyField label={words.csv} text={`${url}?format=csv`} />
+      <CopyField label={words.json} text={`${url}?format=json`} />
+      {isLocalAddress(url) && <p class="under">{t.members.localLink}</p>}
+    </>
+  );
+}
+
+function CardButtons({item, maySwitch, hasPreview}: CardProps): JSX.Element {
+  const words = t.publishing;
+  const {collection, view, state} = item;
+  return (
+    <div class="buttons">
+      {mayChangeColumns(collection) && (
+        <Menu label={t.navigation.more} icon="dots">
+          <Button onClick={() => showColumnsOf(collection, view)}>{words.changeColumns}</Button>
+          <Button onClick={() => showWithdrawal(collection, view)}>{words.withdraw}</Button>
+        </Menu>
+      )}
+      {maySwitch && state !== "off" && (
+        <Button onClick={() => switchView(item, false).catch(reportFailure(words.switchOff))}>
+          {state === "on" ? words.switchOff : words.leaveOff}
+        </Button>
+      )}
+      {maySwitch && !hasPreview && !item.obstacle && (
+        <Button class={state === "on" ? "" : "main"} href={linkToPreview(collection, view)}>
+          {state === "on" ? words.preview : words.look}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+function ViewFacts({
+  item: {collection, view, columns, state, by},
+}: {
+  item: PublishedView;
+}): JSX.Element {
+  const words = t.publishing;
+  const declared = savedViews.value.find(
+    (one) => one.collection === collection && one.name === view,
+  );
+  const rows: [string, JSX.Element | string | undefined][] = [
+    [words.table, <a href={linkToList(collection)}>{labelOf(collection)}</a>],
+    [words.records, declared && (describeRule(collection, declared) || words.all)],
+    [words.columns, nameColumns(collection, columns)],
+  ];
+  if (state === "on" && by) rows.push([words.by, nameMember(by)]);
+  return <Facts rows={rows} />;
+}
+
+function ViewCard(props: CardProps): JSX.Element {
+  const words = t.publishing;
+  const {item, maySwitch} = props;
+  const {state, obstacle} = item;
+  const name = showInvisible(labelOfView(item.view));
+  return (
+    <section class="shared" aria-label={name}>
+      <header>
+        <h2>
+          <bdi>{name}</bdi>
+        </h2>
+        <span class="pill" role="status" data-kind={PILLS[state]}>
+          {words.states[state]}
+        </span>
+        <CardButtons {...props} />
+      </header>
+      {obstacle && (
+        <Note kind="warn" title={words.cannotShow}>
+          <NodeText text={obstacle} />
+        </Note>
+      )}
+      {state !== "on" && !maySwitch && <Note kind="lock" title={words.whoSwitches} />}
+      <ViewFacts item={item} />
+      {state === "on" && <Links item={item} />}
+    </section>
+  );
+}
+
+function Views({all, args: [table, name]}: PageProps & {all: PublishedViews}): JSX.Element {
+  const chosen = all.views.find(({collection, view}) => collection === table && view === name);
+  if (all.views.length === 0)
+    return (
+      <Empty icon="view" title={t.publishing.none}>
+        {t.publishing.noneAdvice}
+      </Empty>
+    );
+  return (
+    <>
+      {(chosen ? [chosen] : all.views).map((item) => (
+        <ViewCard key={item.path} item={item} maySwitch={all.may_switch} hasPreview={!!chosen} />
+      ))}
+      {chosen && all.may_switch && !chosen.obstacle && <Preview item={chosen} />}
+    </>
+  );
+}
+
+const LoadedViews = ({args}: PageProps): JSX.Element => (
+  <Loaded query={usePublished()}>{(all) => <Views all={all} args={args} />}</Loaded>
+);
+
+export const PublishedPage = ({args}: PageProps): JSX.Element => (
+  <div class="sharing">
+    <Heading
+      title={t.navigation.published}
+      under={t.publishing.introduction}
+      back={args.length > 0 ? ["#published", t.publishing.showAll] : undefined}
+    />
+    {me.value ? <LoadedViews args={args} /> : <Note kind="lock" title={t.errors.signedOut} />}
+  </div>
+);

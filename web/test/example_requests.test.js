@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from "node:assert/strict";
+import {execFileSync} from "node:child_process";
+import {test} from "node:test";
+import {writeCurl} from "../src/sharing/curl";
+import {makeExample} from "../src/sharing/example_values";
+
+const SAMPLES = {
+  text: "Example-123",
+  number: 1,
+  today: "2027-01-25",
+  existing: new Map([["ref:holders", "H1"]]),
+};
+
+/** Returns the arguments that a shell would give to curl. */
+const readArguments = (command) =>
+  execFileSync("sh", ["-c", `KEY=variable; ${command.replace("curl", "printf '%s\\n'")}`], {
+    encoding: "utf8",
+  }).split("\n");
+
+test("the text of users reaches curl unchanged, in one visible line", () => {
+  const body = {name: `O'Neill "$(echo x)" \`echo y\` $HOME !! \\ \n\x1b\x9b\u202e\u{e0041} Zoë`};
+  const url = "https://example.org/v1/tables/people/O'Neill?a=1&b=*";
+  const command = writeCurl({url, method: "PATCH", body}, "jotkey_a-1");
+  const words = readArguments(command);
+  assert.deepEqual(words.slice(0, 6), [
+    "-H",
+    "Authorization: Bearer jotkey_a-1",
+    "-X",
+    "PATCH",
+    url,
+    "--json",
+  ]);
+  assert.deepEqual(JSON.parse(words[6]), body);
+  assert.match(command, /^[ -~ë]+$/);
+});
+
+test("what is not an API key stays out of the command", () => {
+  for (const key of ["", 'jotkey_"; echo x', "jotkey_$(echo x)", "jotkey_a\n"])
+    assert.equal(readArguments(writeCurl({url: "u"}, key))[1], "Authorization: Bearer variable");
+});
+
+test("an example fits its schema", () => {
+  for (const [schema, expected] of [
+    [{type: "string", maxLength: 3}, "123"],
+    [{type: "string", minLength: 13}, "Example-123xx"],
+    [{type: "string", enum: ["North", "South"]}, "North"],
+    [{type: "string", format: "decimal:2"}, "1.00"],
+    [{type: "string", format: "date"}, "2027-01-25"],
+    [{type: "string", format: "instant"}, "2027-01-25T12:00:00Z"],
+    [{type: "string", format: "ref:holders"}, "H1"],
+    [{type: "string", format: "ref:empty"}, undefined],
+    [{type: "integer", minimum: 1900}, 1900],
+    [{type: "integer", maximum: -5}, -5],
+    [{type: "array", minItems: 1, items: {type: "boolean"}}, [true]],
+    [{type: "object", properties: {a: {type: "integer"}, b: {}}, required: ["a"]}, {a: 1}],
+  ])
+    assert.deepEqual(makeExample(schema, SAMPLES), expected, JSON.stringify(schema));
+});
