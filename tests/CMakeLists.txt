@@ -15,6 +15,7 @@ jot_check(version_copies ${root}/scripts/version.py --check)
 jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(reference_pages ${root}/scripts/reference_pages.py $<TARGET_FILE:jotchain> --check)
 jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
+jot_check(grammar_keywords ${python} -B ${root}/tests/modules/grammar_keywords.py)
 jot_check(lint_catches ${python} -B ${root}/tests/modules/lint_catches.py)
 set_tests_properties(lint_catches PROPERTIES LABELS lint)  # it needs clang-tidy
 jot_check(translations ${python} -B ${root}/tests/modules/translations.py)

@@ -9,6 +9,9 @@ jot_module(tables
     USES base jose text csv sheets contract registers ledger api read_model log http client templates lang os archive
         statements
     TESTS_USE test_node)
+jot_module(plain_api
+    USES base jose text csv contract ledger lang registers api store wallet http os client tables
+    TESTS_USE test_node)
 jot_module(statement_files
     USES base jose archive sheets contract ledger chain lang registers statements api wallet client tables
     TESTS_USE test_node http)

@@ -39,6 +39,19 @@ void normalize_api_origins(node::Options& options, const cli::Configuration& con
     }
 }
 
+/// Writes the values of --cors-origin as browsers do.
+void normalize_cors_origins(node::Options& options, const cli::Configuration& configuration) {
+    for (auto& text : options.cors_origins) {
+        const auto origin = api::parse_origin(text);
+        if (!origin)
+            throw UsageError{"--cors-origin: " + text +
+                             " is not https://HOST[:PORT] or http://HOST[:PORT]. Name each site, "
+                             "without a path or a wildcard." +
+                             configuration.describe_origins({"--cors-origin"})};
+        text = origin->text;
+    }
+}
+
 /// OpenSSL would search a file of any size.  The node reports a file that cannot be read.
 void check_tls_size(const std::string& path) {
     if (::access(path.c_str(), R_OK) != 0) return;
@@ -204,6 +217,11 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
                   "repeated (default: the addresses on which the API listens)")
         .if_wrong("The node refuses logins.");
     command
+        .add_list("--cors-origin URL", node.cors_origins,
+                  "let web pages of this origin use the plain API and read published views (CORS); "
+                  "can be repeated")
+        .if_wrong("Browsers block the requests of those pages.");
+    command
         .add_flag("--api-proxy", node.is_behind_proxy,
                   "a reverse proxy on this machine names the address of each client in the header "
                   "X-Forwarded-For")
@@ -314,6 +332,7 @@ void check_node_options(NodeOptions& options) {
                          " is not a directory. Pass the one into which the BitTorrent client has "
                          "downloaded the files."};
     normalize_api_origins(options.node, options.configuration);
+    normalize_cors_origins(options.node, options.configuration);
     options.node.vouchers = check_outsider_settings(options.outsiders, options.configuration);
     options.node.mail =
         check_mail_settings(options.mail, options.node.read_model, options.configuration);

@@ -41,6 +41,15 @@ TEST(NodeOptions, addresses_get_their_normal_form) {
     EXPECT_TRUE(node.no_lsd);
 }
 
+TEST(NodeOptions, an_origin_for_cors_is_no_address_of_the_node) {
+    const auto node = read_node_options({"--cors-origin", "https://Shop.example:443/"}).node;
+    EXPECT_THAT(node.cors_origins, ElementsAre("https://shop.example"));
+    EXPECT_TRUE(node.api_origins.empty());
+    EXPECT_TRUE(node.api_names.empty());
+    EXPECT_THAT([] { read_node_options({"--cors-origin", "*"}); },
+                ThrowsMessage<UsageError>(HasSubstr("without a path or a wildcard")));
+}
+
 TEST(NodeOptions, settings_that_cannot_work_are_refused) {
     EXPECT_THAT([] { read_node_options({"--tls-key", "absent.pem"}); },
                 ThrowsMessage<UsageError>(HasSubstr("belong together")));

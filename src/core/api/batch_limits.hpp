@@ -3,6 +3,8 @@
 #pragma once
 #include <cstddef>
 
+#include "api/route.hpp"
+
 namespace api {
 
 /// POST /v1/batches.  Other clients wait while the node executes a batch.
@@ -12,5 +14,6 @@ inline constexpr std::size_t kBatchTransactionsMax = 32;
 inline constexpr std::size_t kAppliedIdsMax = 64;
 /// POST /v1/dry-run with `each`.
 inline constexpr std::size_t kSeparateActionsMax = 256;
+inline constexpr BodyLimit kBatchBody{kBatchBytesMax, "A batch has at most 512 KiB. Split it."};
 
 }  // namespace api

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The endpoints of the HTTP API: first their handlers, then the table.  The table decides which
-// requests get 403, 404, 405 or 415, so a handler does not check that.
+// requests get 403, 404, 405 or 415, so a handler does not check that.  The folder `services`
+// has further rows.
 #include "api/endpoints.hpp"
 
 #include <algorithm>
@@ -10,6 +11,7 @@
 
 #include "api/access/backup_access.hpp"
 #include "api/access/organisations.hpp"
+#include "api/access/own_organisation.hpp"
 #include "api/access/read_log_access.hpp"
 #include "api/batch_limits.hpp"
 #include "api/contracts/contracts.hpp"
@@ -33,6 +35,10 @@
 #include "api/respond.hpp"
 #include "api/rights/acceptance.hpp"
 #include "api/rights/wallet_rights.hpp"
+#include "api/services/account_endpoints.hpp"
+#include "api/services/login_endpoints.hpp"
+#include "api/services/plain_endpoints.hpp"
+#include "api/services/published_endpoints.hpp"
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/sign_on_status.hpp"
@@ -43,7 +49,6 @@
 #include "base/bencode.hpp"
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
-#include "jose/jws.hpp"
 #include "ledger/limits.hpp"
 
 namespace api {
@@ -151,26 +156,6 @@ Outcome get_docs_index(const NodeRequest&) { return PageFile{"docs"}; }
 Outcome get_docs_style(const NodeRequest&) { return PageFile{"docs/style.css"}; }
 Outcome get_docs_page(const NodeRequest& request) {
     return PageFile{"docs/" + request.path.at("document")};
-}
-
-template <LoginRequest request>
-Outcome ask_logins(const NodeRequest&) {
-    return request;
-}
-
-template <SignOnRequest request>
-Outcome ask_sign_on(const NodeRequest&) {
-    return request;
-}
-
-template <WorkerRequest request>
-Outcome ask_worker(const NodeRequest&) {
-    return request;
-}
-
-template <OwnViewRequest request>
-Outcome ask_own_views(const NodeRequest&) {
-    return request;
 }
 
 /// Proxies log URLs, so a query with a private value belongs in the body.
@@ -369,7 +354,6 @@ Outcome export_blocks(const NodeRequest& request) {
 using enum Access;
 
 constexpr std::string_view kNoBody;
-constexpr BodyLimit kBatchBody{kBatchBytesMax, "A batch has at most 512 KiB. Split it."};
 
 constexpr Policy kStartPage{.is_link_target = true};
 constexpr Policy kLivenessCheck{.is_health_check = true, .works_during_rebuild = true};
@@ -377,26 +361,28 @@ constexpr Policy kReadinessCheck{.is_health_check = true};
 constexpr Policy kAlsoDuringRebuild{.works_during_rebuild = true};
 /// BitTorrent clients refuse a tracker with a self-signed certificate.
 constexpr Policy kAlsoWithoutTls{.works_without_tls = true};
-constexpr Policy kLogsIn{.logging = Logging::login};
-/// The thief of a token could prevent its revocation by using up the budget of the wallet.
-constexpr Policy kLogsOut{.logging = Logging::logout, .is_paid_by_address = true};
 constexpr Policy kReadsPrivateValues{.logging = Logging::private_read};
 constexpr Policy kPostsQuery{.cost = Cost::read};
-constexpr Policy kPostsPrivateQuery{.cost = Cost::read, .logging = Logging::private_read};
+constexpr Policy kPostsPrivateQuery{
+    .cost = Cost::read, .logging = Logging::private_read, .takes_account_key = true};
 constexpr Policy kNamesTransaction{.subject = Subject::transaction_id};
 constexpr Policy kSubmitsTransaction{.subject = Subject::transaction};
 constexpr Policy kSubmitsBatch{
     .cost = Cost::by_size, .body = kBatchBody, .subject = Subject::batch};
 constexpr Policy kTriesActions{.cost = Cost::read, .subject = Subject::dry_run};
-constexpr Policy kSignsBatch{.body = kBatchBody};
-constexpr Policy kSignsToken{.body = {2 * jose::kProofBytesMax, "The node signs at most 2 MiB."}};
 constexpr Policy kTakesTable{
     .body = {kTableBodyBytesMax, "The file is larger than 32 MiB. Split it."}};
 /// The module `attachments` limits a file, because it knows the caller's quota and the free space.
-constexpr Policy kTakesFile{.body = {std::numeric_limits<std::uint64_t>::max()}};
+constexpr Policy kTakesFile{.body = {std::numeric_limits<std::uint64_t>::max()},
+                            .takes_account_key = true};
 
 constexpr Policy with_way(std::string_view read_way, Policy policy = kReadsPrivateValues) {
     policy.read_way = read_way;
+    return policy;
+}
+
+constexpr Policy also_for_accounts(Policy policy) {
+    policy.takes_account_key = true;
     return policy;
 }
 
@@ -428,55 +414,6 @@ constexpr std::array kEndpoints{
              kAlsoWithoutTls},
     Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,
              "Returns the public keys of the registered wallets as a JWK Set."},
-    Endpoint{"GET", "/v1/login/challenge", ask_logins<LoginRequest::challenge>, outsiders,
-             "Returns a challenge for a login."},
-    Endpoint{"POST", "/v1/login", ask_logins<LoginRequest::log_in>, outsiders,
-             "Exchanges a signed challenge for an access token.", "application/jwt", kLogsIn},
-    Endpoint{"GET", "/v1/login/jwks.json", ask_logins<LoginRequest::keys>, outsiders,
-             "Returns the key that verifies access tokens."},
-    Endpoint{"GET", "/v1/sessions", ask_logins<LoginRequest::sessions>, signed_in,
-             "Lists the access tokens that the caller may revoke."},
-    Endpoint{"POST", "/v1/logout", ask_logins<LoginRequest::log_out>, signed_in,
-             "Revokes access tokens.", "application/json", kLogsOut},
-    Endpoint{"POST", "/v1/browser/open", ask_logins<LoginRequest::open_browser>, browser_command,
-             "Opens a browser session.", "application/json"},
-    Endpoint{"POST", "/v1/browser/poll", ask_logins<LoginRequest::poll_browser>, browser_command,
-             "Returns and answers the signing request of the page.", "application/json"},
-    Endpoint{"POST", "/v1/browser/enter", ask_logins<LoginRequest::enter_page>, outsiders,
-             "Exchanges a one-time code for an access token.", "application/json", kLogsIn},
-    Endpoint{"POST", "/v1/browser/renew", ask_logins<LoginRequest::renew_page>, browser_page,
-             "Replaces the access token of the page.", "application/json"},
-    Endpoint{"POST", "/v1/browser/request", ask_logins<LoginRequest::ask_signature>, browser_page,
-             "Asks the command to sign a transaction or a certificate.", "application/json"},
-    Endpoint{"GET", "/v1/browser/request", ask_logins<LoginRequest::read_answer>, browser_page,
-             "Returns the signing request and its result."},
-    Endpoint{"GET", "/v1/sign-on", ask_sign_on<SignOnRequest::describe>, signed_in,
-             "Lists what single sign-on needs of a manager."},
-    Endpoint{"POST", "/v1/sign-on/begin", ask_sign_on<SignOnRequest::begin>, outsiders,
-             "Returns the address at which a person logs in to the provider.", "application/json"},
-    Endpoint{"POST", "/v1/sign-on/finish", ask_sign_on<SignOnRequest::finish>, outsiders,
-             "Exchanges the provider's code for a session.", "application/json"},
-    Endpoint{"POST", "/v1/sign-on/renew", ask_sign_on<SignOnRequest::renew>, outsiders,
-             "Returns an access token for a session.", "application/json"},
-    Endpoint{"POST", "/v1/sign-on/end", ask_sign_on<SignOnRequest::end>, outsiders,
-             "Ends a session and its access tokens.", "application/json"},
-    Endpoint{"POST", "/v1/sign-on/confirm", ask_sign_on<SignOnRequest::confirm>, held_key,
-             "Exchanges the code of a fresh login for the confirmation of sign-offs.",
-             "application/json"},
-    Endpoint{"POST", "/v1/sign-on/sign", ask_sign_on<SignOnRequest::sign>, held_key,
-             "Signs actions of contracts, and returns tickets for them.", "application/json",
-             kSignsBatch},
-    Endpoint{"POST", "/v1/sign-on/token", ask_sign_on<SignOnRequest::token>, held_key,
-             "Signs a journal, a proof or a credential.", "application/json", kSignsToken},
-    Endpoint{"POST", "/v1/sign-on/take-over", ask_sign_on<SignOnRequest::take_over>, held_key,
-             "Asks to replace the key that the node holds by an own one.", "application/json"},
-    Endpoint{"POST", "/v1/sign-on/link", ask_sign_on<SignOnRequest::link>, signed_in,
-             "Links an account of the provider to the caller's wallet.", "application/json"},
-    Endpoint{"POST", "/v1/sign-on/approve", ask_sign_on<SignOnRequest::approve>, signed_in,
-             "Carries out a take-over, for a manager.", "application/json"},
-    Endpoint{"POST", "/v1/sign-on/decline", ask_sign_on<SignOnRequest::decline>, signed_in,
-             "Removes a person or a take-over that waits, for a manager or the operator.",
-             "application/json"},
     Endpoint{"GET", "/v1/welcome", get_welcome, outsiders,
              "Returns the id and the name of the network, and whether it is closed."},
     Endpoint{"GET", "/v1/network", get_network, anyone,
@@ -496,21 +433,21 @@ constexpr std::array kEndpoints{
              "Returns a transaction and its status.", kNoBody, kNamesTransaction},
     Endpoint{"GET", "/v1/applied", list_applied, anyone,
              "Says which of the given transactions recent blocks have applied."},
-    Endpoint{"POST", "/v1/dry-run", ask_worker<WorkerRequest::dry_run>, anyone,
+    Endpoint{"POST", "/v1/dry-run", ask_service<WorkerRequest::dry_run>, anyone,
              "Says what a transaction would change.", "application/json", kTriesActions},
     Endpoint{"POST", "/v1/protocol-check", get_switch_warnings, anyone,
              "Says what stands against a change of the protocol version.", "application/json"},
     Endpoint{"POST", "/v1/import/{action}", check_import, signed_in,
              "Reads a spreadsheet, and says what its rows would change.",
-             "application/octet-stream", with_way("check", kTakesTable)},
+             "application/octet-stream", also_for_accounts(with_way("check", kTakesTable))},
     Endpoint{"POST", "/v1/workbook", ask_table_jobs<TableRequest::Kind::workbook>, signed_in,
-             "Returns rows as an .xlsx file.", "application/json", kTakesTable},
+             "Returns rows as an .xlsx file.", "application/json", also_for_accounts(kTakesTable)},
     Endpoint{"POST", "/v1/spreadsheets", ask_table_jobs<TableRequest::Kind::spreadsheet>, anyone,
              "Exports a list or the change log as CSV or .xlsx.", "application/json",
              with_way("export", kTakesTable)},
     Endpoint{"POST", "/v1/statements", ask_table_jobs<TableRequest::Kind::statement>, signed_in,
              "Makes a file that proves whole collections and their changes.", "application/json",
-             with_way("statement", {})},
+             also_for_accounts(with_way("statement", {}))},
     Endpoint{"POST", "/v1/design/proposal", ask_table_jobs<TableRequest::Kind::proposal>, signed_in,
              "Reads a spreadsheet, and proposes the source of a register for it.",
              "application/octet-stream", kTakesTable},
@@ -520,32 +457,32 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/design/cells", ask_table_jobs<TableRequest::Kind::cells>, signed_in,
              "Says which texts an import could not convert to a type.", "application/json",
              kTakesTable},
-    Endpoint{"GET", "/v1/attention", ask_worker<WorkerRequest::attention>, anyone,
+    Endpoint{"GET", "/v1/attention", ask_service<WorkerRequest::attention>, anyone,
              "Lists waiting and refused transactions, open changes and requests to join."},
     Endpoint{"GET", "/v1/attention/views", list_waiting_views, signed_in,
              "Counts the records that wait for the caller, in each view that calls for attention."},
-    Endpoint{"GET", "/v1/mail", ask_worker<WorkerRequest::describe_mail>, signed_in,
+    Endpoint{"GET", "/v1/mail", ask_service<WorkerRequest::describe_mail>, signed_in,
              "Says whether the caller gets the daily mail."},
-    Endpoint{"POST", "/v1/mail/subscribe", ask_worker<WorkerRequest::subscribe_mail>, signed_in,
+    Endpoint{"POST", "/v1/mail/subscribe", ask_service<WorkerRequest::subscribe_mail>, signed_in,
              "Sends a code to a new address, or changes the language of the daily mail.",
              "application/json"},
-    Endpoint{"POST", "/v1/mail/confirm", ask_worker<WorkerRequest::confirm_mail>, signed_in,
+    Endpoint{"POST", "/v1/mail/confirm", ask_service<WorkerRequest::confirm_mail>, signed_in,
              "Confirms an address with its code.", "application/json"},
-    Endpoint{"POST", "/v1/mail/unsubscribe", ask_worker<WorkerRequest::unsubscribe_mail>, signed_in,
-             "Ends the daily mail, and deletes the address.", "application/json"},
-    Endpoint{"GET", "/v1/join-requests", ask_worker<WorkerRequest::list_join_requests>, anyone,
+    Endpoint{"POST", "/v1/mail/unsubscribe", ask_service<WorkerRequest::unsubscribe_mail>,
+             signed_in, "Ends the daily mail, and deletes the address.", "application/json"},
+    Endpoint{"GET", "/v1/join-requests", ask_service<WorkerRequest::list_join_requests>, anyone,
              "Lists the requests to join that wait on this node."},
-    Endpoint{"POST", "/v1/join-requests", ask_worker<WorkerRequest::add_join_request>, outsiders,
+    Endpoint{"POST", "/v1/join-requests", ask_service<WorkerRequest::add_join_request>, outsiders,
              "Keeps a wallet token until an admin or a manager answers.", "application/jwt"},
-    Endpoint{"POST", "/v1/join-requests/decline", ask_worker<WorkerRequest::decline_join_requests>,
+    Endpoint{"POST", "/v1/join-requests/decline", ask_service<WorkerRequest::decline_join_requests>,
              signed_in, "Removes requests to join, for an admin, a manager or the operator.",
              "application/json"},
     Endpoint{"POST", "/v1/organisation-requests",
-             ask_worker<WorkerRequest::add_organisation_request>, outsiders,
+             ask_service<WorkerRequest::add_organisation_request>, outsiders,
              "Keeps the request of a new organisation, with its manager and its node.",
              "application/json"},
     Endpoint{"GET", "/v1/organisation-requests/{request}",
-             ask_worker<WorkerRequest::find_join_request>, outsiders,
+             ask_service<WorkerRequest::find_join_request>, outsiders,
              "Says whether the request of an organisation still waits."},
     Endpoint{"GET", "/v1/functions", list_functions, anyone,
              "Lists the functions with their schemas, roles and examples."},
@@ -559,6 +496,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/organisations/{organisation}", get_organisation, anyone,
              "Returns an organisation with its staff."},
     Endpoint{"GET", "/v1/wallets/{wallet}", get_wallet, anyone, "Returns a registered wallet."},
+    Endpoint{"GET", "/v1/wallets/{wallet}/organisation-plan", plan_own_organisation, anyone,
+             "Plans the organisation that an admin needs for service accounts."},
     Endpoint{"GET", "/v1/state/{collection}", get_protocol_collection, anyone,
              "Returns the records of a collection of the protocol."},
     Endpoint{"GET", "/v1/state/{collection}/{key}", get_record, anyone, "Returns a record."},
@@ -572,7 +511,7 @@ constexpr std::array kEndpoints{
              "Returns a record with its private values.", kNoBody, with_way("record")},
     Endpoint{"POST", "/v1/disclosures", find_disclosures, reader,
              "Returns private values that records had at given heights.", "application/json",
-             with_way("statement")},
+             also_for_accounts(with_way("statement"))},
     Endpoint{"GET", "/v1/disclosures/{transaction}", get_disclosures, reader,
              "Returns the private values of a lost transaction to its sender.", kNoBody,
              with_way("resubmission")},
@@ -614,13 +553,13 @@ constexpr std::array kEndpoints{
     Endpoint{"POST", "/v1/rights/acceptances", save_acceptance, reader,
              "Lets a manager accept the reading rights of a contract on this node.",
              "application/json", kReadsPrivateValues},
-    Endpoint{"GET", "/v1/own-views", ask_own_views<OwnViewRequest::list>, reader,
+    Endpoint{"GET", "/v1/own-views", ask_service<OwnViewRequest::list>, reader,
              "Lists the views with private filters that the caller has saved on this node.",
              kNoBody, with_way("saved_view")},
-    Endpoint{"POST", "/v1/own-views", ask_own_views<OwnViewRequest::save>, reader,
+    Endpoint{"POST", "/v1/own-views", ask_service<OwnViewRequest::save>, reader,
              "Saves a view for the caller, or replaces the one with its id.", "application/json",
              with_way("saved_view")},
-    Endpoint{"POST", "/v1/own-views/remove", ask_own_views<OwnViewRequest::remove>, reader,
+    Endpoint{"POST", "/v1/own-views/remove", ask_service<OwnViewRequest::remove>, reader,
              "Deletes a view of the caller.", "application/json", with_way("saved_view")},
     Endpoint{"POST", "/v1/keys", find_keys, anyone,
              "Finds the keys of records that are the given texts, or look like them.",
@@ -685,14 +624,19 @@ constexpr std::array kEndpoints{
              "Exports blocks to `blocks.txt` and seeds the file.", "application/json"},
 };
 
-// A POST without a required Content-Type could be sent by any web page
-// (api/access/same_origin.hpp).
-static_assert(std::ranges::all_of(kEndpoints, [](const Endpoint& endpoint) {
-    return endpoint.method == (endpoint.body_type.empty() ? "GET" : "POST");
-}));
+std::vector<Endpoint> join_endpoints() {
+    std::vector<Endpoint> all{kEndpoints.begin(), kEndpoints.end()};
+    for (const auto rows :
+         {login_endpoints(), account_endpoints(), plain_endpoints(), published_endpoints()})
+        all.insert(all.end(), rows.begin(), rows.end());
+    return all;
+}
 
 }  // namespace
 
-std::span<const Endpoint> endpoints() { return kEndpoints; }
+std::span<const Endpoint> endpoints() {
+    static const auto all = join_endpoints();
+    return all;
+}
 
 }  // namespace api

@@ -24,8 +24,8 @@ namespace api {
 enum class Access : std::uint8_t {
     outsiders,        // anyone, in a closed network too
     anyone,           // in a closed network, this is `signed_in`
-    reader,           // with the API key, or with an access token that has the scope `private`
-    signed_in,        // api.key or any access token
+    reader,           // api.key, an API key, or an access token with the scope `private`
+    signed_in,        // api.key, an API key or any access token
     browser_command,  // an access token with the scope `browser`
     browser_page,     // an access token with the scope `page`
     held_key,         // an access token with the scope `sign`
@@ -63,10 +63,11 @@ struct TrackerRequest {};
 struct MetricsRequest {};
 
 /// What a handler returns: the response, or what the node must do to get it.
-using Outcome = std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest,
-                             FunctionRequest, WorkerRequest, LoginRequest, EventRequest,
-                             MetricsRequest, TableRequest, AttachmentRequest, SubmitBatch,
-                             SignOnRequest, BackupRequest, OwnViewRequest, ReadLogRequest>;
+using Outcome =
+    std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
+                 WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
+                 AttachmentRequest, SubmitBatch, SignOnRequest, BackupRequest, OwnViewRequest,
+                 ReadLogRequest, AccountRequest, PlainRequest, PublishedRequest>;
 
 /// A request for blocks or records.  The response to it depends on nothing else, so clients that
 /// send the same request can share one response until the tip changes.
@@ -87,13 +88,19 @@ struct NodeRequest {
 };
 using NodeHandler = Outcome (*)(const NodeRequest&);
 
+/// The handler of an endpoint that a service answers.
+template <auto request>
+Outcome ask_service(const NodeRequest&) {
+    return request;
+}
+
 struct Endpoint {
-    std::string_view method;  // "GET", which includes HEAD, or "POST"
+    std::string_view method;  // "GET", which includes HEAD, "POST", "PATCH" or "DELETE"
     std::string_view path;    // {name} matches one segment, for example /v1/blocks/{block}
     std::variant<ChainHandler, NodeHandler> handler;  // it answers, or names the service that does
     Access access;
     std::string_view summary;         // one sentence
-    std::string_view body_type = {};  // of a POST: the Content-Type that the request must have
+    std::string_view body_type = {};  // the Content-Type that a POST or a PATCH must have
     Policy policy = {};
 };
 

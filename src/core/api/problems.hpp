@@ -43,11 +43,20 @@ inline constexpr ProblemType kFileQuota{"file_quota", 507, "No room for the file
 inline constexpr ProblemType kFileUnclaimed{"file_unclaimed", 409, "Too many unused uploads"};
 inline constexpr ProblemType kTooManyGroups{"too_many_groups", 400, "Too many groups"};
 inline constexpr ProblemType kTotalOverflow{"total_overflow", 400, "The total is too large"};
+inline constexpr ProblemType kInvalidField{"invalid_field", 422, "A field is not valid"};
+inline constexpr ProblemType kStaleRevision{"stale_revision", 412, "The record has changed"};
+inline constexpr ProblemType kIdempotencyKeyReused{"idempotency_key_reused", 422,
+                                                   "The key belongs to another request"};
+inline constexpr ProblemType kOutcomeUnknown{"outcome_unknown", 503, "The write is not final"};
 inline constexpr ProblemType kSignOnOff{"sign_on_off", 404, "The node has no single sign-on"};
 inline constexpr ProblemType kSignOnRefused{"sign_on_refused", 403, "Refused by single sign-on"};
 inline constexpr ProblemType kSignOnUnavailable{"sign_on_unavailable", 503, "Service Unavailable"};
 inline constexpr ProblemType kSessionEnded{"session_ended", 401, "The session has ended"};
 inline constexpr ProblemType kConfirmationNeeded{"confirmation_needed", 403, "Log in again"};
+inline constexpr ProblemType kKeyUnconfirmed{"key_unconfirmed", 403,
+                                             "The API key is not confirmed"};
+inline constexpr ProblemType kAccountsUnavailable{"accounts_unavailable", 409,
+                                                  "Service accounts are unavailable"};
 
 /// The type of the error for a broken rule.  Its code is the name of the rule.
 ProblemType problem_type_of(const base::Rule& rule);

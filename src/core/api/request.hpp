@@ -25,6 +25,8 @@ struct Caller {
     std::string token_id;                  // its `jti`
     /// Gets what the answer shows of private values.  It is null for the work of the node itself.
     std::shared_ptr<ReadNotes> reads = {};
+    /// The id of the API key with which the service account `wallet` calls.  It is no secret.
+    std::string account_key = {};
 };
 
 /// An HTTP request, independent of the server that received it.  A header that the client did not
@@ -34,20 +36,24 @@ struct Request {
     std::string path;    // percent-encoded as sent, without the query
     std::string query;   // after the '?', percent-encoded
     std::string body;
-    std::string client;              // IP address of the client
-    std::string host;                // header Host: the address or name that the client used
-    bool loopback = false;           // the client runs on this machine
-    std::string if_none_match = {};  // header If-None-Match
-    std::string content_type = {};   // header Content-Type
-    std::string origin = {};         // header Origin
-    std::string fetch_site = {};     // header Sec-Fetch-Site, which only browsers send
-    std::string fetch_mode = {};     // header Sec-Fetch-Mode
-    std::string authorization = {};  // header Authorization
-    std::string cookie = {};         // header Cookie
-    std::string range = {};          // header Range
-    bool tls = false;                // the connection is encrypted
-    Caller caller = {};              // set by the node, from `authorization` or `cookie`
-    std::string file_key = {};       // header File-Key
+    std::string client;                // IP address of the client
+    std::string host;                  // header Host: the address or name that the client used
+    bool loopback = false;             // the client runs on this machine
+    std::string if_none_match = {};    // header If-None-Match
+    std::string content_type = {};     // header Content-Type
+    std::string origin = {};           // header Origin
+    std::string fetch_site = {};       // header Sec-Fetch-Site, which only browsers send
+    std::string fetch_mode = {};       // header Sec-Fetch-Mode
+    std::string authorization = {};    // header Authorization
+    std::string cookie = {};           // header Cookie
+    std::string range = {};            // header Range
+    bool tls = false;                  // the connection is encrypted
+    Caller caller = {};                // set by the node, from `authorization` or `cookie`
+    std::string file_key = {};         // header File-Key
+    std::string if_match = {};         // header If-Match
+    std::string idempotency_key = {};  // header Idempotency-Key
+    std::string accept = {};           // header Accept
+    std::string accept_language = {};  // header Accept-Language
     /// A request is matched once, when it is made.  Use `set_target` to change its method or path.
     Route route = find_route(method, path);
     /// If a task inside the node has made the request: the `read_way` of the task's endpoint.
@@ -55,13 +61,23 @@ struct Request {
 
     /// Sets the method, the path, the query and the route.  `target` is PATH or PATH?QUERY.
     void set_target(std::string_view new_method, std::string_view target);
+    /// Whether the method is one that changes nothing (RFC 9110 section 9.2.1).
+    [[nodiscard]] bool is_safe() const {
+        return method == "GET" || method == "HEAD" || method == "OPTIONS";
+    }
+    /// Returns the audience of the path, also if it has no row for this method.
+    [[nodiscard]] Audience audience() const {
+        return route.endpoint != nullptr ? route.policy().audience : find_audience(path);
+    }
 };
+
+using Headers = std::vector<std::pair<std::string, std::string>>;
 
 struct Response {
     int status = 200;
     std::string type = "application/json";
     std::string body;
-    std::vector<std::pair<std::string, std::string>> headers;
+    Headers headers;
 };
 
 /// An error as a problem document (RFC 9457).  `detail` must not contain secrets, paths of this

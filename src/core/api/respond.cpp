@@ -27,15 +27,14 @@ Response document(int status, std::string type, const Json& json) {
     return {status, std::move(type), base::write_json(json) + '\n', {}};
 }
 
-/// Returns 400, 404 or 405 for a request that has no row.
-Response refuse_unknown_endpoint(const Request& request) {
+/// Returns 400, 404 or 405 for a request that has no row, or 204 where OPTIONS is allowed.
+Response answer_without_row(const Request& request) {
     const auto path = split_path(request.path);
     if (!path)
         return refused({Fault::bad_hex, "percent-encoding of the path, or more than 8 segments"});
-    std::string allowed;
-    if (find_route("GET", request.path).endpoint != nullptr) allowed = "GET, HEAD";
-    if (find_route("POST", request.path).endpoint != nullptr)
-        allowed += allowed.empty() ? "POST" : ", POST";
+    const auto allowed = list_methods(request.path);
+    if (request.method == "OPTIONS" && request.audience() != Audience::members)
+        return {204, "", "", {{"Allow", allowed}}};
     std::string name = request.method + ' ';
     for (const auto& segment : *path) name += '/' + base::percent_encode(segment);
     if (allowed.empty())
@@ -47,7 +46,23 @@ Response refuse_unknown_endpoint(const Request& request) {
     return response;
 }
 
+Response ask_for_account_key() {
+    return unauthorized(
+        "This request needs an API key. Send it as a bearer token in the header "
+        "Authorization, or, outside a browser, as the password of Basic authentication. "
+        "The node never takes it from a URL.");
+}
+
+/// An API key lasts, and lies in the settings of other programs.  So it opens less than a login.
+bool needs_person(Access access, const Request& request) {
+    return access != Access::outsiders && access != Access::anyone && !request.is_safe() &&
+           !request.route.policy().takes_account_key;
+}
+
 std::optional<Response> refuse_access(Access access, const Request& request) {
+    if (!request.caller.account_key.empty() && needs_person(access, request))
+        return problem(403, "Forbidden",
+                       "An API key cannot do this. It needs the login of a person.");
     switch (access) {
         case Access::outsiders:
         case Access::anyone: return std::nullopt;
@@ -83,7 +98,8 @@ bool is_outsider(const Request& request, const engine::View& view) {
 std::optional<Response> refuse_outsider(const Request& request, const engine::View& view) {
     if (!is_outsider(request, view)) return std::nullopt;
     const auto* endpoint = request.route.endpoint;
-    if (endpoint == nullptr) return refuse_unknown_endpoint(request);
+    if (endpoint == nullptr) return answer_without_row(request);
+    if (endpoint->policy.audience == Audience::programs) return ask_for_account_key();
     // The other kinds of access refuse such a caller with a sentence of their own.
     if (endpoint->access != Access::anyone) return std::nullopt;
     return members_only();
@@ -99,7 +115,7 @@ Response members_only() {
 Outcome respond(const Request& request, const engine::View& view, const NodeInfo& info) {
     if (auto refusal = refuse_outsider(request, view)) return std::move(*refusal);
     const auto& [endpoint, path] = request.route;
-    if (endpoint == nullptr) return refuse_unknown_endpoint(request);
+    if (endpoint == nullptr) return answer_without_row(request);
     if (auto refusal = refuse_access(endpoint->access, request)) return std::move(*refusal);
     if (!endpoint->body_type.empty())
         if (auto refusal = refuse_other_type(request, endpoint->body_type))

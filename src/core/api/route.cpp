@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/route.hpp"
 
+#include <array>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -10,6 +11,8 @@
 namespace api {
 
 namespace {
+
+constexpr std::array<std::string_view, 5> kRouteMethods{"GET", "HEAD", "POST", "PATCH", "DELETE"};
 
 /// The values of the parameters if the path matches the pattern, otherwise nullopt.
 std::optional<PathValues> match(std::string_view pattern, const std::vector<std::string>& path) {
@@ -43,6 +46,22 @@ Route find_route(std::string_view method, std::string_view path) {
             if (auto values = match(endpoint.path, *segments))
                 return {&endpoint, std::move(*values)};
     return {};
+}
+
+std::string list_methods(std::string_view path) {
+    std::string list;
+    for (const auto method : kRouteMethods)
+        if (find_route(method, path).endpoint != nullptr)
+            list.append(list.empty() ? "" : ", ").append(method);
+    if (find_audience(path) != Audience::members) list += ", OPTIONS";
+    return list;
+}
+
+Audience find_audience(std::string_view path) {
+    if (const auto segments = split_path(path))
+        for (const Endpoint& endpoint : endpoints())
+            if (match(endpoint.path, *segments)) return endpoint.policy.audience;
+    return Audience::members;
 }
 
 }  // namespace api

@@ -12,7 +12,7 @@ namespace api {
 
 /// What a request takes from the budget of its caller (api/access/limits.hpp).
 enum class Cost : std::uint8_t {
-    by_method,  // a POST costs as much as a command, and any other request as much as a read
+    by_method,  // a safe method costs as much as a read, and any other as much as a command
     read,       // for a POST that pays for its processor time instead (node::ApiWorker)
     by_size,    // a command, and more for a large body
 };
@@ -38,6 +38,13 @@ enum class Subject : std::uint8_t {
     dry_run,         // the body has the actions of one that is not signed
 };
 
+/// For whom an endpoint is made.  Pages of other origins can use only the last two (CORS).
+enum class Audience : std::uint8_t {
+    members,    // the node's own page, the commands and the libraries
+    programs,   // the plain API, whose 401 also offers Basic authentication
+    strangers,  // published views, which ignore credentials and have a budget of their own
+};
+
 /// How the node treats a request before and after its handler.
 struct Policy {
     Cost cost = Cost::by_method;
@@ -51,6 +58,10 @@ struct Policy {
     bool works_without_tls = false;  // for other machines too
     /// How the log of reads names the private values that the request or its task gets.
     std::string_view read_way = "list";
+    Audience audience = Audience::members;
+    /// A request that needs a login, and whose method is not safe, works with an API key only if
+    /// this is set.
+    bool takes_account_key = false;
 };
 
 struct Endpoint;
@@ -70,5 +81,10 @@ struct Route {
 
 /// `path` is percent-encoded.  HEAD finds the row of GET.
 Route find_route(std::string_view method, std::string_view path);
+
+/// Returns the methods that the path has, as the header Allow lists them.  It may be empty.
+std::string list_methods(std::string_view path);
+/// All rows of one path have the same audience.
+Audience find_audience(std::string_view path);
 
 }  // namespace api

@@ -25,6 +25,23 @@ TEST(Route, reaches_each_row) {
         EXPECT_EQ(find_route(endpoint.method, endpoint.path).endpoint, &endpoint) << endpoint.path;
 }
 
+TEST(Route, lists_the_methods_of_a_path) {
+    EXPECT_EQ(list_methods("/v1/tables/people/P1"), "GET, HEAD, PATCH, DELETE, OPTIONS");
+    EXPECT_EQ(list_methods("/v1/tokens"), "POST");
+    EXPECT_EQ(list_methods("/v1/absent"), "");
+    for (const auto& endpoint : endpoints())
+        EXPECT_EQ(find_audience(endpoint.path), endpoint.policy.audience) << endpoint.path;
+}
+
+// Any web page could send such a POST.
+// Threat: cross-site
+TEST(Route, has_no_post_without_a_content_type) {
+    for (const auto& endpoint : endpoints()) {
+        const bool has_body = endpoint.method == "POST" || endpoint.method == "PATCH";
+        EXPECT_EQ(endpoint.body_type.empty(), !has_body) << endpoint.path;
+    }
+}
+
 TEST(Route, logs_each_read_of_private_values) {
     for (const auto& endpoint : endpoints()) {
         if (endpoint.path.starts_with("/v1/backup")) continue;  // its service writes the log

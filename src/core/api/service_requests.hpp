@@ -54,6 +54,11 @@ struct ReadLogRequest {};
 /// A request for an encrypted backup, or the client's word that it has all of it.
 enum class BackupRequest : std::uint8_t { download, receipt };
 
+/// Each of these is defined next to the rows of its endpoints.
+enum class AccountRequest : std::uint8_t;    // api/services/account_endpoints.hpp
+enum class PlainRequest : std::uint8_t;      // api/services/plain_endpoints.hpp
+enum class PublishedRequest : std::uint8_t;  // api/services/published_endpoints.hpp
+
 /// A request about attached files.  The body of an upload can be larger than the memory.
 struct AttachmentRequest {
     enum class Kind : std::uint8_t { room, upload, content, status, torrent };

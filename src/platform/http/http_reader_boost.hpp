@@ -101,8 +101,11 @@ class HttpRequestReader {
         request.fetch_site = to_std_string(header["Sec-Fetch-Site"]);
         request.fetch_mode = to_std_string(header["Sec-Fetch-Mode"]);
         request.authorization = to_std_string(header[http::field::authorization]);
-        for (auto [at, end] = header.equal_range(http::field::cookie); at != end; ++at)
-            request.cookie += (request.cookie.empty() ? "" : "; ") + to_std_string(at->value());
+        request.cookie = join_headers(http::field::cookie, "; ");
+        request.if_match = join_headers(http::field::if_match, ", ");
+        request.accept = join_headers(http::field::accept, ", ");
+        request.accept_language = join_headers(http::field::accept_language, ", ");
+        request.idempotency_key = to_std_string(header["Idempotency-Key"]);
         // No file has a validator that If-Range could match (RFC 9110 section 13.1.5).
         if (header.count(http::field::if_range) == 0)
             request.range = to_std_string(header[http::field::range]);
@@ -115,6 +118,13 @@ class HttpRequestReader {
     }
 
   private:
+    [[nodiscard]] std::string join_headers(http::field name, const char* separator) const {
+        std::string list;
+        for (auto [at, end] = parser_.get().equal_range(name); at != end; ++at)
+            list += (list.empty() ? "" : separator) + to_std_string(at->value());
+        return list;
+    }
+
     awaitable<void> ask_to_continue(error_code& error) {
         static constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
         if (beast::iequals(parser_.get()[http::field::expect], "100-continue"))
@@ -149,7 +159,8 @@ class HttpRequestReader {
         const auto& request = parser_.get();
         const auto hosts = request.count(http::field::host);
         return (hosts == 1 || (hosts == 0 && request.version() < 11)) &&
-               request.count(http::field::authorization) <= 1;
+               request.count(http::field::authorization) <= 1 &&
+               request.count("Idempotency-Key") <= 1;
     }
 
     static bool is_bad_syntax(const error_code& error) {

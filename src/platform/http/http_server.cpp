@@ -60,13 +60,23 @@ api::Response closing_response() {
 
 std::string response_header(const Reply& response, std::uint64_t body_bytes, bool keep) {
     std::string out = "HTTP/1.1 " + std::to_string(response->status) + ' ' +
-                      title(response->status) +
-                      "\r\nServer: jotchain\r\nContent-Type: " + response->type + "\r\n";
-    if (!response.take_over()) out += "Content-Length: " + std::to_string(body_bytes) + "\r\n";
+                      title(response->status) + "\r\nServer: jotchain\r\n";
+    if (response->status != 204) {
+        out += "Content-Type: " + response->type + "\r\n";
+        if (!response.take_over()) out += "Content-Length: " + std::to_string(body_bytes) + "\r\n";
+    }
     out += "X-Content-Type-Options: nosniff\r\n";
     if (!keep) out += "Connection: close\r\n";
-    for (const auto& [name, value] : response->headers) out += name + ": " + value + "\r\n";
+    for (const auto* headers : {&response->headers, &response.own_headers()})
+        for (const auto& [name, value] : *headers) out += name + ": " + value + "\r\n";
     return out + "\r\n";
+}
+
+/// Neither a page of another site, which gets 403, nor the idle browsers of those who read a
+/// published view must use up the connections of members.
+bool may_keep_connection(const api::Request& request, const Reply& response) {
+    return response->status != 403 && !response.take_over() &&
+           request.audience() != api::Audience::strangers;
 }
 
 /// All copies of one Respond share this.  Its destructor responds with 500 if no copy was called.
@@ -400,9 +410,7 @@ struct HttpServer::Impl {
             const std::chrono::duration<double> took = std::chrono::steady_clock::now() - received;
             if (options.on_response)
                 options.on_response(request, (*response)->status, took.count());
-            // After 403, a page of another site must not use up the connections of its user.
-            keep =
-                reader.wants_keep_alive() && (*response)->status != 403 && !response->take_over();
+            keep = reader.wants_keep_alive() && may_keep_connection(request, *response);
         } else {
             response = problem(status);
         }
@@ -418,7 +426,7 @@ struct HttpServer::Impl {
         const auto& streamed = response.streamed();
         const std::uint64_t size = streamed.read_next ? streamed.bytes : response->body.size();
         const auto out = response_header(response, size, keep);
-        std::uint64_t rest = head || response->status == 304 ? 0 : size;
+        std::uint64_t rest = head || response->status == 204 || response->status == 304 ? 0 : size;
         const bool large = rest > kWriteBytes;
         if (large) stream.discard_unsent(true);
         std::string buffer;

@@ -87,11 +87,16 @@ class Reply {
     [[nodiscard]] const StreamedBody& streamed() const { return streamed_; }
     [[nodiscard]] const TakeOver& take_over() const { return take_over_; }
 
+    /// Only this connection sends these headers, after those of the shared response.
+    void set_own_headers(api::Headers headers) { own_headers_ = std::move(headers); }
+    [[nodiscard]] const api::Headers& own_headers() const { return own_headers_; }
+
   private:
     std::shared_ptr<const api::Response> response_;  // null until `make` was called
     std::function<api::Response()> make_;
     StreamedBody streamed_;
     TakeOver take_over_;
+    api::Headers own_headers_;
 };
 
 /// Sends the response.  Any thread may call it at any time, even after the server was destroyed.

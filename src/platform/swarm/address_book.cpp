@@ -15,7 +15,7 @@ namespace swarm {
 
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using LookupClock = std::chrono::steady_clock;
 
 constexpr std::chrono::seconds kResolveUnreachable{10};
 constexpr std::chrono::seconds kResolveAgain{60};  // the address of a name can change
@@ -50,7 +50,8 @@ struct AddressBook::State {
     mutable std::mutex mutex;
     std::condition_variable changed;
     std::map<std::string, std::vector<lt::tcp::endpoint>> entries;
-    std::map<std::string, Clock::time_point> names;  // entries that need DNS, with the last lookup
+    std::map<std::string, LookupClock::time_point>
+        names;  // entries that need DNS, with the last lookup
     std::vector<lt::tcp::endpoint> connected;
     bool name_added = false;
     bool thread_started = false;
@@ -67,8 +68,9 @@ void AddressBook::State::resolve_names() {
     while (!stopping) {
         name_added = false;
         for (const auto& [name, resolved] : std::map{names}) {
-            if (is_connected(entries[name]) && Clock::now() - resolved < kResolveAgain) continue;
-            names[name] = Clock::now();
+            if (is_connected(entries[name]) && LookupClock::now() - resolved < kResolveAgain)
+                continue;
+            names[name] = LookupClock::now();
             lock.unlock();
             auto endpoints = resolve(name, 0);
             lock.lock();

@@ -69,6 +69,7 @@ LocalApi::LocalApi(const std::string& home, const chain::Chain& first_blocks, jo
                                          .api_key = os::random_bytes(32),
                                          .origins = {kOrigin},
                                          .lists = &*lists_,
+                                         .data_keys = host_.data_keys(),
                                          .clock = &host_},
                         host_.queue(), view_, info_, metrics_, log_, heartbeat_);
 }
@@ -108,9 +109,11 @@ api::Response LocalApi::answer_once(api::Request request) {
         sleep_until([&] { return api::is_wait_over(*view(), *wait->id, wait->goal); });
         request.query.insert(0, "timeout=0&");  // the dispatcher would wait in real time
     }
+    const bool job_submits = request.audience() == api::Audience::programs && !request.is_safe();
     std::promise<http::Reply> promise;
     auto future = promise.get_future();
     dispatch(std::move(request), respond_to(std::move(promise)));
+    if (job_submits) run_for_job(future);
     host_.run();
     while (host_.owes_answer()) host_.sleep_for(kWaitStep);
     if (wait && !wait->id)
@@ -121,7 +124,18 @@ api::Response LocalApi::answer_once(api::Request request) {
     if (reply.streamed().read_next)
         throw std::logic_error{"The node of a unit test cannot send a file."};
     reply.finish();
-    return *reply;
+    auto response = *reply;
+    for (const auto& header : reply.own_headers()) response.headers.push_back(header);
+    return response;
+}
+
+/// The job has a thread of its own.  The clock advances only while the engine has work, so the
+/// speed of that thread does not change the times of blocks.
+void LocalApi::run_for_job(const std::future<http::Reply>& reply) {
+    while (reply.wait_for(std::chrono::milliseconds{1}) != std::future_status::ready) {
+        host_.run();
+        while (host_.owes_answer() || !host_.is_idle()) host_.sleep_for(kWaitStep);
+    }
 }
 
 void LocalApi::dispatch(api::Request request, const http::Respond& respond) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <future>
 #include <memory>
 #include <optional>
 #include <string>
@@ -36,6 +37,7 @@ class LocalApi {
   private:
     void publish(std::shared_ptr<const engine::View> next);
     api::Response answer_once(api::Request request);
+    void run_for_job(const std::future<http::Reply>& reply);
     void dispatch(api::Request request, const http::Respond& respond);
 
     logging::Logger log_{logging::Logger::Style::silent};

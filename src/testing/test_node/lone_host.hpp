@@ -36,6 +36,8 @@ class LoneHost final : public client::Clock, private engine::Host {
     /// Executes the commands in the queue, and makes all blocks that need no later time.
     void run();
     [[nodiscard]] bool owes_answer() const { return !tickets_.empty(); }
+    [[nodiscard]] bool is_idle() const { return is_idle_; }
+    [[nodiscard]] std::shared_ptr<const jose::DataKeys> data_keys() const { return data_keys_; }
 
   private:
     engine::Options make_engine_options();

@@ -25,6 +25,8 @@ namespace test_node {
 
 namespace {
 
+constexpr const char* kClientAddress = "192.0.2.1";
+
 using Keys = std::map<std::string, std::unique_ptr<jose::Signer>>;
 
 Keys read_keys(const Register& wanted) {
@@ -71,7 +73,7 @@ class LossyTransport final : public client::Transport {
         request.set_target(method, target);
         request.body = body.bytes;
         request.content_type = body.type;
-        request.client = "192.0.2.1";
+        request.client = kClientAddress;
         request.tls = true;
         if (!body.bearer.empty()) request.authorization = "Bearer " + std::string{body.bearer};
         const auto planned =
@@ -193,6 +195,12 @@ const User& TestNode::user(const std::string& name) const { return parts_->users
 client::Clock& TestNode::clock() { return parts_->server.clock(); }
 
 std::string TestNode::path_of(const std::string& file) const { return parts_->home / file; }
+
+api::Response TestNode::send(api::Request request) const {
+    request.client = kClientAddress;
+    request.tls = true;
+    return parts_->server.answer(request);
+}
 
 void TestNode::lose(Loss what, std::string_view method, std::string_view path) {
     const auto* endpoint = api::find_route(method, path).endpoint;

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "api/request.hpp"
 #include "client/clock.hpp"
 #include "test_node/user.hpp"
 #include "test_node/usual_register.hpp"
@@ -36,6 +37,9 @@ class TestNode {
     [[nodiscard]] client::Clock& clock();
     /// Returns a path for a file of the test, which is deleted with the node.
     [[nodiscard]] std::string path_of(const std::string& file) const;
+
+    /// Sends a request from another machine, with no credential but the one in its own headers.
+    api::Response send(api::Request request) const;
 
     /// Makes the next request to the endpoint of this path throw http::ConnectionError.  Each call
     /// affects one request, and the test fails if there is none.

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/dispatcher.hpp"
 
-#include <atomic>
 #include <chrono>
 #include <functional>
-#include <mutex>
 
 #include "api/access/access_log.hpp"
+#include "api/access/audience_headers.hpp"
 #include "api/access/credentials.hpp"
-#include "api/access/limits.hpp"
 #include "api/access/outsiders.hpp"
 #include "api/access/same_origin.hpp"
 #include "api/handler_checks.hpp"
@@ -19,34 +17,33 @@
 #include "api/status/backup_status.hpp"
 #include "api/status/health.hpp"
 #include "attachments/file_api.hpp"
-#include "base/buckets.hpp"
 #include "base/overloaded.hpp"
 #include "chain/genesis.hpp"
 #include "node/auth/logins.hpp"
 #include "node/auth/metrics_tokens.hpp"
-#include "node/auth/own_origins.hpp"
 #include "node/peers/torrent_files.hpp"
 #include "node/serving/api_services.hpp"
 #include "node/serving/backup_downloads.hpp"
 #include "node/serving/batches.hpp"
+#include "node/serving/callers.hpp"
 #include "node/serving/event_streams.hpp"
 #include "node/serving/file_reply.hpp"
 #include "node/serving/metrics.hpp"
 #include "node/serving/page.hpp"
+#include "node/serving/plain_jobs.hpp"
 #include "node/serving/shared_responses.hpp"
 #include "node/serving/sign_on_endpoints.hpp"
 #include "node/serving/table_jobs.hpp"
 #include "node/serving/tracker_service.hpp"
 #include "node/serving/transaction_waits.hpp"
 #include "own_views/view_service.hpp"
+#include "published/published_service.hpp"
 #include "read_log/read_service.hpp"
+#include "service_accounts/service.hpp"
 
 namespace node {
 
 namespace {
-
-constexpr std::int64_t kScrapesPerSecond = 10;  // for each metrics token
-constexpr std::int64_t kScrapesBurst = 50;
 
 using OnAnswer = std::function<void(engine::Answer)>;
 
@@ -60,13 +57,17 @@ struct Dispatcher::Impl {
     Metrics& metrics;
     const logging::Logger& log;
     const Heartbeat& heartbeat;
-    std::mutex mutex;
-    api::Limits limits;                                       // guarded by mutex
-    base::Buckets scrapes{kScrapesPerSecond, kScrapesBurst};  // guarded by mutex
-    MetricsTokens metrics_tokens{options.home};
     const bool is_closed = chain::is_closed(*view.get()->genesis);
     Logins logins{options.home, options.api_key, options.rate};
+    service_accounts::Service accounts{{.home = options.home,
+                                        .data_keys = options.data_keys,
+                                        .rate = options.rate,
+                                        .now = [this] { return options.clock->now(); },
+                                        .view = view,
+                                        .log = log}};
+    Callers callers{options, view, logins, accounts};
     SharedResponses responses;
+    SharedResponses responses_to_strangers;  // who may read slowly, and must leave room for staff
     read_log::ReadService reads{options.home, options.read_log_days,
                                 [this] { return options.clock->now(); }, view, log};
     ApiServices services{options.home, options.rate, options.mail, *options.clock, view, info, log};
@@ -76,36 +77,39 @@ struct Dispatcher::Impl {
     std::shared_ptr<TransactionWaits> waits = std::make_shared<TransactionWaits>(
         view, std::bind_front(&attachments::FileApi::is_copying, files));
     EventStreams events{view, [this] { return services.join_revision(); }};
-    OwnOrigins origins{options.address, options.names, options.origins};
     TableJobs tables{view, std::bind_front(&Impl::dispatch_for_job, this), responses, log};
+    PlainJobs plain{
+        {.home = options.home,
+         .clock = *options.clock,
+         .view = view,
+         .dispatch = std::bind_front(&Impl::dispatch_for_job, this),
+         .open_signer = std::bind_front(&service_accounts::Service::open_signer, &accounts),
+         .responses = responses,
+         .log = log,
+         .data_keys = options.data_keys}};
     BackupDownloads backups{options.home, log};
     own_views::ViewService saved_views{options.home, options.lists, view, log};
+    published::PublishedService published_views{options.lists, view, log};
     const std::unique_ptr<SignOnEndpoints> sign_on =
         options.sign_on == nullptr
             ? nullptr
             : std::make_unique<SignOnEndpoints>(*options.sign_on, queue, logins, view, info, log);
-    std::atomic<int> own_port = 0;  // the threads of a server start before it can be asked
-    std::atomic<int> local_port = 0;
 
     Impl(ApiOptions o, EventQueue& q, const base::Latest<engine::View>& v,
          const base::Latest<api::NodeInfo>& i, Metrics& m, const logging::Logger& l,
          const Heartbeat& h)
-        : options{std::move(o)},
-          queue{q},
-          view{v},
-          info{i},
-          metrics{m},
-          log{l},
-          heartbeat{h},
-          limits{options.rate} {
+        : options{std::move(o)}, queue{q}, view{v}, info{i}, metrics{m}, log{l}, heartbeat{h} {
         files.set_listener(std::bind_front(&TransactionWaits::update, waits));
     }
 
     void stop() {
         waits->stop();
         tables.stop();
+        plain.stop();
+        accounts.stop();
         backups.stop();
         saved_views.stop();
+        published_views.stop();
         if (options.lists != nullptr) options.lists->stop_answering();
         reads.stop();
     }
@@ -113,8 +117,29 @@ struct Dispatcher::Impl {
     void handle(api::Request request, http::Respond respond) {
         if (auto response = admit(request, request.body.size()))
             return respond(std::move(*response));
+        if (request.audience() == api::Audience::strangers) {
+            auto with_slot = callers.take_stranger_slot(respond);
+            if (!with_slot) return respond(std::move(with_slot.error()));
+            respond = std::move(*with_slot);
+        }
         respond = reads.watch(request, std::move(respond));
         if (auto refusal = open_tickets(request)) return respond(std::move(*refusal));
+        dispatch_and_wait(request, respond);
+    }
+
+    [[nodiscard]] http::Respond add_audience_headers(const api::Request& request,
+                                                     const http::Respond& respond) const {
+        if (request.audience() == api::Audience::members) return respond;
+        return [headers = api::AudienceHeaders{request, options.cors_origins},
+                respond](http::Reply reply) {
+            reply.finish();
+            reply.set_own_headers(headers.list_for(*reply));
+            respond(std::move(reply));
+        };
+    }
+
+    /// Waits for a transaction if the request has the parameter `wait`.
+    void dispatch_and_wait(const api::Request& request, const http::Respond& respond) {
         const auto wait = api::parse_wait(request);
         if (!wait) return respond(api::bad_request(wait.error()));
         if (!*wait) return dispatch(request, respond);
@@ -144,9 +169,7 @@ struct Dispatcher::Impl {
     /// In a closed network, a stream of events ends with the token of its listener.
     ListenerGroup::MayListen while_signed_in(const api::Caller& caller) {
         if (!is_closed || caller.has_api_key) return nullptr;
-        return [this, id = caller.token_id] {
-            return logins.is_active(id, *view.get()->tip, options.clock->now());
-        };
+        return [this, caller] { return callers.is_active(caller); };
     }
 
     /// A transaction that is not in memory may be about to arrive, or be in an old block.  The
@@ -184,7 +207,8 @@ struct Dispatcher::Impl {
     /// larger than a batch.
     http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
         if (request.route.policy().body.bytes <= api::kHttpBodyBytesMax)
-            return std::unexpected{api::problem(413, "Payload Too Large")};
+            return std::unexpected{api::problem(413, "Payload Too Large",
+                                                "The body of this request has at most 128 KiB.")};
         http::UploadDecision decision;
         if (auto error =
                 api::catch_unreadable([&] { decision = find_receiver(std::move(request), bytes); }))
@@ -226,7 +250,7 @@ struct Dispatcher::Impl {
     api::Response ask_logins(api::LoginRequest what, const api::Request& request,
                              const chain::ValidBlock& tip) {
         const bool is_logout = what == api::LoginRequest::log_out;
-        auto call = login_call(request, tip);
+        auto call = callers.make_login_call(request, tip);
         if (sign_on && request.caller.has_api_key &&
             (is_logout || what == api::LoginRequest::sessions))
             call.sign_on_sessions = sign_on->service().list_sessions();
@@ -243,18 +267,24 @@ struct Dispatcher::Impl {
             return respond(
                 api::problem(api::kSignOnOff,
                              "Sign in with a wallet, or ask at the node of your organisation."));
-        sign_on->submit(what, request, login_call(request, *view.get()->tip).context.origins,
+        sign_on->submit(what, request,
+                        callers.make_login_call(request, *view.get()->tip).context.origins,
                         respond);
     }
 
     /// Finds and charges the caller.  Returns the response if the request goes no further.
     std::optional<api::Response> admit(api::Request& request, std::size_t body_bytes) {
         // Before the rate limit, so that a page of another site cannot use up the user's budget.
-        if (auto refusal = api::refuse_foreign_page(request, options.names, options.origins))
+        if (auto refusal = api::refuse_foreign_page(request, options.names, options.origins,
+                                                    options.cors_origins))
             return refusal;
+        // A published view is the same for all, whatever credential a client sends.
+        if (request.audience() == api::Audience::strangers) request.authorization.clear();
         if (const auto bearer = api::find_bearer(request);
-            bearer && MetricsTokens::has_prefix(*bearer))
-            return answer_metrics_token(request, *bearer);
+            bearer && MetricsTokens::has_prefix(*bearer)) {
+            if (auto refusal = callers.refuse_metrics_token(request, *bearer)) return refusal;
+            return metrics.scrape(*view.get(), *info.get(), heartbeat);
+        }
         const auto policy = request.route.policy();
         if (options.only_status && !policy.works_during_rebuild) return rebuilding();
         // These answers cost no more than a refusal.  Strangers who share the address of the
@@ -266,18 +296,16 @@ struct Dispatcher::Impl {
                 api::is_same_secret(api::find_bearer(request).value_or(""), options.api_key);
             if (!request.caller.has_api_key && api::find_bearer(request)) return rebuilding();
         }
-        auto invalid_credential =
-            options.only_status ? std::nullopt : set_caller(request, *view.get()->tip);
-        if (auto refusal = charge(request, body_bytes)) return refusal;
+        auto invalid_credential = options.only_status ? std::nullopt : callers.identify(request);
+        if (auto refusal = callers.charge(request, body_bytes)) return refusal;
         return invalid_credential ? invalid_credential : api::refuse_outsider(request, *view.get());
     }
 
     /// The token is checked again, because it may have been revoked since the job began.
     void dispatch_for_job(api::Request request, const http::Respond& respond) {
-        if (auto refusal = set_caller(request, *view.get()->tip))
-            return respond(std::move(*refusal));
+        if (auto refusal = callers.identify(request)) return respond(std::move(*refusal));
         const auto watched = reads.watch(request, respond);
-        dispatch(request, watched);
+        dispatch_and_wait(request, watched);
     }
 
     /// If the request is a command, `on_answer` can take over the answer of the engine.
@@ -295,8 +323,7 @@ struct Dispatcher::Impl {
                     log_access(request, response);
                     auto sent = shared ? responses.add(now->tip, target, std::move(response))
                                        : responses.admit(std::move(response));
-                    respond(sent ? http::Reply{std::move(sent)}
-                                 : http::Reply{too_many_responses()});
+                    respond(if_admitted(std::move(sent)));
                 },
                 [&](api::Command& command) {
                     if (!on_answer) on_answer = answer_with(respond);
@@ -310,6 +337,9 @@ struct Dispatcher::Impl {
                 [&](api::OwnViewRequest what) {
                     ask_read_model(request, saved_views.make_query(what, request), respond);
                 },
+                [&](api::AccountRequest what) { accounts.answer(what, request, respond); },
+                [&](api::PlainRequest what) { plain.answer(what, request, respond); },
+                [&](api::PublishedRequest what) { ask_published(what, request, respond); },
                 [&](api::ReadLogRequest) { reads.answer(request, respond); },
                 [&](api::LoginRequest what) { respond(ask_logins(what, request, *now->tip)); },
                 [&](api::SignOnRequest what) { ask_sign_on(what, request, respond); },
@@ -349,31 +379,18 @@ struct Dispatcher::Impl {
         return stalled;
     }
 
-    /// A metrics token depends neither on the ledger nor on `logins`, which may wait for the disk.
-    /// So it also works during a rebuild.  It has its own budget, which strangers cannot use up.
-    api::Response answer_metrics_token(const api::Request& request, std::string_view token) {
-        const auto name = metrics_tokens.verify(token);
-        if (!name)
-            return charge(request, 0)
-                .value_or(api::unauthorized(
-                    "This metrics token was revoked, or belongs to another node. "
-                    "Create a new one with `jotchain metrics-token create NAME`."));
-        if (!charge_scrape(*name)) return api::too_many_requests(1);
-        const auto* endpoint = request.route.endpoint;
-        if (endpoint == nullptr || endpoint->access != api::Access::monitoring)
-            return api::problem(403, "Forbidden", "A metrics token opens only GET /metrics.");
-        return metrics.scrape(*view.get(), *info.get(), heartbeat);
-    }
-
-    bool charge_scrape(const std::string& token_name) {
-        const std::scoped_lock lock{mutex};
-        const auto now_ms = steady_ms();
-        return scrapes.of(token_name, now_ms).take(1, now_ms);
-    }
-
     void log_access(const api::Request& request, const api::Response& response) const {
         if (const auto line = api::describe_access(request, response, view.get()->tip->state))
             log.write("access", *line);
+    }
+
+    void ask_published(api::PublishedRequest what, const api::Request& request,
+                       const http::Respond& respond) {
+        const bool is_stranger = request.audience() == api::Audience::strangers;
+        auto& room = is_stranger ? responses_to_strangers : responses;
+        published_views.answer(what, request, [&room, respond](api::Response response) {
+            respond(if_admitted(room.admit(std::move(response))));
+        });
     }
 
     void ask_read_model(const api::Request& request, api::Query query,
@@ -388,8 +405,7 @@ struct Dispatcher::Impl {
                 // Private values are not sent without their line in the log.
                 if (auto error = api::catch_unreadable([&] { log_access(request, response); }))
                     response = std::move(*error);
-                auto sent = responses.admit(std::move(response));
-                respond(sent ? http::Reply{std::move(sent)} : http::Reply{too_many_responses()});
+                respond(if_admitted(responses.admit(std::move(response))));
             });
     }
 
@@ -423,8 +439,7 @@ struct Dispatcher::Impl {
             // Only a full list and a failure of the node are no verdict on the token.
             if (for_outsider && (response.status == 202 || response.body.contains(R"("rule":)")))
                 response = *for_outsider;
-            auto sent = responses.admit(std::move(response));
-            respond(sent ? http::Reply{std::move(sent)} : http::Reply{too_many_responses()});
+            respond(if_admitted(responses.admit(std::move(response))));
         });
     }
 
@@ -440,45 +455,13 @@ struct Dispatcher::Impl {
         return api::problem(503, "Service Unavailable", "The node is busy. Try again.");
     }
 
-    static api::Response too_many_responses() {
+    /// `admitted` is the result of SharedResponses.
+    static http::Reply if_admitted(std::shared_ptr<const api::Response> admitted) {
+        if (admitted) return admitted;
         auto response = api::problem(503, "Service Unavailable",
                                      "Other clients are still reading large responses. Try again.");
         response.headers.emplace_back("Retry-After", "5");
         return response;
-    }
-
-    [[nodiscard]] std::int64_t steady_ms() const {
-        return options.clock->steady_now().time_since_epoch() / std::chrono::milliseconds{1};
-    }
-
-    Logins::Call login_call(const api::Request& request, const chain::ValidBlock& tip) const {
-        const auto now = options.clock->now();
-        return {request,
-                tip,
-                {origins.of(request, request.tls ? own_port : local_port), now},
-                steady_ms(),
-                is_closed};
-    }
-
-    /// Returns 401 if the request has a credential that is not valid.
-    std::optional<api::Response> set_caller(api::Request& request, const chain::ValidBlock& tip) {
-        const auto bearer = api::find_bearer(request);
-        if (!bearer) return std::nullopt;
-        auto caller = logins.identify(*bearer, login_call(request, tip));
-        if (!caller) return std::move(caller.error());
-        request.caller = std::move(*caller);
-        return std::nullopt;
-    }
-
-    /// A wallet pays instead of its address, which it may share with strangers behind a proxy.
-    std::optional<api::Response> charge(const api::Request& request, std::size_t body_bytes) {
-        if (request.caller.has_api_key) return std::nullopt;
-        const auto cost = api::cost_of(request, body_bytes);
-        if (request.caller.wallet && !request.route.policy().is_paid_by_address)
-            return logins.charge(request, request.route.name(), cost, steady_ms());
-        const std::scoped_lock lock{mutex};
-        const auto seconds = limits.charge(request, cost, steady_ms());
-        return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;
     }
 };
 
@@ -491,19 +474,23 @@ Dispatcher::Dispatcher(ApiOptions options, EventQueue& queue,
 Dispatcher::~Dispatcher() = default;
 
 void Dispatcher::handle(const api::Request& request, const http::Respond& respond) {
+    const auto send = impl_->add_audience_headers(request, respond);
     if (auto error = api::catch_unreadable(
-            [&] { impl_->handle(request, impl_->files.with_copies(request, respond)); }))
-        respond(std::move(*error));
+            [&] { impl_->handle(request, impl_->files.with_copies(request, send)); }))
+        send(std::move(*error));
 }
 
 http::UploadDecision Dispatcher::accept_upload(const api::Request& request, std::uint64_t bytes) {
-    return impl_->accept_upload(request, bytes);
+    auto decision = impl_->accept_upload(request, bytes);
+    if (decision) return decision;
+    auto& refusal = decision.error();
+    for (auto& header :
+         api::AudienceHeaders{request, impl_->options.cors_origins}.list_for(refusal))
+        refusal.headers.push_back(std::move(header));
+    return decision;
 }
 
-void Dispatcher::set_ports(int port, int local_port) {
-    impl_->own_port = port;
-    impl_->local_port = local_port;
-}
+void Dispatcher::set_ports(int port, int local_port) { impl_->callers.set_ports(port, local_port); }
 
 void Dispatcher::stop() { impl_->stop(); }
 void Dispatcher::update_waits() { impl_->waits->update(); }
@@ -518,6 +505,7 @@ void Dispatcher::add_join_request(std::string token, const std::string& address)
 
 void Dispatcher::describe(api::NodeInfo& info) const {
     info.read_log = impl_->reads.info();
+    info.has_unconfirmed_keys = impl_->accounts.has_unconfirmed_keys();
     if (impl_->sign_on)
         info.sign_on = std::make_shared<api::SignOnInfo>(impl_->sign_on->service().info());
 }

@@ -45,6 +45,8 @@ struct ApiOptions {
     const Options* sign_on = nullptr;  // those of the node; null: it offers no single sign-on
     bool is_behind_proxy = false;
     std::int64_t read_log_days = kReadLogDays;
+    std::vector<std::string> cors_origins = {};
+    std::shared_ptr<const jose::DataKeys> data_keys = {};   // null: no service accounts
     const client::Clock* clock = &client::machine_clock();  // any thread may read it
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/access/access_log.hpp"
 
+#include "api/access/credentials.hpp"
 #include "api/status/history_status.hpp"
 #include "base/json.hpp"
 #include "base/percent.hpp"
@@ -15,7 +16,9 @@ std::string path_for_log(const Request& request) {
     const auto segments = split_path(request.path);
     std::string path;
     for (const auto& segment : *segments)
-        path += '/' + base::percent_encode(segment.substr(0, kSegmentBytesMax));
+        path += segment.contains(kAccountKeyPrefix)
+                    ? "/(an API key)"
+                    : '/' + base::percent_encode(segment.substr(0, kSegmentBytesMax));
     return path;
 }
 
@@ -26,7 +29,8 @@ std::string describe_client(const Request& request, const std::optional<base::Wa
     const auto owner = wallet ? ledger::find_wallet(state, *wallet) : std::nullopt;
     const auto who =
         owner ? base::quote_json(owner->name) + " (" + base::text(owner->id) + ')' : "the operator";
-    return who + " at " + request.client;
+    const auto& key = request.caller.account_key;
+    return who + (key.empty() ? "" : " with the API key " + key) + " at " + request.client;
 }
 
 std::optional<std::string> describe_access(const Request& request, const Response& response,

@@ -5,6 +5,8 @@
 #include <charconv>
 #include <cstdint>
 
+#include "base/base64.hpp"
+
 namespace api {
 
 namespace {
@@ -26,13 +28,29 @@ bool is_host_of_origin(std::string_view host) {
     return consists_of(host, "abcdefghijklmnopqrstuvwxyz0123456789.-_");
 }
 
+/// `scheme` is in lower case, and ends with a space.
+std::optional<std::string> read_scheme(std::string_view header, std::string_view scheme) {
+    if (in_lower_case(header.substr(0, scheme.size())) != scheme) return std::nullopt;
+    return std::string{header.substr(scheme.size())};
+}
+
 }  // namespace
 
-std::optional<std::string_view> find_bearer(const Request& request) {
-    constexpr std::string_view kScheme = "bearer ";
-    const std::string_view header{request.authorization};
-    if (in_lower_case(header.substr(0, kScheme.size())) != kScheme) return std::nullopt;
-    return header.substr(kScheme.size());
+std::optional<std::string> find_bearer(const Request& request) {
+    if (auto bearer = read_scheme(request.authorization, "bearer ")) return bearer;
+    const auto basic = read_scheme(request.authorization, "basic ");
+    if (!basic || !may_use_basic(request)) return std::nullopt;
+    const auto pair = base::base64_decode(*basic).value_or("");
+    const auto colon = pair.find(':');
+    if (colon == std::string::npos) return std::nullopt;
+    auto password = pair.substr(colon + 1);
+    if (!password.starts_with(kAccountKeyPrefix)) return std::nullopt;
+    return password;
+}
+
+/// Sec-Fetch-Mode does not show a browser, because Node.js sends it too.
+bool may_use_basic(const Request& request) {
+    return request.origin.empty() && request.fetch_site.empty();
 }
 
 bool is_same_secret(std::string_view given, std::string_view secret) {

@@ -8,9 +8,17 @@
 
 namespace api {
 
-/// Returns the credential in `Authorization: Bearer`.  Ignores other schemes, which a reverse proxy
-/// may use for itself.
-std::optional<std::string_view> find_bearer(const Request& request);
+/// Each API key of a service account begins with this.
+inline constexpr std::string_view kAccountKeyPrefix = "jotkey_";
+
+/// Returns the credential in `Authorization: Bearer`, or an API key that is the password of Basic
+/// authentication (RFC 7617).  Ignores other passwords and schemes, which a reverse proxy may use
+/// for itself.
+std::optional<std::string> find_bearer(const Request& request);
+
+/// Whether the client can use Basic authentication.  A browser cannot: it would open a dialog over
+/// the web application, keep the password, and add it to requests that other pages make.
+bool may_use_basic(const Request& request);
 
 /// Compares two texts.  The time that this takes does not show how much of a guess was right.
 bool is_same_secret(std::string_view given, std::string_view secret);

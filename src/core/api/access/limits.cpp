@@ -11,7 +11,7 @@ namespace api {
 std::int64_t cost_of(const Request& request, std::size_t body_bytes) {
     const auto policy = request.route.policy();
     switch (policy.cost) {
-        case Cost::by_method: return request.method == "POST" ? kCommandCost : kReadCost;
+        case Cost::by_method: return request.is_safe() ? kReadCost : kCommandCost;
         case Cost::read: return kReadCost;
         case Cost::by_size: {
             const auto bytes = std::min<std::uint64_t>(body_bytes, policy.body.bytes);

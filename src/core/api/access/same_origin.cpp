@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "api/access/audience_headers.hpp"
+
 namespace api {
 
 namespace {
@@ -51,15 +53,22 @@ Response forbidden(std::string why) { return problem(403, "Forbidden", std::move
 
 std::optional<Response> refuse_foreign_page(const Request& request,
                                             const std::vector<std::string>& names,
-                                            const std::vector<std::string>& origins) {
+                                            const std::vector<std::string>& origins,
+                                            const std::vector<std::string>& cors_origins) {
     const auto policy = request.route.policy();
     // A checker uses any name that leads to the node, and these answers are no secret.
     if (!policy.is_health_check && !is_allowed_host(request.host, names))
         return forbidden("This node does not answer requests for the host name " +
                          std::string{name_of(request.host)} +
                          ". Use its IP address, or start the node with --api-name and this name.");
-    if (!request.origin.empty() && !is_own_origin(request.origin, request.host) &&
-        std::ranges::count(origins, request.origin) == 0)
+    if (is_cors_allowed(request, cors_origins)) return std::nullopt;
+    const bool is_foreign = !request.origin.empty() &&
+                            !is_own_origin(request.origin, request.host) &&
+                            std::ranges::count(origins, request.origin) == 0;
+    if (is_foreign && request.audience() != Audience::members)
+        return forbidden("This request came from a page of " + request.origin +
+                         ". To allow that, start the node with --cors-origin and this address.");
+    if (is_foreign)
         return forbidden("This request came from a page of " + request.origin +
                          ". Only the node's own page may use its API in a browser. Behind a proxy, "
                          "start the node with --api-origin and the address of the proxy.");

@@ -20,10 +20,11 @@ namespace api {
 /// may have any host.
 ///
 /// `origins` are the values of --api-origin.  A page from there is the node's own, even if a proxy
-/// has replaced `Host`.
+/// has replaced `Host`.  Pages of `cors_origins` may use the plain API and published views.
 std::optional<Response> refuse_foreign_page(const Request& request,
                                             const std::vector<std::string>& names,
-                                            const std::vector<std::string>& origins = {});
+                                            const std::vector<std::string>& origins = {},
+                                            const std::vector<std::string>& cors_origins = {});
 
 /// Returns 415 unless the request has this `Content-Type`.  A page of another site can send forms
 /// and plain text without asking, but none of the types of this API.

@@ -67,4 +67,21 @@ TEST(SameOrigin, lets_links_of_other_sites_open_only_the_page) {
     EXPECT_EQ(refusal(host, "", "none", "navigate", "/v1/status"), 0);  // typed in by the user
 }
 
+// Threat: cross-site
+TEST(SameOrigin, cors_opens_only_the_plain_api_and_published_views_to_listed_origins) {
+    const auto is_served = [](const char* path, const std::vector<std::string>& cors_origins) {
+        Request request{"GET", path, "", "", "127.0.0.1", "localhost"};
+        request.origin = "https://shop.example";
+        request.fetch_site = "cross-site";
+        return !refuse_foreign_page(request, {}, {}, cors_origins).has_value();
+    };
+    for (const char* path : {"/v1/tables/people", "/published/people/all"}) {
+        EXPECT_TRUE(is_served(path, {"https://shop.example"}));
+        EXPECT_FALSE(is_served(path, {"https://shop.example:8443", "http://shop.example"}));
+        EXPECT_FALSE(is_served(path, {}));
+    }
+    for (const char* path : {"/v1/login/challenge", "/v1/private/people", "/v1/published"})
+        EXPECT_FALSE(is_served(path, {"https://shop.example"}));
+}
+
 }  // namespace api
