@@ -166,6 +166,23 @@ Json ListedRecord::join_derived() const {
     return joined;
 }
 
+ListedRecord read_listed_record(const Json& record, const ListedCollection& collection,
+                                const PrivateValues& values) {
+    const Json& stored = member_of(record, "value");
+    ListedRecord listed{text_of(record, "key"), stored,
+                        values.reveal(collection.mark_erased(stored)), number_of(record, "height")};
+    for (const auto& [name, member] : base::loose::members_or_none(stored))
+        if (auto readers = values.find_readers(member)) listed.readers[name] = std::move(*readers);
+    listed.sign_offs = base::loose::member_or_null(record, "sign_offs");
+    listed.derived = base::loose::member_or_null(record, "derived");
+    listed.earlier = base::loose::member_or_null(record, "earlier");
+    if (auto* versions = listed.earlier.array())
+        for (Json& version : *versions)
+            if (const Json* value = version.find("value"))
+                version.set("value", values.reveal(collection.mark_erased(*value)));
+    return listed;
+}
+
 std::vector<ListedCollection> request_collections(const Node& node) {
     const auto answer = node.get("/v1/collections");
     std::vector<ListedCollection> all;
@@ -365,21 +382,7 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
         }
         for (const Json& record : list_of(page.answer, "records")) {
             if (!keys.insert(text_of(record, "key")).second) continue;
-            const Json& stored = member_of(record, "value");
-            ListedRecord listed{text_of(record, "key"), stored,
-                                page.values.reveal(collection_.mark_erased(stored)),
-                                number_of(record, "height")};
-            for (const auto& [name, member] : base::loose::members_or_none(stored))
-                if (auto readers = page.values.find_readers(member))
-                    listed.readers[name] = std::move(*readers);
-            listed.sign_offs = base::loose::member_or_null(record, "sign_offs");
-            listed.derived = base::loose::member_or_null(record, "derived");
-            listed.earlier = base::loose::member_or_null(record, "earlier");
-            if (auto* versions = listed.earlier.array())
-                for (Json& version : *versions)
-                    if (const Json* value = version.find("value"))
-                        version.set("value", page.values.reveal(collection_.mark_erased(*value)));
-            visit(std::move(listed));
+            visit(read_listed_record(record, collection_, page.values));
             if (std::ssize(keys) == limit) return Json{};
         }
         return std::move(page.answer);

@@ -104,6 +104,11 @@ struct ListedRecord {
     [[nodiscard]] base::Json join_derived() const;
 };
 
+class PrivateValues;
+/// `record` is an item of a list, and `values` are those of its page.
+ListedRecord read_listed_record(const base::Json& record, const ListedCollection& collection,
+                                const PrivateValues& values);
+
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses
 /// that, it continues without the private values.
 class RecordReader {

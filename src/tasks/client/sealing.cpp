@@ -40,6 +40,17 @@ void refuse_arguments(const std::string& action, const std::string& mistake) {
     throw RefusedError{mistake + " `jotchain actions " + action + "` shows the fields."};
 }
 
+Json seal_action(const Node& node, const ArgumentFields& fields, Json action,
+                 std::vector<contract::Disclosure>& disclosures) {
+    const auto& schema = fields.schema();
+    add_declared_readers(node, schema.document(), action);
+    auto sealed = contract::seal(schema.document(), action, os::random_bytes, disclosures);
+    if (!sealed) throw RefusedError{sealed.error()};
+    if (const auto valid = schema.check(*sealed, "action"); !valid)
+        throw RefusedError{valid.error()};
+    return std::move(*sealed);
+}
+
 std::vector<std::string> seal_actions(const Node& node, std::vector<Json>& actions,
                                       std::vector<contract::Disclosure>& disclosures) {
     std::map<std::string, ArgumentFields> functions;
@@ -56,13 +67,7 @@ std::vector<std::string> seal_actions(const Node& node, std::vector<Json>& actio
             refuse_arguments(name, actions.size() == 1
                                        ? *mistake
                                        : "Action " + std::to_string(i + 1) + ": " + *mistake);
-        const auto& schema = functions.at(name).schema();
-        add_declared_readers(node, schema.document(), action);
-        auto sealed = contract::seal(schema.document(), action, os::random_bytes, disclosures);
-        if (!sealed) throw RefusedError{sealed.error()};
-        if (const auto valid = schema.check(*sealed, "action"); !valid)
-            throw RefusedError{valid.error()};
-        action = std::move(*sealed);
+        action = seal_action(node, functions.at(name), action, disclosures);
         if (functions.at(name).description().verb() == "sign")
             sign_offs.push_back("You give this sign-off: " +
                                 functions.at(name).write_for_shell(action));

@@ -23,6 +23,11 @@ namespace client {
 std::vector<std::string> seal_actions(const Node& node, std::vector<base::Json>& actions,
                                       std::vector<contract::Disclosure>& disclosures);
 
+class ArgumentFields;
+/// Seals one action of a contract, whose schema the caller has already.  Throws RefusedError.
+base::Json seal_action(const Node& node, const ArgumentFields& fields, base::Json action,
+                       std::vector<contract::Disclosure>& disclosures);
+
 /// Returns the role `reads_COLLECTION` for each collection with private values.  Requires: the
 /// contract compiles.
 std::set<std::string> find_reader_roles(const lang::File& contract);

@@ -17,12 +17,15 @@
 #include "node/serving/line_stream.hpp"
 #include "node/tick.hpp"
 #include "os/random.hpp"
+#include "plain_api/refusal.hpp"
 #include "statement_files/service.hpp"
 #include "tables/exports/export_service.hpp"
 #include "tables/table_call.hpp"
 #include "tables/table_service.hpp"
 
 namespace node {
+
+using plain_api::ask_to_repeat;
 
 namespace {
 
@@ -31,13 +34,6 @@ constexpr const char* kSlotOfStrangers = "strangers";
 
 bool has_login(const api::Caller& caller) { return caller.wallet || caller.has_api_key; }
 
-api::Response ask_uploader_to_wait(int status, const std::string& why) {
-    auto response = api::problem(
-        status, status == 429 ? "Too Many Requests" : "Service Unavailable", why + " Try again.");
-    response.headers.emplace_back("Retry-After", "1");
-    return response;
-}
-
 }  // namespace
 
 http::HttpReply to_client_reply(api::Response response) {
@@ -45,6 +41,21 @@ http::HttpReply to_client_reply(api::Response response) {
     for (const auto& [name, value] : response.headers)
         if (name == "Retry-After")
             std::from_chars(value.data(), value.data() + value.size(), reply.retry_after_seconds);
+    return reply;
+}
+
+http::Reply wait_for_reply(const http::Handler& dispatch, const api::Request& request,
+                           const std::function<void()>& meanwhile) {
+    const auto promise = std::make_shared<std::promise<http::Reply>>();
+    auto future = promise->get_future();
+    // As for any http::Respond, only the first call counts.
+    dispatch(request, [promise, once = std::make_shared<std::once_flag>()](http::Reply reply) {
+        std::call_once(*once, [&] { promise->set_value(std::move(reply)); });
+    });
+    while (future.wait_for(std::chrono::milliseconds{100}) != std::future_status::ready)
+        meanwhile();
+    auto reply = future.get();
+    reply.finish();
     return reply;
 }
 
@@ -88,9 +99,8 @@ class TableJobs::Job final : public client::Transport {
         try {
             const auto response = jobs_.responses_.admit(serve());
             slot_.reset();  // a client that has the whole response can begin its next job
-            stream_.finish(response
-                               ? http::Reply{response}
-                               : ask_uploader_to_wait(503, "Other clients are still reading."));
+            stream_.finish(response ? http::Reply{response}
+                                    : ask_to_repeat(503, "Other clients are still reading."));
         } catch (const http::ConnectionError&) {
             // The response lacks its last line, so a client that is still there notices.
         }
@@ -172,14 +182,7 @@ class TableJobs::Job final : public client::Transport {
     }
 
     http::Reply dispatch() {
-        const auto promise = std::make_shared<std::promise<http::Reply>>();
-        auto future = promise->get_future();
-        jobs_.dispatch_(request_,
-                        [promise](http::Reply reply) { promise->set_value(std::move(reply)); });
-        while (future.wait_for(std::chrono::milliseconds{100}) != std::future_status::ready)
-            stream_.keep_alive();
-        auto reply = future.get();
-        reply.finish();
+        auto reply = wait_for_reply(jobs_.dispatch_, request_, [this] { stream_.keep_alive(); });
         // The service would take a refusal for a missing role, and go on without private values.
         is_signed_out_ = call_.has_login && reply->status == 401;
         if (is_signed_out_) throw http::ConnectionError{"Signed out."};
@@ -217,7 +220,7 @@ http::UploadDecision TableJobs::accept(api::Request request, const api::TableReq
                     wallet](std::string body, http::Respond respond) mutable {
         const std::scoped_lock lock{threads_mutex_};
         if (stop_.stop_requested())
-            return respond(ask_uploader_to_wait(503, "The node is stopping or reopening."));
+            return respond(ask_to_repeat(503, "The node is stopping or reopening."));
         start(std::make_unique<Job>(*this, std::move(slot), std::move(request), what, wallet,
                                     std::move(body), std::move(respond)));
     };
@@ -228,11 +231,10 @@ std::optional<api::Response> TableJobs::take_slot(const std::string& caller) {
     const std::scoped_lock lock{callers_mutex_};
     const bool is_stranger = caller == kSlotOfStrangers;
     if (callers_.contains(caller))
-        return is_stranger
-                   ? ask_uploader_to_wait(503, "The node works on the export of a visitor.")
-                   : ask_uploader_to_wait(429, "The node still works on another file of yours.");
+        return is_stranger ? ask_to_repeat(503, "The node works on the export of a visitor.")
+                           : ask_to_repeat(429, "The node still works on another file of yours.");
     if (!is_stranger && callers_.size() - callers_.count(kSlotOfStrangers) == kSlots)
-        return ask_uploader_to_wait(503, "The node works on the files of other members.");
+        return ask_to_repeat(503, "The node works on the files of other members.");
     callers_.insert(caller);
     return std::nullopt;
 }

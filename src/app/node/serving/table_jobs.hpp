@@ -31,6 +31,9 @@ namespace node {
 
 /// Returns what a client would have received.
 http::HttpReply to_client_reply(api::Response response);
+/// Sends the request of a job.  Calls `meanwhile` ten times a second, which can throw.
+http::Reply wait_for_reply(const http::Handler& dispatch, const api::Request& request,
+                           const std::function<void()>& meanwhile);
 
 /// Any thread may call it.
 class TableJobs {

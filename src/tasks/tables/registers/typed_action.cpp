@@ -95,7 +95,11 @@ Json complete_update(const Node& node, jose::Signer& signer, const PartialUpdate
     if (!records.contains(key))
         throw RefusedError{"There is no record " + base::quote_json(key) + " in " + collection +
                            ". `jotchain state " + collection + "` lists its records."};
-    auto current = describe_current_record(records.at(key));
+    return complete_update(update, records.at(key), given);
+}
+
+Json complete_update(const PartialUpdate& update, const ListedRecord& record, const Json& given) {
+    auto current = describe_current_record(record);
     // An empty cell of an import keeps a private value, but FIELD= empties it.
     std::vector<const ArgumentField*> emptied;
     for (const auto& field : update.fields.fields())

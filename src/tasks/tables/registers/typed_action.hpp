@@ -10,6 +10,7 @@
 #include "client/argument_fields.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/node.hpp"
+#include "client/records.hpp"
 #include "jose/jws.hpp"
 
 namespace tables {
@@ -29,5 +30,8 @@ base::Json read_named_action(const client::Node& node, const std::string& name,
 base::Json complete_update(const client::Node& node, jose::Signer& signer,
                            const PartialUpdate& update, const base::Json& given,
                            bool has_idempotency_key);
+/// Does the same for a record that the caller has read.
+base::Json complete_update(const PartialUpdate& update, const client::ListedRecord& record,
+                           const base::Json& given);
 
 }  // namespace tables

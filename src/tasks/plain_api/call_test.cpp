@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "api/request.hpp"
+#include "base/json.hpp"
+#include "test_node/service_account.hpp"
+#include "test_node/test_node.hpp"
+
+namespace plain_api {
+namespace {
+
+using base::Json;
+
+constexpr const char* kPeople = "/v1/tables/people";
+constexpr const char* kFirst = "/v1/tables/people/P1";
+constexpr const char* kPerson =
+    R"({"id":"P1","section":"rowing","name":"Zoë 1.5","fee":4.5,"town":"Kiel","email":null})";
+
+constexpr const char* kShopSource = R"(contract shop version 1;
+
+collection orders keep history {
+    key no: number "A-{000}";
+    code?: string(1..10) unique;
+    count: int default 1;
+    twice = count * 2;
+    price: private decimal(2);
+    size?: { width: int; height?: int };
+    address?: private { town: string(1..20); street?: string(1..20) };
+    tags?: private [string(1..10)](0..4);
+    derived total = count * price;
+    create, update, erase by clerk;
+    delete by clerk with reason;
+    sign checked "Checked" by clerk;
+}
+
+collection seats {
+    key hall: string(1..10);
+    key place: int;
+    guest?: string(1..10);
+    create, update, delete by clerk;
+}
+)";
+
+struct Answer {
+    api::Response response;
+    Json json = base::parse_json(response.body).value_or(Json{});
+
+    /// Returns a member as JSON, and a text without its quotes.
+    std::string operator[](std::string_view name) const {
+        const Json* value = json.find(name);
+        if (value == nullptr) return "absent";
+        return value->string() != nullptr ? *value->string() : base::write_json(*value);
+    }
+
+    [[nodiscard]] std::string header(std::string_view wanted) const {
+        for (const auto& [name, value] : response.headers)
+            if (name == wanted) return value;
+        return {};
+    }
+};
+
+struct Headers {
+    std::string if_match = {};
+    std::string idempotency_key = {};
+};
+
+class Office {
+  public:
+    explicit Office(const std::string& source = test_node::kUsualSource,
+                    const std::string& reads = "reads_people")
+        : node{{.source = source,
+                .users = {{"alice", {"cashier", "clerk", "officer", reads}}},
+                .organisations = {{"club", {"founder", "alice"}}}}},
+          key{add_account("Shop", {"clerk", "officer", reads})} {}
+
+    [[nodiscard]] std::string add_account(const std::string& name,
+                                          const std::vector<std::string>& roles) const {
+        return test_node::add_service_account(node.user("founder"), name, roles).key;
+    }
+
+    Answer expect(int status, const char* method, const std::string& target,
+                  const std::string& body = {}, const Headers& headers = {}) const {
+        api::Request request{"", "", "", body, "", "127.0.0.1"};
+        request.set_target(method, target);
+        request.authorization = "Bearer " + key;
+        request.content_type = "application/json";
+        request.if_match = headers.if_match;
+        request.idempotency_key = headers.idempotency_key;
+        Answer answer{node.send(std::move(request))};
+        EXPECT_EQ(answer.response.status, status) << target << body << answer.response.body;
+        return answer;
+    }
+
+    test_node::TestNode node;
+    std::string key;
+};
+
+TEST(PlainApi, changes_only_what_a_request_names) {
+    const Office office;
+    const auto made = office.expect(201, "POST", kPeople, kPerson);
+    EXPECT_EQ(made["name"], "Zoë 1.5");
+    EXPECT_EQ(made["fee"], "4.50");
+    EXPECT_EQ(made["email"], "null");
+    EXPECT_EQ(made.header("Location"), "people/P1");
+    EXPECT_EQ(office.expect(200, "GET", kFirst).json, made.json);
+
+    auto stored = office.expect(200, "GET", "/v1/state/people/P1").json;
+    office.expect(200, "PATCH", kFirst, made.response.body, {made.header("ETag")});
+    stored.set("revision", 2);
+    EXPECT_EQ(office.expect(200, "GET", "/v1/state/people/P1").json, stored);
+
+    office.expect(412, "PATCH", kFirst, made.response.body);
+    office.expect(412, "PATCH", kFirst, "{}", {made.header("ETag")});
+    office.expect(412, "DELETE", kFirst, "", {made.header("ETag")});
+    auto wanted = made.json;
+    wanted.set("town", {});
+    wanted.set("locker", 7);
+    wanted.set("revision", 3);
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"town":null,"locker":"7"})").json, wanted);
+    office.expect(204, "DELETE", kFirst, "", {R"("1", W/"3")"});
+    for (const char* method : {"GET", "PATCH", "DELETE"}) office.expect(404, method, kFirst);
+}
+
+TEST(PlainApi, names_the_field_of_a_wrong_value) {
+    const Office office;
+    office.expect(201, "POST", kPeople, kPerson);
+    for (const char* body :
+         {R"({"fee":4.567})", R"({"fee":1e2})", R"({"born":"2025-02-30"})", R"({"locker":0})",
+          R"({"section":"secret"})", R"({"name":null})", R"({"section":null})", R"({"name":[]})",
+          R"({"name":true})", R"({"nmae":"secret"})", R"({"id":"P2"})", R"({"revision":"secret"})",
+          R"({"name":[{"...":"secret"}]})", R"({"_reason":{}})"}) {
+        const auto answer = office.expect(422, "PATCH", kFirst, body);
+        EXPECT_TRUE(std::string{body}.starts_with("{\"" + answer["field"] + '"')) << body;
+        EXPECT_FALSE(answer.response.body.contains("secret"));
+    }
+    EXPECT_EQ(office.expect(422, "POST", kPeople, R"({"id":"P2","name":"A"})")["field"], "section");
+    EXPECT_EQ(office.expect(422, "POST", kPeople, kPerson)["code"], "transaction_fails");
+    for (const char* body : {"[]", "{", "name=A", R"({"name":"\)", "{\"name\":\"\xff\"}"})
+        office.expect(400, "POST", kPeople, body);
+    office.expect(400, "PATCH", kFirst, "{}", {.idempotency_key = std::string(256, 'k')});
+    for (const char* query : {"?format=xml", "?where.nmae=A", "?page=2", "?format=csv&limit=1"})
+        office.expect(400, "GET", kPeople + std::string{query});
+    for (const char* path : {"wallets", "club_index", "%ff", "people/%ff"})
+        office.expect(404, "GET", "/v1/tables/" + std::string{path});
+    office.expect(404, "POST", "/v1/actions/set_roles", "{}");
+    EXPECT_EQ(office.node.user("alice").node.send("DELETE", kFirst).status, 403);
+    EXPECT_EQ(office.expect(200, "GET", kFirst)["revision"], "1");
+}
+
+TEST(PlainApi, tells_missing_values_from_empty_ones_and_keeps_them) {
+    Office office;
+    office.expect(201, "POST", kPeople, kPerson);
+    office.expect(200, "POST", "/v1/actions/erase_people", R"({"id":"P1","erased":["name"]})");
+    const auto reader = std::exchange(office.key, office.add_account("Form", {"clerk"}));
+    const auto seen = office.expect(200, "GET", kFirst);
+    EXPECT_EQ(seen["_missing"], R"({"fee":"withheld","name":"erased","town":"withheld"})");
+    EXPECT_TRUE(office.expect(200, "GET", "/v1/tables/people?format=csv")
+                    .response.body.contains("P1,rowing,#erased,,#withheld,"));
+    office.expect(200, "PATCH", kFirst, seen.response.body);
+    office.expect(422, "PATCH", kFirst, R"({"fee":null})");
+    office.expect(200, "PATCH", kFirst, R"({"town":"Turku"})");
+    office.key = reader;
+    const auto kept = office.expect(200, "GET", kFirst);
+    EXPECT_EQ(kept["fee"] + kept["town"] + kept["_missing"], R"(4.50Turku{"name":"erased"})");
+}
+
+TEST(PlainApi, obeys_the_rights_for_columns_and_rows) {
+    std::string source = test_node::kUsualSource;
+    source.insert(source.rfind('}'), R"(update fee by cashier;
+                                        read fee by cashier if section == "rowing";)");
+    Office office{source};
+    office.expect(201, "POST", kPeople, kPerson);
+    office.expect(201, "POST", kPeople, R"({"id":"P2","section":"sailing","name":"A","fee":1})");
+    office.key = office.add_account("Till", {"cashier"});
+    EXPECT_EQ(office.expect(200, "GET", kPeople)["total"], "1");
+    EXPECT_EQ(office.expect(200, "GET", "/v1/tables/people/P2")["fee"], "null");
+    auto record = office.expect(200, "GET", kFirst).json;
+    record.set("fee", 6);
+    const auto paid = office.expect(200, "PATCH", kFirst, base::write_json(record));
+    EXPECT_EQ(paid["fee"] + paid["_missing"], R"(6.00{"name":"withheld","town":"withheld"})");
+    EXPECT_EQ(office.expect(422, "PATCH", kFirst, R"({"town":"Turku"})")["field"], "town");
+    EXPECT_EQ(office.expect(422, "DELETE", kFirst)["code"], "missing_role");
+}
+
+// Threat: repeated-plain-write
+TEST(PlainApi, applies_a_request_with_a_key_once) {
+    Office office;
+    const Headers first{.idempotency_key = "first"};
+    const auto made = office.expect(201, "POST", kPeople, kPerson, first);
+    EXPECT_EQ(office.expect(422, "POST", kPeople, "{}", first)["code"], "idempotency_key_reused");
+    office.expect(200, "POST", "/v1/actions/erase_people", R"({"id":"P1","erased":["name"]})");
+    office.node.clock().sleep_for(std::chrono::hours{47});
+    const auto again = office.expect(201, "POST", kPeople, kPerson, first);
+    EXPECT_EQ(again.header("Jotchain-Transaction"), made.header("Jotchain-Transaction"));
+    EXPECT_EQ(made.header("Idempotent-Replayed"), "");
+    EXPECT_EQ(again.header("Idempotent-Replayed"), "true");
+    EXPECT_EQ(again["name"], "null");
+
+    office.expect(422, "POST", kPeople, kPerson, {"", "refused before"});
+    for (int i = 0; i < 2; ++i) office.expect(200, "PATCH", kFirst, "{}", {"2", "refused before"});
+    for (int i = 0; i < 2; ++i) office.expect(204, "DELETE", kFirst, "", {"3", "last"});
+    EXPECT_EQ(office.expect(201, "POST", kPeople, kPerson, first)["id"], "absent");
+    office.node.clock().sleep_for(std::chrono::hours{25});
+    EXPECT_EQ(office.expect(201, "POST", kPeople, kPerson, first)["id"], "P1");
+    office.key = office.add_account("Form", {"clerk"});
+    office.expect(204, "DELETE", kFirst, "", first);
+}
+
+TEST(PlainApi, writes_numbered_and_nested_records) {
+    const Office office{kShopSource, "reads_orders"};
+    const std::string orders = "/v1/tables/orders";
+    const auto order = orders + "/A-001";
+    const std::string body = R"({"code":"x","count":3,"price":2,"size":{"width":1,"height":2},
+                                 "address":{"town":"Kiel","street":"Quay"},"tags":["a"]})";
+    const auto made = office.expect(201, "POST", orders, body);
+    EXPECT_EQ(made["no"] + ' ' + made["twice"] + ' ' + made["total"], "A-001 6 6.00");
+    EXPECT_EQ(office.expect(422, "POST", orders, body)["field"], "code");
+    office.expect(200, "PATCH", order, made.response.body);
+    EXPECT_EQ(office.expect(422, "PATCH", order, R"({"total":1})")["field"], "total");
+    auto now = office.expect(200, "PATCH", order,
+                             R"({"size":{"width":5},"address":{"town":"Turku"},"tags":[]})");
+    EXPECT_EQ(now["size"] + now["address"] + now["tags"], R"({"width":5}{"town":"Turku"}null)");
+    now = office.expect(200, "PATCH", order, R"({"size":null,"address":null,"code":null})");
+    EXPECT_EQ(now["size"] + now["address"] + now["code"] + now["_missing"], "nullnullnullabsent");
+    office.expect(403, "POST", "/v1/actions/sign_order_checked", R"({"no":"A-001","revision":4})");
+    EXPECT_EQ(office.expect(422, "DELETE", order)["field"], "_reason");
+    office.expect(204, "DELETE", order, R"({"_reason":"Cancelled"})");
+
+    const auto seat = office.expect(201, "POST", "/v1/tables/seats", R"({"hall":"A/1","place":2})");
+    const auto place = "/v1/tables/" + seat.header("Location");
+    EXPECT_EQ(office.expect(200, "PATCH", place, R"({"guest":" Zoë "})")["guest"], "Zoë");
+    office.expect(204, "DELETE", place);
+    const auto paths = office.expect(200, "GET", "/v1/tables/openapi.json")["paths"];
+    EXPECT_TRUE(paths.contains("/v1/actions/erase_order") && !paths.contains("/sign_order"));
+}
+
+TEST(PlainApi, writes_to_new_readers_only_if_the_caller_agrees) {
+    const auto write_source = [](const std::string& version, const std::string& column) {
+        return "contract diary version " + version + "; collection notes owned { key no: number; " +
+               column + " create, update by clerk; }";
+    };
+    const Office office{write_source("1", "body?: private(owner) string(1..9);"), "reads_notes"};
+    office.expect(201, "POST", "/v1/tables/notes", R"({"body":"a"})");
+    EXPECT_EQ(office.expect(200, "PATCH", "/v1/tables/notes/club-1", R"({"body":"b"})")["body"],
+              "b");
+    office.node.user("founder").register_source(
+        write_source("2", "memo?: private(owner) string(1..9) was body; pages?: int;"));
+    office.expect(201, "POST", "/v1/tables/notes", R"({"memo":"a"})");
+    office.node.user("founder").register_source(
+        write_source("3", "words?: string(1..9); pages?: int; removed body; removed memo;"));
+    EXPECT_TRUE(office.expect(200, "GET", "/v1/tables/openapi.json")["paths"].contains(
+        "accept_new_readers"));
+    office.expect(409, "POST", "/v1/tables/notes", R"({"words":"a"})");
+    office.expect(201, "POST", "/v1/tables/notes?accept_new_readers=true", R"({"words":"a"})");
+}
+
+TEST(PlainApi, lists_in_pages_and_gives_all_rows_as_csv) {
+    const Office office;
+    std::string file = "id,section,name\n";
+    for (int row = 1; row <= 1'001; ++row)
+        file += 'P' + std::to_string(row) + ",rowing,Person " + std::to_string(row) + '\n';
+    office.node.user("alice").import_table("people", file);
+    office.expect(200, "PATCH", kFirst, R"({"name":"=1+1","fee":-4.5})");
+    const std::string list = "/v1/tables/people?q=person&sort=-name&limit=1";
+    const auto page = office.expect(200, "GET", list);
+    EXPECT_EQ(page["total"], "1000");
+    EXPECT_TRUE(page["records"].contains("Person 1001"));
+    EXPECT_TRUE(office.expect(200, "GET", list + "&after=" + page["next"])["records"].contains(
+        "Person 1000"));
+    const auto text = office.expect(200, "GET", "/v1/tables/people?format=csv").response.body;
+    EXPECT_EQ(std::ranges::count(text, '\n'), 1'002);
+    EXPECT_TRUE(text.contains("P1,rowing,'=1+1,,-4.50,")) << text.substr(0, 300);
+}
+
+}  // namespace
+}  // namespace plain_api

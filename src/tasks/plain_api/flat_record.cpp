@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "plain_api/flat_record.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "client/private_values.hpp"
+#include "csv/table.hpp"
+#include "tables/exports/export_table.hpp"
+#include "tables/record_comparison.hpp"
+
+namespace plain_api {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+/// Turns the reason of a client::ListedRecord into the word that derived columns have for it.
+std::string name_cause(const std::string& reason) {
+    if (reason == "private" || reason.starts_with(client::kRestricted)) return "withheld";
+    if (reason.starts_with(client::kUndelivered)) return "not_delivered";
+    return reason == "deleted" ? kErasedCause : reason;
+}
+
+/// Replaces the missing parts of one column by null, and notes their cause.
+struct ColumnFlattener {
+    const registers::CollectionDescription& description;
+    bool may_be_erased = true;
+    std::string cause = {};
+
+    Json flatten(const Json& value, const std::string& path) {
+        if (value.find("...") != nullptr) {
+            cause = name_cause(loose::text_or_empty(value, "..."));
+            return {};
+        }
+        if (is_cleared(value, path)) {
+            if (may_be_erased && cause.empty()) cause = kErasedCause;
+            return {};
+        }
+        auto flat = value;
+        if (auto* items = flat.array())
+            for (Json& item : *items)
+                if (item != Json{Json::Array{}}) item = flatten(item, path);
+        for (const auto& [name, member] : loose::members_or_none(value))
+            flat.set(name, flatten(member, std::string{path}.append(".").append(name)));
+        return flat;
+    }
+
+    /// A public column can have been private.  A list inside a private object can be merely empty.
+    [[nodiscard]] bool is_cleared(const Json& value, const std::string& path) const {
+        if (value.array() == nullptr || !value.array()->empty()) return false;
+        const auto& type = description.type_of(path);
+        if (!type.is(registers::kListType) && !type.is(registers::kAnyType)) return true;
+        const auto dot = path.rfind('.');
+        const bool is_inside =
+            dot != std::string::npos && description.type_of(path.substr(0, dot)).is_private;
+        return type.is_private && !is_inside;
+    }
+};
+
+}  // namespace
+
+Json flatten(const Table& table, const client::ListedRecord& record,
+             const std::vector<std::string>& emptied) {
+    const auto values = table.description.has_objects ? record.join_derived()
+                                                      : Json::object({{"value", record.value}});
+    const bool is_new = loose::number_or(values, registers::kRevisionArgument, 0) == 1;
+    auto flat = Json::object();
+    auto missing = Json::object();
+    for (const auto& column : table.description.members) {
+        ColumnFlattener flattener{table.description,
+                                  !is_new && std::ranges::count(emptied, column) == 0};
+        flat.set(column, flattener.flatten(loose::member_or_null(values, column), column));
+        if (!flattener.cause.empty()) missing.set(column, flattener.cause);
+    }
+    flat.set(kKeyMember, record.key);
+    if (!missing.members()->empty()) flat.set(kMissingMember, std::move(missing));
+    return flat;
+}
+
+std::string find_missing_cause(const Json& flat, const std::string& column) {
+    return loose::text_or_empty(loose::member_or_null(flat, kMissingMember), column);
+}
+
+std::string make_entity_tag(const Json& flat) {
+    const auto* revision = loose::member_or_null(flat, registers::kRevisionArgument).integer();
+    return revision == nullptr ? "" : base::quote_json(std::to_string(*revision));
+}
+
+std::vector<std::string> list_csv_columns(const Table& table) {
+    auto columns = table.description.members;
+    if (table.description.key.size() != 1) columns.insert(columns.begin(), kKeyMember);
+    return columns;
+}
+
+std::string write_csv_row(const Json& flat, const std::vector<std::string>& columns) {
+    std::vector<std::string> cells;
+    cells.reserve(columns.size());
+    for (const auto& column : columns) {
+        const Json& value = loose::member_or_null(flat, column);
+        if (const auto cause = find_missing_cause(flat, column); !cause.empty())
+            cells.push_back('#' + cause);
+        else if (value.is_null())
+            cells.emplace_back();
+        else
+            cells.push_back(tables::write_cell(tables::find_files_cell(value).value_or(value)));
+    }
+    return csv::write_row(cells);
+}
+
+}  // namespace plain_api

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// A flat record has one member for each column, with private and derived values in place.  A column
+// without a value is null.  If it is not merely empty, `_missing` has the cause.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "client/records.hpp"
+#include "plain_api/catalog.hpp"
+
+namespace plain_api {
+
+inline constexpr const char* kKeyMember = "_key";
+inline constexpr const char* kMissingMember = "_missing";
+inline constexpr const char* kReasonMember = "_reason";  // only in a request
+inline constexpr const char* kErasedCause = "erased";
+
+/// `emptied` names the private columns that a correction has cleared, and not an erasure.
+base::Json flatten(const Table& table, const client::ListedRecord& record,
+                   const std::vector<std::string>& emptied);
+
+/// Returns an empty text if nothing is missing in this column.
+std::string find_missing_cause(const base::Json& flat, const std::string& column);
+/// Returns the revision in quotes, or an empty text if the record has none.
+std::string make_entity_tag(const base::Json& flat);
+
+/// The columns follow from the contract alone, so they do not change with the rows or the rights.
+std::vector<std::string> list_csv_columns(const Table& table);
+/// A missing value becomes its cause, such as `#withheld`.
+std::string write_csv_row(const base::Json& flat, const std::vector<std::string>& columns);
+
+}  // namespace plain_api

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "plain_api/reads.hpp"
+
+#include <cstdint>
+#include <ranges>
+#include <set>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "api/handler_checks.hpp"
+#include "api/json_response.hpp"
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
+#include "client/client.hpp"
+#include "client/private_values.hpp"
+#include "contract/disclosure.hpp"
+#include "contract/formats.hpp"
+#include "csv/table.hpp"
+#include "plain_api/flat_record.hpp"
+#include "plain_api/refusal.hpp"
+
+namespace plain_api {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+struct RowPage {
+    Json answer;  // of the list
+    std::vector<Row> rows = {};
+};
+
+/// Each parameter of `query` begins with `&`.
+Json request_list(const Call& call, const Table& table, const std::string& query) {
+    const auto rest = table.name + "?emptied=true" + query;
+    if (table.description.has_private) {
+        const auto reply = call.node.send("GET", "/v1/private/" + rest);
+        if (reply.status != 403) return read_or_pass_on(reply);
+    }
+    return read_or_pass_on(call.node.send("GET", "/v1/records/" + rest + "&linked=true"));
+}
+
+RowPage read_row_page(const Call& call, const Table& table, const std::string& query) {
+    RowPage page{request_list(call, table, query)};
+    const auto values = page.answer.find("private")
+                            ? client::PrivateValues::from_answer(page.answer)
+                            : client::PrivateValues{};
+    for (const Json& item : client::list_of(page.answer, "records")) {
+        auto listed = client::read_listed_record(item, {table.name}, values);
+        auto flat = flatten(table, listed, loose::list_texts(item, "emptied"));
+        page.rows.push_back({std::move(listed), std::move(flat)});
+    }
+    return page;
+}
+
+/// Returns the other parameters, each after a `&`.
+std::string omit_parameter(std::string_view query, std::string_view name) {
+    std::string rest;
+    for (const auto part : std::views::split(query, '&')) {
+        const std::string_view parameter{part.begin(), part.end()};
+        if (!parameter.empty() && parameter.substr(0, parameter.find('=')) != name)
+            rest.append("&").append(parameter);
+    }
+    return rest;
+}
+
+bool wants_csv(const api::Request& request) {
+    const auto format = api::query_value(request.query, "format");
+    if (!format) return request.accept.starts_with("text/csv");
+    if (*format != "csv" && *format != "json")
+        throw Refusal{api::bad_request("`format` must be json or csv.")};
+    return *format == "csv";
+}
+
+class CsvFile {
+  public:
+    explicit CsvFile(const Table& table) : table_{table} {}
+
+    /// Ignores a record that the file has already.
+    void add(const Row& row) {
+        if (!keys_.insert(row.listed.key).second) return;
+        text_ += write_csv_row(row.flat, columns_);
+        if (text_.size() > kCsvBytesMax)
+            throw Refusal{api::bad_request("The table has more than 32 MiB as CSV. Add a filter, "
+                                           "or read it in pages as JSON.")};
+    }
+
+    /// Returns false if a block has come between two pages.
+    bool add_list(const Call& call, const std::string& query) {
+        std::set<std::int64_t> heights;
+        client::for_each_page([&](const std::string& after) {
+            auto page = read_row_page(call, table_, query + "&limit=1000" + after);
+            for (const auto& row : page.rows) add(row);
+            heights.insert(client::number_of(page.answer, "height"));
+            return std::move(page.answer);
+        });
+        return heights.size() == 1;
+    }
+
+    api::Response finish() {
+        return {200,
+                "text/csv; charset=utf-8",
+                std::move(text_),
+                {{"Content-Disposition", "attachment; filename=\"" + table_.name + ".csv\""}}};
+    }
+
+  private:
+    const Table& table_;
+    std::vector<std::string> columns_ = list_csv_columns(table_);
+    std::string text_ = std::string{csv::kByteOrderMark} + csv::write_row(columns_);
+    std::set<std::string> keys_;
+};
+
+api::Response answer_csv(const Call& call, const Table& table, const std::string& query) {
+    const auto has = [&](const char* name) { return api::query_value(query, name).has_value(); };
+    if (has("limit") || has("after") || has("offset"))
+        return api::bad_request("A CSV file has all matching rows, so it takes no `limit`, `after` "
+                                "or `offset`. Use JSON for pages.");
+    const Turns::Turn one_file{call.turns, "csv " + call.wallet()};
+    CsvFile file{table};
+    // A change can move a record to a page that was read already, but not in the order of the keys.
+    if (!file.add_list(call, query) && (has("sort") || has("view")))
+        file.add_list(call, omit_parameter(query, "sort") + "&sort=");
+    return file.finish();
+}
+
+Json summarise_table(const Table& table) {
+    Json::Array columns;
+    for (const auto& name : table.description.members) {
+        const auto schema = table.find_schema(name);
+        const auto plain = contract::plain_schema(schema).value_or(schema);
+        columns.push_back(Json::object({{"name", name},
+                                        {"private", table.description.type_of(name).is_private},
+                                        {"type", registers::write_type_source(plain)}}));
+    }
+    const auto& key = table.description.key;
+    return Json::object(
+        {{"columns", columns}, {"key", Json::Array(key.begin(), key.end())}, {"name", table.name}});
+}
+
+}  // namespace
+
+Row read_row(const Call& call, const Table& table, const std::string& key) {
+    if (contract::is_record_key(key)) {
+        auto page = read_row_page(call, table, "&key=" + base::percent_encode(key));
+        if (!page.rows.empty()) return std::move(page.rows.front());
+    }
+    throw Refusal{api::not_found("The table " + table.name + " has no record with this key.")};
+}
+
+api::Response present_record(const Json& flat) {
+    auto response = api::json_response(flat);
+    if (const auto tag = make_entity_tag(flat); !tag.empty())
+        response.headers.emplace_back("ETag", tag);
+    return response;
+}
+
+api::Response answer_tables(const Call& call) {
+    Json::Array all;
+    for (const auto& table : list_tables(call.state)) all.push_back(summarise_table(table));
+    return api::json_response(Json::object({{"tables", all}}));
+}
+
+api::Response answer_list(const Call& call) {
+    const auto table = find_table(call.state, call.request.route.values.at("table"));
+    const auto query = omit_parameter(call.request.query, "format");
+    if (wants_csv(call.request)) return answer_csv(call, table, query);
+    auto page = read_row_page(call, table, query);
+    Json::Array records;
+    records.reserve(page.rows.size());
+    for (auto& row : page.rows) records.push_back(std::move(row.flat));
+    auto list = Json::object();
+    list.set("records", std::move(records));
+    for (const char* name : {"next", "outdated", "total", "undecided", "warning"})
+        if (const Json* value = page.answer.find(name)) list.set(name, *value);
+    return api::json_response(list);
+}
+
+api::Response answer_record(const Call& call) {
+    const auto& path = call.request.route.values;
+    const auto table = find_table(call.state, path.at("table"));
+    if (!omit_parameter(call.request.query, "format").empty())
+        return api::bad_request("One record takes only the parameter `format`. For the others, "
+                                "list the table with `key`.");
+    const bool is_csv = wants_csv(call.request);
+    const auto row = read_row(call, table, path.at("key"));
+    if (!is_csv) return present_record(row.flat);
+    CsvFile file{table};
+    file.add(row);
+    return file.finish();
+}
+
+}  // namespace plain_api

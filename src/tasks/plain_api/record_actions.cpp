@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "plain_api/record_actions.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "client/client.hpp"
+#include "client/normal_texts.hpp"
+#include "contract/disclosure.hpp"
+#include "plain_api/flat_record.hpp"
+#include "plain_api/given_values.hpp"
+#include "plain_api/refusal.hpp"
+#include "registers/schema.hpp"
+#include "tables/registers/typed_action.hpp"
+#include "text/normal_form.hpp"
+
+namespace plain_api {
+
+namespace loose = base::loose;
+using base::Json;
+using client::kReasonArgument;
+using registers::kRecordArgument;
+
+namespace {
+
+const Json& find_argument_schema(const RecordWrite& write, const char* name) {
+    return registers::find_member_schema(write.fields.schema().document(), name);
+}
+
+bool is_key_column(const Table& table, const std::string& name) {
+    return std::ranges::count(table.description.key, name) > 0;
+}
+
+/// Returns the action with its name and its reason.
+Json begin_action(const RecordWrite& write) {
+    auto action = Json::object({{"action", write.fields.action()}});
+    const Json& reason = loose::member_or_null(write.body, kReasonMember);
+    const Json& schema = find_argument_schema(write, kReasonArgument);
+    const bool is_key =
+        !write.fields.description().takes_record() && is_key_column(write.table, kReasonArgument);
+    if (schema.is_null() || is_key) {
+        if (!reason.is_null()) refuse_field(kReasonMember, "This change takes no _reason.");
+    } else if (!reason.is_null() && !(reason.string() && text::clean(*reason.string()).empty())) {
+        action.set(kReasonArgument, read_value(kReasonMember, schema, reason));
+    } else if (registers::requires_member(write.fields.schema().document(), kReasonArgument)) {
+        refuse_field(kReasonMember, "This change needs a reason. Add _reason to the body.");
+    }
+    return action;
+}
+
+/// Returns the members of the body that the action takes.  The others must be as in `present`.
+Json select_writable(const RecordWrite& write, const Json& present) {
+    const auto& table = write.table;
+    const Json& schema = find_argument_schema(write, kRecordArgument);
+    auto columns = Json::object();
+    for (const auto& [name, value] : client::members_of(write.body)) {
+        if (name == kKeyMember || name == kMissingMember || name == kReasonMember ||
+            name == registers::kRevisionArgument)
+            continue;
+        if (!table.has_column(name)) {
+            auto known = table.description.members;
+            known.emplace_back(kReasonMember);
+            refuse_field(name, "There is no column " + name + '.' + suggest_name(name, known));
+        }
+        // The result of a formula can have changed since the caller has read the record.
+        const bool is_read_result = table.has_formula(name) && write.body.find(kKeyMember);
+        if (!registers::find_member_schema(schema, name).is_null())
+            columns.set(name, value);
+        else if (!is_read_result && value != loose::member_or_null(present, name))
+            refuse_field(name, name + " is set by the register. Leave it out.");
+    }
+    return columns;
+}
+
+/// Collects the changes of one update, column by column.
+class ColumnChanges {
+  public:
+    ColumnChanges(const RecordWrite& write, const Row& present)
+        : write_{write}, flat_{present.flat}, stored_{present.listed} {}
+
+    void add(const std::string& name, const Json& given) {
+        const Json& old = loose::member_or_null(flat_, name);
+        const bool was_missing = !find_missing_cause(write_.body, name).empty();
+        if (was_missing && (given.is_null() || given == old)) return;
+        const auto cause = find_missing_cause(flat_, name);
+        if (!cause.empty() && cause != kErasedCause && (given.is_null() || !old.is_null()))
+            refuse_field(name, name + " has a value that you cannot read, which this change would "
+                                      "remove. Leave the column out.");
+        if (given == old) return;
+        const Json& schema = registers::find_member_schema(schema_, name);
+        if (given.is_null()) return clear(name, schema);
+        auto value = read_value(name, schema, given);
+        if (value == old) return;
+        if (is_key_column(write_.table, name))
+            refuse_field(name, name + " belongs to the key, which cannot change.");
+        // A correction would merge an object with the old one, and ignore an empty private list.
+        if (value.members() != nullptr || value.array() != nullptr) {
+            forget(name);
+            whole_.set(name, value);
+        }
+        values_.set(name, std::move(value));
+    }
+
+    Json finish() {
+        auto given = begin_action(write_);
+        given.set(kRecordArgument, values_);
+        given = client::NormalTexts{write_.node}.normalise(write_.fields, given);
+        auto action = tables::complete_update(update_, stored_, given);
+        auto record = client::member_of(action, kRecordArgument);
+        for (const auto& [name, value] : client::members_of(whole_))
+            if (record.find(name) == nullptr) record.set(name, value);
+        action.set(kRecordArgument, std::move(record));
+        return action;
+    }
+
+  private:
+    void clear(const std::string& name, const Json& schema) {
+        const auto path = kRecordArgument + ('.' + name);
+        if (write_.fields.description().describe_field(path).is_always_stored)
+            refuse_field(name, name + " cannot be empty.");
+        const auto* field = write_.fields.find(path);
+        const bool has_private_part = base::write_json(schema).contains(R"("...":)");
+        if (contract::plain_schema(schema) || (has_private_part && schema.find("items"))) {
+            whole_.set(name, Json::Array{});
+        } else if (field != nullptr) {
+            update_.blank.insert(path);
+            return;
+        } else if (has_private_part) {
+            refuse_field(name, name + " has private fields, so it cannot be removed as a whole.");
+        }
+        forget(name);
+    }
+
+    void forget(const std::string& name) {
+        stored_.stored.erase(name);
+        stored_.value.erase(name);
+    }
+
+    const RecordWrite& write_;
+    const Json& flat_;
+    const Json& schema_ = find_argument_schema(write_, kRecordArgument);
+    client::ListedRecord stored_;  // without the columns of which nothing stays
+    tables::PartialUpdate update_{write_.fields};
+    Json values_ = Json::object();
+    Json whole_ = Json::object();  // the columns that a correction may leave out as empty
+};
+
+}  // namespace
+
+Json make_create(const RecordWrite& write) {
+    auto record =
+        read_members(find_argument_schema(write, kRecordArgument), select_writable(write, {}));
+    auto action = begin_action(write);
+    action.set(kRecordArgument, std::move(record));
+    return client::NormalTexts{write.node}.normalise(write.fields, action);
+}
+
+Json make_update(const RecordWrite& write, const Row& present) {
+    const auto columns = select_writable(write, present.flat);
+    ColumnChanges changes{write, present};
+    for (const auto& [name, value] : client::members_of(columns)) changes.add(name, value);
+    return changes.finish();
+}
+
+Json make_delete(const RecordWrite& write, const Row& present) {
+    for (const auto& [name, value] : client::members_of(write.body))
+        if (name != kReasonMember && name != registers::kRevisionArgument)
+            refuse_field(name, "The body of a deletion can have only _reason and revision.");
+    auto action = begin_action(write);
+    for (const auto& name : write.table.description.key)
+        action.set(name, client::member_of(present.listed.stored, name));
+    return action;
+}
+
+}  // namespace plain_api

@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "plain_api/writes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <optional>
+#include <ranges>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "api/handler_checks.hpp"
+#include "api/json_response.hpp"
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
+#include "client/client.hpp"
+#include "client/normal_texts.hpp"
+#include "plain_api/flat_record.hpp"
+#include "plain_api/given_values.hpp"
+#include "plain_api/reads.hpp"
+#include "plain_api/record_actions.hpp"
+#include "plain_api/refusal.hpp"
+#include "plain_api/submitter.hpp"
+
+namespace plain_api {
+
+namespace loose = base::loose;
+using base::Json;
+using Draft = Submitter::Draft;
+
+namespace {
+
+constexpr std::string_view kAcceptsReaders = "accept_new_readers=true";
+
+/// Checks the caller and the query, and returns the body.
+Json admit_write(const api::Request& request) {
+    if (request.caller.account_key.empty())
+        throw Refusal{api::problem(403, "Forbidden",
+                                   "A write needs the API key of a service account, because the "
+                                   "node signs it. See `jotchain service-account --help`.")};
+    if (!request.query.empty() && request.query != kAcceptsReaders &&
+        request.query != "accept_new_readers=false")
+        throw Refusal{api::bad_request("A write takes its values and its _reason in the body, "
+                                       "because proxies log URLs. Remove the query.")};
+    if (!request.if_match.empty() && request.method == "POST")
+        throw Refusal{api::bad_request("Only PATCH and DELETE take If-Match.")};
+    return parse_body(request.body);
+}
+
+/// A majority of the admins must not get the values of an organisation by changing the contract.
+void check_readers(const Call& call, const client::ArgumentFields& fields) {
+    if (call.request.query == kAcceptsReaders) return;
+    const auto opened = list_opened_arguments(call.state, fields);
+    if (opened.empty()) return;
+    throw Refusal{api::problem(
+        409, "Conflict",
+        fmt::format("The readers have changed. Only your organisation and those that you named "
+                    "could read {}, and now others can. If you agree, add ?{} to the URL.",
+                    fmt::join(opened, ", "), kAcceptsReaders))};
+}
+
+/// A proxy that compresses makes a tag weak, and a shell removes its quotes.  Both still match.
+bool lists_revision(std::string header, const std::string& revision) {
+    std::erase_if(header, [](char c) { return c == ' ' || c == '\t' || c == '"'; });
+    return std::ranges::any_of(std::views::split(header, ','), [&](const auto& part) {
+        const std::string_view tag{part.begin(), part.end()};
+        return tag == "*" || tag.substr(tag.starts_with("W/") ? 2 : 0) == revision;
+    });
+}
+
+/// Returns the record that the path names, if it has the revision that the caller expects.
+Row read_expected_row(const Call& call, const Table& table, const Json& body) {
+    using registers::kRevisionArgument;
+    auto row = read_row(call, table, call.request.route.values.at("key"));
+    const Json& revision = loose::member_or_null(row.flat, kRevisionArgument);
+    const auto& header = call.request.if_match;
+    if (!header.empty() && !lists_revision(header, base::write_json(revision)))
+        refuse_stale_revision();
+    const Json& named = loose::member_or_null(body, kRevisionArgument);
+    if (!named.is_null() &&
+        read_value(kRevisionArgument, Json::object({{"type", "integer"}}), named) != revision)
+        refuse_stale_revision();
+    return row;
+}
+
+struct FinalWrite {
+    Json transaction;
+    bool is_repeat = false;
+
+    [[nodiscard]] const Json::Array& events() const {
+        return client::list_of(client::member_of(transaction, "receipt"), "events");
+    }
+
+    [[nodiscard]] api::Response add_headers(api::Response response) const {
+        response.headers.emplace_back("Jotchain-Transaction", client::text_of(transaction, "id"));
+        if (is_repeat) response.headers.emplace_back("Idempotent-Replayed", "true");
+        return response;
+    }
+};
+
+FinalWrite submit_write(const Call& call, const Json& body, const std::function<Draft()>& make) {
+    Submitter submitter{call, body};
+    // Otherwise the writers of one record would refuse each other's revisions again and again.
+    std::optional<Turns::Turn> record_turn;
+    if (const auto& path = call.request.route.values; path.contains("key"))
+        record_turn.emplace(call.turns, "record " + path.at("table") + '/' + path.at("key"));
+    auto transaction = submitter.submit([&] {
+        auto draft = make();
+        check_readers(call, draft.fields);
+        return draft;
+    });
+    return {std::move(transaction), submitter.is_repeat()};
+}
+
+/// The write has applied, so the answer is a success even if the record cannot be read any more.
+api::Response present_written(const Call& call, const Table& table, const std::string& key) try {
+    return present_record(read_row(call, table, key).flat);
+} catch (const Refusal&) {
+    return present_record(Json::object({{kKeyMember, key}}));
+}
+
+}  // namespace
+
+api::Response create_record(const Call& call) {
+    const auto body = admit_write(call.request);
+    const auto table = find_table(call.state, call.request.route.values.at("table"));
+    const auto written = submit_write(call, body, [&] {
+        auto fields = find_action(call.state, table, "create");
+        auto action = make_create({call.node, table, fields, body});
+        return Draft{std::move(fields), std::move(action)};
+    });
+    std::string key;  // only the last event has a running number
+    for (const Json& event : written.events())
+        key = loose::text_or_empty(loose::member_or_null(event, "data"), "key");
+    auto response = present_written(call, table, key);
+    response.status = 201;
+    // A relative reference also works behind a proxy that adds a path.
+    response.headers.emplace_back("Location", table.name + '/' + base::percent_encode(key));
+    return written.add_headers(std::move(response));
+}
+
+api::Response update_record(const Call& call) {
+    const auto body = admit_write(call.request);
+    const auto& path = call.request.route.values;
+    const auto table = find_table(call.state, path.at("table"));
+    const auto written = submit_write(call, body, [&] {
+        auto fields = find_action(call.state, table, "update");
+        auto action =
+            make_update({call.node, table, fields, body}, read_expected_row(call, table, body));
+        return Draft{std::move(fields), std::move(action), true};
+    });
+    return written.add_headers(present_written(call, table, path.at("key")));
+}
+
+api::Response delete_record(const Call& call) {
+    const auto body = admit_write(call.request);
+    const auto table = find_table(call.state, call.request.route.values.at("table"));
+    const auto written = submit_write(call, body, [&] {
+        auto fields = find_action(call.state, table, "delete");
+        auto action =
+            make_delete({call.node, table, fields, body}, read_expected_row(call, table, body));
+        return Draft{std::move(fields), std::move(action)};
+    });
+    return written.add_headers({204, {}, {}, {}});
+}
+
+api::Response run_action(const Call& call) {
+    const auto body = admit_write(call.request);
+    const auto written = submit_write(call, body, [&] {
+        auto fields = find_action(call.state, call.request.route.values.at("name"));
+        auto action = read_members(fields.schema().document(), body);
+        action.set("action", fields.action());
+        action = client::NormalTexts{call.node}.normalise(fields, action);
+        return Draft{std::move(fields), std::move(action)};
+    });
+    return written.add_headers(api::json_response(
+        Json::object({{"events", written.events()},
+                      {"transaction", client::text_of(written.transaction, "id")}})));
+}
+
+}  // namespace plain_api
