@@ -32,6 +32,7 @@ struct TypeSyntax {
     const char* between_choices;
     const char* text;
     const char* integer;
+    const char* decimal_argument;
     const char* boolean;
     const char* null;
     const char* any;
@@ -56,19 +57,21 @@ constexpr TypeSyntax kTypeScriptSyntax{
     .between_choices = " | ",
     .text = "string",
     .integer = "number",
+    .decimal_argument = "DecimalText",
     .boolean = "boolean",
     .null = "null",
     .any = "unknown",
     .never = "never"};
 
 constexpr TypeSyntax kPythonSyntax{
-    .start = "\"\"\"Made by `jotchain contract types --python`.\"\"\"\nimport typing\n\n"
-             "DateText: typing.TypeAlias = str  # YYYY-MM-DD\n"
-             "DecimalText: typing.TypeAlias = str  # It has all its decimals, such as \"1.500\".\n"
-             "TimeText: typing.TypeAlias = str  # YYYY-MM-DDTHH:MM:SSZ, in UTC\n"
-             "OrganisationId: typing.TypeAlias = str\nWalletId: typing.TypeAlias = str\n"
-             "Sealed: typing.TypeAlias = list[dict[typing.Literal[\"...\"], str]]  "
-             "# not revealed, or erased\n",
+    .start =
+        "\"\"\"Made by `jotchain contract types --python`.\"\"\"\nimport decimal\nimport typing\n\n"
+        "DateText: typing.TypeAlias = str  # YYYY-MM-DD\n"
+        "DecimalText: typing.TypeAlias = str  # It has all its decimals, such as \"1.500\".\n"
+        "TimeText: typing.TypeAlias = str  # YYYY-MM-DDTHH:MM:SSZ, in UTC\n"
+        "OrganisationId: typing.TypeAlias = str\nWalletId: typing.TypeAlias = str\n"
+        "Sealed: typing.TypeAlias = list[dict[typing.Literal[\"...\"], str]]  "
+        "# not revealed, or erased\n",
     .alias = "\n{}: typing.TypeAlias = {}\n",
     .object = "\n{0} = typing.TypedDict(\"{0}\", {{\n{1}}})\n",
     .member = "    {}: {},\n",
@@ -78,6 +81,7 @@ constexpr TypeSyntax kPythonSyntax{
     .between_choices = ", ",
     .text = "str",
     .integer = "int",
+    .decimal_argument = "DecimalText | decimal.Decimal | int",
     .boolean = "bool",
     .null = "None",
     .any = "object",
@@ -100,6 +104,7 @@ class LibraryTypeWriter {
 
     void add_collection(const std::string& name, const Json& entry) {
         if (CollectionDescription::parse(entry).is_hidden) return;
+        is_in_action_ = false;
         const Json* schema = entry.find("schema");
         const auto type =
             write_type(schema != nullptr ? *schema : Json{}, to_camel_case(name) + "Record");
@@ -107,6 +112,7 @@ class LibraryTypeWriter {
     }
 
     void add_action(const std::string& name, const Json& schema) {
+        is_in_action_ = true;
         const auto type = to_camel_case(name) + "Action";
         const auto first = write_member("action", write_choices({name}), true);
         actions_.push_back(declare_object(type, first + write_members(schema, type)));
@@ -154,6 +160,7 @@ class LibraryTypeWriter {
             return write_type(*plain, name) + " | Sealed | " + syntax_.null;
         const Json* items = schema.find("items");
         const auto type = read_member_type(schema);
+        if (is_in_action_ && type.is(kDecimalType)) return syntax_.decimal_argument;
         if (type.kind->library_alias != nullptr) return type.kind->library_alias;
         if (type.is(kTextType))
             return type.choices.empty() ? syntax_.text : write_choices(type.choices);
@@ -168,6 +175,7 @@ class LibraryTypeWriter {
     const TypeSyntax& syntax_;
     std::string text_;
     std::string records_;
+    bool is_in_action_ = false;
     std::vector<std::string> actions_;
     std::set<std::string> names_{"Action", "Records"};
 };
