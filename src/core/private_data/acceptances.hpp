@@ -1,9 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <optional>
 #include <string>
 
 namespace private_data {
+
+/// The file in the home of a node.
+inline constexpr const char* kAcceptancePath = "/acceptances.json";
+inline constexpr std::size_t kAcceptanceBytesMax = 4 << 20;
 
 /// What a manager has decided on this node about one version of a contract.
 struct Acceptance {
@@ -12,7 +17,7 @@ struct Acceptance {
     bool is_accepted = false;
 };
 
-/// The latest decision about each contract.  Any thread may call the functions.
+/// The latest decision about each contract and published view.  Any thread may call the functions.
 class Acceptances {
   public:
     virtual ~Acceptances() = default;

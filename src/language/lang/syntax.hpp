@@ -380,6 +380,7 @@ struct View {
     std::optional<Token> group = {};
     std::string group_period = {};  // `month`, `year` or empty
     std::vector<Token> columns = {};
+    std::vector<Token> published = {};  // the columns that a node may show to anybody
 };
 
 /// `certificate "TITLE" for COLLECTION { … }`

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <map>
 #include <string>
 #include <vector>
 
@@ -15,5 +16,12 @@ struct Label {
 
 /// Returns the labels of a contract whose subjects begin with `prefix`, sorted by their language.
 std::vector<Label> list_labels(const base::Json& contract, const std::string& prefix);
+/// Returns the texts of these labels for one language, by the rest of their subjects.
+std::map<std::string, std::string> choose_labels(const base::Json& contract,
+                                                 const std::string& prefix,
+                                                 const std::string& language);
+
+/// Turns `valid_until` into `Valid until`.
+std::string write_in_words(std::string name);
 
 }  // namespace registers

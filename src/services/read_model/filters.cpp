@@ -45,12 +45,13 @@ SortKeyRanges compare_with(SortKeyRanges equal, FilterOperator op) {
     return equal;
 }
 
-SortKeyRanges find_ranges(Database& database, const api::RecordQuery::Filter& filter,
+/// `database` may be null.
+SortKeyRanges find_ranges(Database* database, const api::RecordQuery::Filter& filter,
                           const registers::ValueType* kind) {
     SortKeyRanges equal;
     for (const auto& value : api::list_filter_values(filter).value_or(std::vector<std::string>{})) {
-        const bool is_exact =
-            filter.op == FilterOperator::refers || is_one_of_two_keys(database, value);
+        const bool is_exact = filter.op == FilterOperator::refers ||
+                              (database != nullptr && is_one_of_two_keys(*database, value));
         for (auto& range : sort_keys_of_filter(value, kind, is_exact))
             equal.push_back(std::move(range));
     }
@@ -99,6 +100,10 @@ std::string name_reference_index(const registers::CollectionDescription& descrip
     return is_one_text ? path : std::string{kItemsPrefix} + path;
 }
 
+Filter make_plain_filter(const api::RecordQuery::Filter& wanted, const registers::ValueType* kind) {
+    return {wanted.member, wanted.member, find_ranges(nullptr, wanted, kind)};
+}
+
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
                                  const registers::CollectionDescription& description) {
     std::vector<Filter> filters;
@@ -114,7 +119,7 @@ std::vector<Filter> make_filters(Database& database, const api::RecordQuery& que
         auto same = std::ranges::find(filters, filter.index, &Filter::index);
         if (has_items || same == filters.end()) same = filters.insert(filters.end(), filter);
         same->needs_value |= wanted.needs_value;
-        same->ranges = intersect_ranges(same->ranges, find_ranges(database, wanted, kind));
+        same->ranges = intersect_ranges(same->ranges, find_ranges(&database, wanted, kind));
     }
     return filters;
 }

@@ -29,6 +29,9 @@ struct Filter {
 std::string name_reference_index(const registers::CollectionDescription& description,
                                  const std::string& path);
 
+/// Returns a filter that accepts all forms of a text, and so depends on no record.
+Filter make_plain_filter(const api::RecordQuery::Filter& wanted, const registers::ValueType* kind);
+
 /// Joins the filters of one member, such as the two ends of a range.  A filter accepts all forms of
 /// a text, unless they are the keys of different records.
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,

@@ -18,10 +18,21 @@ namespace {
 constexpr std::size_t kClientsMax = 128;
 constexpr std::size_t kJobsPerClientMax = 32;
 constexpr seconds kWaitForWriter{5};
-constexpr seconds kAnonymousTime{1};  // of the processor, for one query
-constexpr seconds kSignedInTime{5};
-/// Validation and members come first if the processor is busy.
-constexpr int kAnonymousNiceness = 5;
+
+/// What a kind of clients gets of the processor.
+struct ProcessorShare {
+    seconds time;  // for one query
+    int niceness;  // validation and members come first if the processor is busy
+};
+
+ProcessorShare find_share(QueryThread::Clients clients) {
+    switch (clients) {
+        case QueryThread::Clients::anonymous: return {seconds{1}, 5};
+        case QueryThread::Clients::signed_in: return {seconds{5}, 0};
+        case QueryThread::Clients::published: return {seconds{20}, 5};
+    }
+    std::unreachable();
+}
 
 /// A query that needs the read model only for old blocks gets an error code of its own.
 api::Response try_later(const api::Query& query, const std::string& reason) {
@@ -49,7 +60,7 @@ QueryThread::QueryThread(Follower& follower, Clients clients, SharedPrivateIndex
       clients_{clients},
       shared_{shared},
       queue_{{.name = "queries",
-              .niceness = clients == Clients::anonymous ? kAnonymousNiceness : 0,
+              .niceness = find_share(clients).niceness,
               .clients_take_turns = true,
               .clients_max = kClientsMax,
               .jobs_per_client_max = kJobsPerClientMax,
@@ -131,7 +142,7 @@ std::optional<api::Response> QueryThread::read(Follower::OpenFile& file, const a
     if (std::exchange(shared_.generation, file.generation) != file.generation) index = {};
     if (clients_ == Clients::signed_in) index.update(file.database, tip, *newest, *view);
     is_loading_ = !index.is_complete();
-    file.database.limit_time(clients_ == Clients::signed_in ? kSignedInTime : kAnonymousTime);
+    file.database.limit_time(find_share(clients_).time);
     Reader reader{file.database, tip, *newest, index, [&lock] { lock.unlock(); }};
     return query.answer(reader, *view);
 }

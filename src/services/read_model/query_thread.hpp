@@ -18,7 +18,7 @@ struct SharedPrivateIndex {
 /// A thread that answers queries.  Its clients take turns, and each query has limited time.
 class QueryThread {
   public:
-    enum class Clients { anonymous, signed_in };
+    enum class Clients { anonymous, signed_in, published };
     using Respond = std::function<void(api::Response)>;
 
     QueryThread(Follower& follower, Clients clients, SharedPrivateIndex& shared);

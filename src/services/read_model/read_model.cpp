@@ -14,10 +14,19 @@ struct QueryThreads {
     QueryThread long_queries{follower, clients, index};
 };
 
+/// A thread that waits for no other, and for which no other waits.
+struct PublishingThread {
+    Follower& follower;
+    SharedPrivateIndex index = {};
+    QueryThread queries{follower, QueryThread::Clients::published, index};
+};
+
 struct ReadModel::Impl {
     Follower follower;
     QueryThreads anonymous{follower, QueryThread::Clients::anonymous};
     QueryThreads signed_in{follower, QueryThread::Clients::signed_in};
+    PublishingThread strangers{follower};
+    PublishingThread previews{follower};
 };
 
 ReadModel::ReadModel(std::string path, std::shared_ptr<const engine::View> view,
@@ -39,7 +48,15 @@ void ReadModel::ask(const api::Request& request, api::Query query,
                 std::move(respond));
 }
 
+void ReadModel::ask_published(const std::string& client, bool is_preview, api::Query query,
+                              std::function<void(api::Response)> respond) {
+    auto& thread = is_preview ? impl_->previews : impl_->strangers;
+    thread.queries.push(client, std::move(query), std::move(respond));
+}
+
 void ReadModel::stop_answering() {
+    impl_->strangers.queries.join();
+    impl_->previews.queries.join();
     for (auto* threads : {&impl_->anonymous, &impl_->signed_in}) {
         threads->short_queries.join();
         threads->long_queries.join();

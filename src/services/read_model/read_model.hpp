@@ -3,7 +3,7 @@
 // state cannot: pages in any order, search, histories, and SQL for auditors.
 //
 // The file follows from the blocks, and may be deleted at any time.  Consensus never reads it, and
-// the loop of the node never waits for it.  One thread writes it (Follower).  Four threads read it
+// the loop of the node never waits for it.  One thread writes it (Follower).  Six threads read it
 // (QueryThread), so that strangers cannot delay clients that have signed in, nor totals a list.
 #pragma once
 #include <functional>
@@ -29,6 +29,10 @@ class ReadModel {
     /// Calls `respond`, usually later and on another thread.
     void ask(const api::Request& request, api::Query query,
              std::function<void(api::Response)> respond);
+    /// The same for a published view or its preview, which may read a whole collection.  Each of
+    /// the two has one thread of low priority, and no index of private values.
+    void ask_published(const std::string& client, bool is_preview, api::Query query,
+                       std::function<void(api::Response)> respond);
     /// Waits for the running queries.  Afterwards, no thread of the read model calls `respond`.
     void stop_answering();
     [[nodiscard]] api::ReadModelInfo info() const;

@@ -443,6 +443,34 @@ TEST_F(Lists, serve_a_member_while_a_stranger_occupies_its_thread) {
     model.stop_answering();
 }
 
+// Threat: published-flood
+TEST_F(Lists, and_previews_are_answered_while_strangers_read_a_published_view) {
+    std::promise<void> has_begun;
+    std::promise<void> release;
+    std::promise<int> list;
+    std::promise<int> preview;
+    ReadModel model{path, view(), [](const std::string&) {}};
+    while (model.info().height < tip->height()) std::this_thread::yield();
+    const auto block = [&](api::Queries&, const engine::View&) {
+        has_begun.set_value();
+        release.get_future().wait();
+        return api::Response{};
+    };
+    model.ask_published("", false, {block, true}, [](const auto&) {});
+    has_begun.get_future().wait();
+
+    const api::Query quick{[](auto&, auto&) { return api::Response{}; }, true};
+    api::Request request;
+    request.caller.has_api_key = true;
+    model.ask(request, quick, [&](const auto& response) { list.set_value(response.status); });
+    model.ask_published("", true, quick,
+                        [&](const auto& response) { preview.set_value(response.status); });
+    EXPECT_EQ(list.get_future().get(), 200);
+    EXPECT_EQ(preview.get_future().get(), 200);
+    release.set_value();
+    model.stop_answering();
+}
+
 TEST_F(Lists, are_answered_while_a_total_of_private_values_runs) {
     mine({{put("a", "Oslo", 1, "Yan"), put("b", "Rome", 2, "Yan")}});
     std::promise<void> has_begun;

@@ -28,6 +28,7 @@ struct ViewChoices {
     std::string sort = {};   // MEMBER or -MEMBER
     std::string group = {};  // MEMBER, month:MEMBER or year:MEMBER
     std::vector<std::string> columns = {};
+    std::vector<std::string> published = {};
 };
 
 /// A formula is a text, or has two operands that are each a member or a number.
@@ -73,6 +74,7 @@ struct Edit {
         set_step,         // `right`
         remove_step,      // `right`
         set_first_state,  // `value` is the stored choice
+        publish_view,     // `value` is its name.  Without `view.published`, it is unpublished.
     };
     Verb verb = Verb::rename;
     std::string collection = {};
@@ -93,11 +95,11 @@ struct Edit {
     RightChoices right = {};
 };
 
-inline constexpr std::array<std::string_view, 21> kEditVerbNames{
-    "rename",         "add",         "remove",         "correct",       "add_choice",
-    "compute",        "convert",     "add_check",      "remove_check",  "add_sign_off",
-    "add_view",       "remove_view", "add_collection", "rename_choice", "retire_choice",
-    "set_length",     "give_right",  "take_right",     "set_step",      "remove_step",
-    "set_first_state"};
+inline constexpr std::array<std::string_view, 22> kEditVerbNames{
+    "rename",          "add",         "remove",         "correct",       "add_choice",
+    "compute",         "convert",     "add_check",      "remove_check",  "add_sign_off",
+    "add_view",        "remove_view", "add_collection", "rename_choice", "retire_choice",
+    "set_length",      "give_right",  "take_right",     "set_step",      "remove_step",
+    "set_first_state", "publish_view"};
 
 }  // namespace design

@@ -26,7 +26,8 @@ void remove_from_view_columns(EditedCollection& edited, const std::string& name)
             if (!text.is(index, name)) continue;
             if (text.is(index + 1, ","))
                 text.replace({index, index + 2}, text.at(index + 2).text);
-            else if (text.is(index - 1, ",") || text.is(index - 1, "show"))
+            else if (text.is(index - 1, ",") || text.is(index - 1, "show") ||
+                     text.is(index - 1, "publish"))
                 text.replace({index - 2, index}, text.spell({index - 2, index - 2}));
         }
     }

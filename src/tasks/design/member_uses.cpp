@@ -221,7 +221,7 @@ std::size_t find_view_collection(const SourceText& text, TokenRange declaration)
 }
 
 std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange view) {
-    constexpr std::array kBeforeMember{"where", "&&", "sort", "group", "show", ","};
+    constexpr std::array kBeforeMember{"where", "&&", "sort", "group", "show", "publish", ","};
     std::vector<std::size_t> members;
     bool is_due = false;
     for (auto index = find_view_collection(text, view) + 1; index < view.last; ++index) {

@@ -236,7 +236,9 @@ struct MeantCell {
 constexpr int kCellFamilies = 10;
 
 MeantCell draw_cell(int family, std::mt19937& random) {
-    const auto draw = [&](int max) { return 1 + static_cast<int>(random() % max); };
+    const auto draw = [&](int max) {
+        return 1 + static_cast<int>(random() % static_cast<unsigned>(max));
+    };
     const auto as_text = [](const std::string& text) { return MeantCell{text, text, text, text}; };
     const auto amount = fmt::format("{}.{}", draw(3), draw(9));
     const auto whole = std::to_string(draw(9));
@@ -253,7 +255,8 @@ MeantCell draw_cell(int family, std::mt19937& random) {
         }
         case 4: return as_text(fmt::format("{}.{}.{}", draw(12), draw(12), 9 + draw(20)));
         case 5: return as_text(fmt::format("{}{}.05.09", "SHR"[draw(3) - 1], 9 + draw(40)));
-        case 6: return as_text(std::array{"NO", "SI", "SE"}.at(draw(3) - 1));
+        case 6:
+            return as_text(std::array{"NO", "SI", "SE"}.at(static_cast<std::size_t>(draw(3)) - 1));
         case 7: return as_text(fmt::format("0{}", whole));
         case 8: {
             const auto day = 12 + draw(16);

@@ -85,6 +85,22 @@ std::string write_operand(const EditedCollection& edited, const Member& member,
     return relation == "in" ? fmt::format("[{}]", fmt::join(literals, ", ")) : literals[0];
 }
 
+/// Returns an empty text if there are no columns.
+std::string write_column_clause(const EditedCollection& edited, const char* word,
+                                const std::vector<std::string>& columns) {
+    std::string text;
+    for (const auto& column : columns)
+        text += std::exchange(word, ", ") + edited.describe(column).name;
+    return text;
+}
+
+TokenRange find_view_declaration(const SourceText& text, const std::string& name) {
+    for (const auto declaration : text.list_declarations())
+        if (text.is(declaration.first, "view") && text.at(declaration.first + 1).text == name)
+            return declaration;
+    refuse("no_view", "The source has no such view.");
+}
+
 std::string write_view_options(const EditedCollection& edited, const ViewChoices& view) {
     std::string text;
     if (const std::size_t sign = view.sort.starts_with('-') ? 1 : 0; !view.sort.empty())
@@ -95,9 +111,8 @@ std::string write_view_options(const EditedCollection& edited, const ViewChoices
                             edited.describe(view.group.substr(period.size())).name);
     else if (!view.group.empty())
         text += " group " + edited.describe(view.group).name;
-    for (const char* word = " show "; const auto& column : view.columns)
-        text += std::exchange(word, ", ") + edited.describe(column).name;
-    return text;
+    return text + write_column_clause(edited, " show ", view.columns) +
+           write_column_clause(edited, " publish ", view.published);
 }
 
 /// Adds a declaration after the last one of these kinds.
@@ -176,13 +191,25 @@ void declare_view(EditedCollection& edited, const Edit& edit) {
                                 write_view_options(edited, edit.view)));
 }
 
-void delete_view(EditedCollection& edited, const std::string& name) {
+void set_published_columns(EditedCollection& edited, const Edit& edit) {
     auto& text = edited.text();
-    if (std::ranges::count(edited.file().views, name, &lang::View::name) == 0)
+    const auto view = find_view_declaration(text, edit.value);
+    if (!text.is(find_view_collection(text, view), edit.collection))
         refuse("no_view", "The source has no such view.");
-    for (const auto declaration : text.list_declarations())
-        if (text.is(declaration.first, "view") && text.at(declaration.first + 1).text == name)
-            text.remove(declaration);
+    // It has the token before the clause, and the old clause if there is one.
+    TokenRange replaced{view.last - 1, view.last - 1};
+    for (const auto index : list_view_members(text, view)) {
+        if (!text.is(index - 1, "publish")) continue;
+        replaced = {index - 2, index};
+        while (text.is(replaced.last + 1, ",")) replaced.last += 2;
+    }
+    text.replace(replaced,
+                 fmt::format("{}{}", text.spell({replaced.first, replaced.first}),
+                             write_column_clause(edited, " publish ", edit.view.published)));
+}
+
+void delete_view(EditedCollection& edited, const std::string& name) {
+    edited.text().remove(find_view_declaration(edited.text(), name));
     edited.remove_translations(name);
 }
 

@@ -15,6 +15,7 @@ void declare_check(EditedCollection& edited, const Edit& edit);
 void delete_check(EditedCollection& edited, const std::string& condition);
 void declare_sign_off(EditedCollection& edited, const SignOffChoices& sign_off);
 void declare_view(EditedCollection& edited, const Edit& edit);
+void set_published_columns(EditedCollection& edited, const Edit& edit);
 void delete_view(EditedCollection& edited, const std::string& name);
 /// The new collection has a running number.  It follows `model` in its roles, owners and history.
 void declare_collection(EditedCollection& model, const Edit& edit);

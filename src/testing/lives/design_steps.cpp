@@ -167,8 +167,14 @@ bool run_add_view(const Step& step) {
     if (column->type == Type::date) condition = {column->name, "lt", {}, "today", kViewDays};
     if (column->is_number()) condition = {column->name, "gt", {"0"}};
     story.push_back("the admin adds a view of " + column->name);
+    design::ViewChoices view{.needs_attention = true, .published = {"id"}};
+    for (const auto& other : model.declared.list_columns()) {
+        if (!step.dice.chance("publishes " + other.id, 60)) continue;
+        view.published.push_back(other.name);
+        model.declared.column(column->id).published.insert(other.id);
+    }
     product.edit(
-        {.verb = Verb::add_view, .value = column->id, .conditions = {condition}, .view = {true}});
+        {.verb = Verb::add_view, .value = column->id, .conditions = {condition}, .view = view});
     model.declared.column(column->id).has_view = true;
     model.declared.column(column->id).is_pinned = true;
     return true;

@@ -10,6 +10,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
+#include "client/sign_in.hpp"
 #include "design/source_edits.hpp"
 #include "tables/import.hpp"
 
@@ -205,6 +206,17 @@ Refusal Product::skip_numbers(const Act& act, int next) const {
 Refusal Product::call(const Act& act, const std::string& action, Json arguments) const {
     arguments.set("id", act.key);
     return submit(act, action, std::move(arguments));
+}
+
+void Product::publish_views() const {
+    const auto answer = admin().node.get("/v1/published");
+    for (const Json& view : client::list_of(answer, "views")) {
+        if (client::text_of(view, "state") == "on") continue;
+        auto body = Json::object({{"on", true}});
+        for (const char* name : {"collection", "version", "view"})
+            body.set(name, client::member_of(view, name));
+        client::sign_in(admin().node, "private", &admin().key).post("/v1/published", body);
+    }
 }
 
 void Product::edit(design::Edit change) const {

@@ -57,6 +57,9 @@ class Product {
     Refusal call(const Act& act, const std::string& action,
                  base::Json arguments = base::Json::object()) const;
 
+    /// Switches the published views on that are off.
+    void publish_views() const;
+
     // These register the next version, and throw if that is refused.
 
     void edit(design::Edit change) const;

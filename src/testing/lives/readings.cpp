@@ -100,6 +100,18 @@ Table decode_report(const Product& product, Table table, const Json& report) {
 
 }  // namespace
 
+Table read_published(const Product& product, const std::string& view) {
+    product.publish_views();
+    const auto response = product.node().send(
+        {"GET", "/published/items/" + view, "format=json&limit=1000", "", "", "localhost"});
+    if (response.status != 200) throw std::runtime_error{response.body};
+    const auto answer = base::parse_json(response.body).value();
+    Table table{"a published view"};
+    for (const Json& record : client::list_of(answer, "records"))
+        table.rows[decode_value(client::member_of(record, "id"))] = decode_row(record);
+    return table;
+}
+
 Table read_list(const Product& product, const Register& declared, int today) {
     Table table{"the list", today};
     const auto day = contract::parse_date(write_day(today));

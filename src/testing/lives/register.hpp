@@ -50,6 +50,7 @@ struct Column {
     bool is_for_cashier = false;
     bool has_steps =
         false;  // they lead from each choice to the next, and only the last needs a reason
+    std::set<std::string> published = {};  // the ids of the columns that its view publishes
 
     [[nodiscard]] bool is_computed() const { return !input.empty(); }
     [[nodiscard]] bool is_number() const { return type == Type::integer || type == Type::decimal; }

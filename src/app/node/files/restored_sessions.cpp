@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "node/no_space.hpp"
+#include "published/publication.hpp"
 #include "service_accounts/store.hpp"
 #include "store/restore_mark.hpp"
 
@@ -37,6 +38,7 @@ void end_restored_sessions(const store::DataDir& dir, const std::string& home) {
     remove_all(folder / "sign_on.sessions");
     remove_all(folder / service_accounts::kConfirmedKeysFolder);
     dir.remove_file("sessions.json");
+    published::suspend_views(home);
     note_restore_mark(dir, home);
 }
 

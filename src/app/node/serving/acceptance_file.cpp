@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/acceptance_file.hpp"
 
-#include <cstddef>
 #include <system_error>
 #include <utility>
 
@@ -13,7 +12,7 @@ namespace node {
 using base::Json;
 
 AcceptanceFile::AcceptanceFile(const std::string& home, const logging::Logger& log)
-    : path_{home + "/acceptances.json"}, log_{log} {}
+    : path_{home + private_data::kAcceptancePath}, log_{log} {}
 
 void AcceptanceFile::warn(const std::string& problem) const {
     log_.write("api", "The node cannot use acceptances.json: " + problem, Json::object(),
@@ -21,15 +20,16 @@ void AcceptanceFile::warn(const std::string& problem) const {
 }
 
 const Json& AcceptanceFile::load() const {
-    constexpr std::size_t kFileBytesMax = 4 << 20;
     if (!decisions_.is_null()) return decisions_;
     decisions_ = Json::object();
     try {
-        auto read = base::parse_json(os::read_file(path_, kFileBytesMax).value_or("{}"));
+        auto read = base::parse_json(
+            os::read_file(path_, private_data::kAcceptanceBytesMax).value_or("{}"));
         if (read && read->members() != nullptr)
             decisions_ = std::move(*read);
         else
-            warn("it is damaged. A manager must decide about the reading rights again.");
+            warn("it is damaged. A manager must decide about the reading rights again, and switch "
+                 "published views on.");
     } catch (const std::system_error& error) {
         warn(error.what());
     }

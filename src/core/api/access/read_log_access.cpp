@@ -16,11 +16,9 @@ Outcome list_reads(const NodeRequest& request) {
         return problem(403, "Forbidden",
                        "While a node runs without a registered wallet, only its operator can see "
                        "the log of reads.");
-    if (!node->staff) {
-        if (person->has_role("admin")) return ReadLogRequest{};
+    if (oversees_node(request.view, *person)) return ReadLogRequest{};
+    if (!node->staff)
         return problem(403, "Forbidden", "Only an admin can see the log of reads. Ask one.");
-    }
-    if (may_accept(request.view, base::text(person->id))) return ReadLogRequest{};
     return problem(403, "Forbidden",
                    "Only a confirmed manager of the organisation of this node can see its log of "
                    "reads. Ask one.");

@@ -157,6 +157,14 @@ PrivateReader::PrivateReader(const engine::View& view, const Caller& caller, std
         partial_.emplace(rights_, collection_, *queries, view);
 }
 
+PrivateReader::PrivateReader(const engine::View& view, const registers::PublishedView& published,
+                             Queries& queries, std::shared_ptr<ReadNotes> reads)
+    : view_{view},
+      reads_{std::move(reads)},
+      collection_{published.collection},
+      rights_{view, published, queries},
+      partial_{std::in_place, rights_, collection_, queries, view} {}
+
 std::optional<Response> PrivateReader::refuse() const {
     if (!contract::is_name(collection_))
         return problem(404, "Not Found", "There is no such collection.");

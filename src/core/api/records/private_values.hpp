@@ -23,6 +23,9 @@ class PrivateReader {
     /// See ReadRights for `queries` and `person`.
     PrivateReader(const engine::View& view, const Caller& caller, std::string collection,
                   Queries* queries = nullptr, const std::optional<base::WalletId>& person = {});
+    /// Reads for anybody under a published view.  `reads` may be null.
+    PrivateReader(const engine::View& view, const registers::PublishedView& published,
+                  Queries& queries, std::shared_ptr<ReadNotes> reads);
     PrivateReader(PrivateReader&&) = delete;
 
     /// Returns an error unless both the node and the caller may read values.  Only then may the
@@ -31,6 +34,10 @@ class PrivateReader {
     [[nodiscard]] const ReadRights& rights() const { return rights_; }
     /// Whether the roles of both open this value.  It may have moved here from another collection.
     [[nodiscard]] bool may_show(const ledger::ValueId& id) const;
+    /// Whether the published view has the record.  Requires: the reader is that of such a view.
+    [[nodiscard]] bool publishes(const ledger::RecordKey& key) const {
+        return partial_.value().publishes(key);
+    }
 
     /// Adds the values of a record as it is after the block at this height of the chain of `tip`.
     void add(const ledger::Record& record, const chain::ValidBlock& tip, base::Height height);

@@ -39,8 +39,7 @@ Response answer_acceptance(const Caller& caller, const Json& body, Queries& quer
     if (view.acceptances == nullptr ||
         !view.acceptances->save(name, {loose::text_or_empty(*record, "token"),
                                        base::text(wallet->id), *body.find("accepted")->boolean()}))
-        return problem(500, "Internal Server Error",
-                       "The node cannot write its file acceptances.json. Its log says why.");
+        return report_unsaved_decision();
     return json_response(describe_acceptance(view, *record, queries));
 }
 
@@ -61,6 +60,12 @@ std::optional<ledger::Wallet> find_colleague(const engine::View& view, const std
 bool may_accept(const engine::View& view, const std::string& wallet) {
     const auto colleague = find_colleague(view, wallet);
     return colleague && !colleague->revoked && colleague->staff.value().is_manager;
+}
+
+bool oversees_node(const engine::View& view, const ledger::Wallet& person) {
+    const auto node = find_node_wallet(view);
+    if (!node || person.revoked) return false;
+    return node->staff ? may_accept(view, base::text(person.id)) : person.has_role("admin");
 }
 
 std::optional<std::string> find_accepting_manager(const engine::View& view, const Json& contract,
@@ -84,6 +89,11 @@ Json describe_acceptance(const engine::View& view, const Json& contract, Queries
                               {"version", registers::read_version(contract)}});
     if (manager) item.set("by", *manager);
     return item;
+}
+
+Response report_unsaved_decision() {
+    return problem(500, "Internal Server Error",
+                   "The node cannot write its file acceptances.json. Its log says why.");
 }
 
 Outcome save_acceptance(const NodeRequest& request) {

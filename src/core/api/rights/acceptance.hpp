@@ -15,6 +15,8 @@ bool is_confirmed_colleague(const ledger::Wallet& node, const ledger::Wallet& wa
 /// Returns the wallet with this id if it is such a colleague.  It can be revoked.
 std::optional<ledger::Wallet> find_colleague(const engine::View& view, const std::string& wallet);
 bool may_accept(const engine::View& view, const std::string& wallet);
+/// Whether the person is such a manager, or an admin if the wallet of the node has no organisation.
+bool oversees_node(const engine::View& view, const ledger::Wallet& person);
 
 /// Returns the id of the manager who has accepted the version in this record of a contract.  Unless
 /// the node has a decision about it, a manager who has proposed it has also accepted it.
@@ -24,6 +26,8 @@ std::optional<std::string> find_accepting_manager(const engine::View& view,
 base::Json describe_acceptance(const engine::View& view, const base::Json& contract,
                                Queries& queries);
 
+/// The response if private_data::Acceptances::save has failed.
+Response report_unsaved_decision();
 Outcome save_acceptance(const NodeRequest& request);
 
 }  // namespace api

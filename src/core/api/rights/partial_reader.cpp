@@ -19,14 +19,24 @@ PartialReader::PartialReader(const ReadRights& rights, const std::string& collec
             queries.make_record_test({.collection = collection, .filters = rule.filters}));
 }
 
-bool PartialReader::may_show(const ledger::RecordKey& key, const ledger::PrivateValue& value) {
+const PartialReader::TestedRecord& PartialReader::find_tested(const ledger::RecordKey& key) {
     constexpr std::size_t kKeptRecordsMax = 64;
-    if (!rights_.node_may_read(value)) return false;
     if (!records_.contains(key.key)) {
         if (records_.size() == kKeptRecordsMax) records_.clear();
         records_.emplace(key.key, test_record(key));
     }
-    const auto& [origins, passed] = records_.at(key.key);
+    return records_.at(key.key);
+}
+
+bool PartialReader::publishes(const ledger::RecordKey& key) {
+    if (rights_.rules().empty()) return false;
+    const auto& [origins, passed] = find_tested(key);
+    return rights_.publishes(origins, passed);
+}
+
+bool PartialReader::may_show(const ledger::RecordKey& key, const ledger::PrivateValue& value) {
+    if (!rights_.node_may_read(value)) return false;
+    const auto& [origins, passed] = find_tested(key);
     const auto column = origins.find_column(value);
     const bool is_common = value.organisations.empty();
     return column && rights_.opens(origins.facts(), passed, *column,

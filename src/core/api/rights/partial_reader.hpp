@@ -15,18 +15,22 @@ namespace api {
 /// index of private values, so a page of records does not wait for one.
 class PartialReader {
   public:
-    /// Requires: the rights are partial.  The references must outlive it.
+    /// Requires: the rights are partial, or those of a published view.  The references must
+    /// outlive it.
     PartialReader(const ReadRights& rights, const std::string& collection, Queries& queries,
                   const engine::View& view);
 
     /// The value can be an earlier one of the record.
     bool may_show(const ledger::RecordKey& key, const ledger::PrivateValue& value);
+    /// Requires: the rights are those of a published view.
+    bool publishes(const ledger::RecordKey& key);
 
   private:
     struct TestedRecord {
         RecordOrigins origins;
         RuleSet passed = {};
     };
+    const TestedRecord& find_tested(const ledger::RecordKey& key);
     [[nodiscard]] TestedRecord test_record(const ledger::RecordKey& key) const;
     /// Opens a value for a condition, with the rights of the node.
     base::Json open_tested(const ledger::RecordKey& key, const std::string& digest,

@@ -3,16 +3,17 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <utility>
 
 #include "api/records/record_filters.hpp"
 #include "api/rights/acceptance.hpp"
 #include "base/loose_json.hpp"
+#include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
 #include "registers/derived/listed_columns.hpp"
-#include "registers/period.hpp"
 
 namespace api {
 
@@ -23,7 +24,8 @@ namespace {
 
 /// Returns nullopt if a condition is malformed, or is not about a stored column.
 std::optional<ReadRule> make_read_rule(const registers::ColumnRight& right,
-                                       const ColumnNames& columns, const ledger::Wallet& reader,
+                                       const ColumnNames& columns,
+                                       const std::optional<ledger::Wallet>& reader,
                                        std::int64_t today) {
     auto filters = read_conditions(right.where, today, reader);
     if (!filters) return std::nullopt;
@@ -86,6 +88,26 @@ ReadRights::ReadRights(const engine::View& view, const Caller& caller, std::stri
         read_rules(*queries, limit);
 }
 
+ReadRights::ReadRights(const engine::View& view, const registers::PublishedView& published,
+                       Queries& queries)
+    : view_{view},
+      collection_{published.collection},
+      node_{find_node_wallet(view)},
+      published_derived_{published.derived} {
+    std::vector<std::string> inputs;
+    std::ranges::set_union(published.shown_inputs, published.tested_inputs,
+                           std::back_inserter(inputs));
+    if (const auto owner = read_columns(queries); !owner.is_null())
+        add_rule({.columns = inputs, .where = published.list_conditions(false)}, owner);
+    if (rules_.empty()) return;
+    auto& tested = columns_.value().in_conditions;
+    tested.clear();
+    for (const auto& member : published.tested_inputs)
+        if (const auto column = columns().find_number(member)) tested.insert(*column);
+    rules_.front().tested.assign(tested.begin(), tested.end());
+    by_rules_ = find_role_reach(node_);
+}
+
 ReadRights::Reach ReadRights::find_role_reach(const std::optional<ledger::Wallet>& wallet) const {
     if (!node_ || !wallet) return {};
     return {may_read(*node_, collection_) && may_read(*wallet, collection_),
@@ -93,20 +115,28 @@ ReadRights::Reach ReadRights::find_role_reach(const std::optional<ledger::Wallet
                 is_confirmed_colleague(*node_, *wallet)};
 }
 
-void ReadRights::read_rules(Queries& queries, Reach limit) {
-    Json::Array contracts;
-    const Json& owner =
-        contracts.emplace_back(registers::find_owning_contract(queries.block().state, collection_));
+Json ReadRights::read_columns(Queries& queries) {
+    auto owner = registers::find_owning_contract(queries.block().state, collection_);
     // The read model must have the columns of the same version.
     if (owner.find("retired") || loose::number_or(owner, "height", 0) > queries.height().value)
-        return;
-    const auto& names = columns_.emplace(loose::part_or_null(owner, {"collections", collection_}));
+        return {};
+    columns_.emplace(loose::part_or_null(owner, {"collections", collection_}));
+    return owner;
+}
+
+void ReadRights::add_rule(const registers::ColumnRight& right, const Json& contract) {
     // A caller can choose the day of a view, but not that of a right.
-    const auto today = registers::choose_utc_offset(contracts, {collection_}).day_of(view_.now);
-    for (const auto& right : names.reads)
+    const auto today = lang::read_utc_offset(contract).day_of(view_.now);
+    if (auto rule = make_read_rule(right, columns(), reader_, today))
+        rules_.push_back(std::move(*rule));
+}
+
+void ReadRights::read_rules(Queries& queries, Reach limit) {
+    const auto owner = read_columns(queries);
+    if (owner.is_null()) return;
+    for (const auto& right : columns().reads)
         if (right.is_held_with(reader_.value().roles) && rules_.size() < kReadRulesMax)
-            if (auto rule = make_read_rule(right, names, reader_.value(), today))
-                rules_.push_back(std::move(*rule));
+            add_rule(right, owner);
     if (rules_.empty()) return;
     own_obstacle_ = find_staff_obstacle();
     if (!own_obstacle_ && !find_accepting_manager(view_, owner, queries))
@@ -194,6 +224,13 @@ bool ReadRights::opens(const RecordFacts& record, RuleSet passed, std::size_t co
                                           may_test(rule, record) && reaches(rule, record, values))
             return true;
     return false;
+}
+
+bool ReadRights::publishes(const RecordOrigins& record, RuleSet passed) const {
+    if (!passed[0] || !may_test(rules_.at(0), record.facts())) return false;
+    if (!columns().description.is_owned) return true;
+    return node_ && node_->staff &&
+           loose::text_or_empty(record.present(), "owner") == node_->organisation();
 }
 
 }  // namespace api

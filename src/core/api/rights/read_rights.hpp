@@ -4,7 +4,8 @@
 // The role `reads_COLLECTION` opens values wherever they are.  Without it, the `read` rights of the
 // contract open some columns of some records.  `ReadRights::opens` is the only function that
 // decides this.  PrivateReader asks it for each value that leaves the node, and the read model for
-// each cell that it searches, sorts, filters or adds up.
+// each cell that it searches, sorts, filters or adds up.  A published view is such a right, which
+// anybody holds.
 #pragma once
 #include <bitset>
 #include <cstddef>
@@ -18,6 +19,7 @@
 #include "api/records/queries.hpp"
 #include "api/rights/record_origins.hpp"
 #include "engine/view.hpp"
+#include "registers/published_view.hpp"
 
 namespace api {
 
@@ -53,6 +55,11 @@ class ReadRights {
     /// wallet, as far as the role `reads_COLLECTION` of the caller reaches.
     ReadRights(const engine::View& view, const Caller& caller, std::string collection,
                Queries* queries, const std::optional<base::WalletId>& person = {});
+    /// The rights with which the node reads a published view.  Their one rule also opens the inputs
+    /// of derived columns.  The caller must apply the conditions on those columns, show only the
+    /// published ones, and check that the view is switched on.
+    ReadRights(const engine::View& view, const registers::PublishedView& published,
+               Queries& queries);
 
     /// Returns nullopt if the caller may read any values.
     [[nodiscard]] std::optional<ReadObstacle> find_obstacle() const;
@@ -63,6 +70,10 @@ class ReadRights {
     [[nodiscard]] bool reads_own() const { return by_role_.own; }
     /// Whether they open this value.  It may have moved here from another collection.
     [[nodiscard]] bool role_opens(const ledger::PrivateValue& value) const;
+    /// Whether a list should compute this derived column.  A published view needs only its own.
+    [[nodiscard]] bool needs_derived(const std::string& column) const {
+        return !published_derived_ || published_derived_->contains(column);
+    }
 
     /// Whether the caller reads by `read` rights.  The following functions require this.
     [[nodiscard]] bool is_partial() const { return by_rules_.common || by_rules_.own; }
@@ -78,6 +89,8 @@ class ReadRights {
     /// `passed` has the rules whose filters the present record passes.
     [[nodiscard]] bool opens(const RecordFacts& record, RuleSet passed, std::size_t column,
                              CellFacts values) const;
+    /// Whether a published view has this record.  It never has those of other organisations.
+    [[nodiscard]] bool publishes(const RecordOrigins& record, RuleSet passed) const;
 
   private:
     /// The kinds of values that something opens.
@@ -86,6 +99,9 @@ class ReadRights {
         bool own = false;
     };
     [[nodiscard]] Reach find_role_reach(const std::optional<ledger::Wallet>& wallet) const;
+    /// Sets `columns_`, and returns the record of the contract.  Returns null if none counts.
+    base::Json read_columns(Queries& queries);
+    void add_rule(const registers::ColumnRight& right, const base::Json& contract);
     void read_rules(Queries& queries, Reach limit);
     [[nodiscard]] std::optional<ReadObstacle> find_staff_obstacle() const;
     [[nodiscard]] bool reaches(const ReadRule& rule, const RecordFacts& record,
@@ -103,6 +119,7 @@ class ReadRights {
     std::optional<ColumnNames> columns_;
     std::vector<ReadRule> rules_;
     std::optional<ReadObstacle> own_obstacle_;
+    std::optional<std::set<std::string>> published_derived_;
     mutable std::map<std::string, bool> insiders_;
 };
 

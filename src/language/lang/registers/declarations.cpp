@@ -245,6 +245,7 @@ void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
         if (view.needs_attention) refuse(view.position, "attention");
         if (view.group) refuse(view.group->position, "group");
         if (!view.columns.empty()) refuse(view.columns.front().position, "show");
+        if (!view.published.empty()) refuse(view.published.front().position, "publish");
     }
     for (const auto& collection : file.collections) {
         if (!collection.declared) continue;

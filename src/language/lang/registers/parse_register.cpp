@@ -349,7 +349,14 @@ View::Filter parse_filter(Cursor& cursor) {
     return {std::move(member), "eq", flag(!is_negated)};
 }
 
-/// Returns false if no `sort`, `group` or `show` is next that the view still lacks.
+std::vector<Token> parse_view_columns(Cursor& cursor) {
+    std::vector<Token> columns;
+    do columns.push_back(cursor.expect_member_name());
+    while (cursor.accept(","));
+    return columns;
+}
+
+/// Returns false if no `sort`, `group`, `show` or `publish` is next that the view still lacks.
 bool parse_view_clause(Cursor& cursor, View& view) {
     if (!view.sort && cursor.accept("sort")) {
         view.is_descending = cursor.accept("-");
@@ -361,8 +368,9 @@ bool parse_view_clause(Cursor& cursor, View& view) {
             cursor.expect(")");
         }
     } else if (view.columns.empty() && cursor.accept("show")) {
-        do view.columns.push_back(cursor.expect_member_name());
-        while (cursor.accept(","));
+        view.columns = parse_view_columns(cursor);
+    } else if (view.published.empty() && cursor.accept("publish")) {
+        view.published = parse_view_columns(cursor);
     } else {
         return false;
     }

@@ -13,6 +13,7 @@
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/reasons.hpp"
+#include "lang/rights/published_columns.hpp"
 
 namespace lang {
 
@@ -95,9 +96,9 @@ OrDiagnostic<std::string> describe_group(const View& view, const Type& record) {
     return view.group_period + ':' + member.text;
 }
 
-OrDiagnostic<Json::Array> describe_columns(const View& view, const Type& record) {
+OrDiagnostic<Json::Array> describe_columns(const std::vector<Token>& members, const Type& record) {
     Json::Array columns;
-    for (const Token& member : view.columns) {
+    for (const Token& member : members) {
         if (const auto type = find_member_type(record, member); !type)
             return std::unexpected{type.error()};
         if (std::ranges::count(columns, Json{member.text}) > 0)
@@ -120,9 +121,15 @@ OrDiagnostic<Json> describe_view(const View& view, const File& file) {
     if (!filters) return std::unexpected{filters.error()};
     auto entry = Json::object({{"collection", name}, {"name", view.name}, {"where", *filters}});
     if (view.needs_attention) entry.set("attention", true);
-    const auto columns = describe_columns(view, shown);
+    const auto columns = describe_columns(view.columns, shown);
     if (!columns) return std::unexpected{columns.error()};
     if (!columns->empty()) entry.set("columns", *columns);
+    if (!view.published.empty()) {
+        const auto published = describe_columns(view.published, shown);
+        if (!published) return std::unexpected{published.error()};
+        if (auto error = find_publishing_error(view, *collection)) return std::unexpected{*error};
+        entry.set("published", *published);
+    }
     if (view.group) {
         const auto group = describe_group(view, shown);
         if (!group) return std::unexpected{group.error()};

@@ -66,7 +66,8 @@ struct DerivedColumn {
     std::vector<std::size_t> inputs = {};      // for `read`, as indexes in DerivedColumns::inputs
     std::vector<std::size_t> references = {};  // the same for `list_referring`
     bool uses_today = false;
-    std::size_t index = 0;  // in DerivedColumns::all
+    std::size_t index = 0;   // in DerivedColumns::all
+    bool is_linked = false;  // it reads other records
 };
 
 struct DerivedPlan;

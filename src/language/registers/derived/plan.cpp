@@ -95,6 +95,7 @@ class DerivedPlanner {
         DerivedColumn added{collection, column.name, read_member_type(schema), schema,
                             column.after};
         added.type.is_private = column.is_private;
+        added.is_linked = !column.reads.empty();
         added.index = slots_[&column] = plan_.slots.size();
         plan_.slots.push_back({column.type});
         plan_.columns.push_back(std::move(added));

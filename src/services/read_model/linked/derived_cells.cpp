@@ -3,6 +3,8 @@
 
 #include <utility>
 
+#include "api/records/private_values.hpp"
+
 namespace read_model {
 
 using base::Json;
@@ -27,7 +29,10 @@ DerivedCells::DerivedCells(LinkedTables& tables, const api::RecordQuery& query,
       columns_{contract},
       evaluator_{columns_, *this, query.today.value()},
       shown_{columns_, *this, query.today.value()} {
-    for (const auto& name : names) own_[name] = columns_.find(collection_, name);
+    const auto* reader = query.find_reader ? query.find_reader(collection_) : nullptr;
+    for (const auto& name : names)
+        if (reader == nullptr || reader->rights().needs_derived(name))
+            own_[name] = columns_.find(collection_, name);
 }
 
 MarkedValue DerivedCells::read(const registers::DerivedInput& input, const std::string& key) {

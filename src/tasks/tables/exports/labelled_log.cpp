@@ -21,6 +21,7 @@
 #include "contract/contract.hpp"
 #include "contract/formats.hpp"
 #include "registers/action_description.hpp"
+#include "registers/labels.hpp"
 #include "tables/exports/request_checks.hpp"
 #include "tables/exports/titles.hpp"
 #include "tables/record_comparison.hpp"
@@ -179,7 +180,7 @@ class LabelledWording final : public LogWording {
     }
 
     [[nodiscard]] std::string label(const std::string& name) const {
-        return labels_.contains(name) ? labels_.at(name) : write_in_words(name);
+        return labels_.contains(name) ? labels_.at(name) : registers::write_in_words(name);
     }
 
     [[nodiscard]] std::string label(const std::string& collection,

@@ -67,30 +67,19 @@ std::string find_or_keep(const TextMap& texts, const std::string& key) {
     return found == texts.end() ? key : found->second;
 }
 
-std::string write_in_words(std::string name) {
-    if (name == "id") return "ID";
-    std::ranges::replace_if(name, [](char c) { return c == '_' || c == '.'; }, ' ');
-    if (!name.empty()) name[0] = static_cast<char>(std::toupper(name[0] & 0x7F));
-    return name;
-}
-
 LabelledCollection::LabelledCollection(const Json& contracts, const std::string& name,
                                        const std::string& language) {
     for (const Json& contract : loose::items_or_none(contracts)) {
         const Json* entry = loose::member_or_null(contract, "collections").find(name);
         if (entry == nullptr || (contract.find("retired") && !entry_.is_null())) continue;
         entry_ = *entry;
-        labels_.clear();
-        // The labels for all languages come first.
-        for (auto& [code, subject, text] : registers::list_labels(contract, name + '.'))
-            if ((code.empty() || code == language) && !text.empty())
-                labels_[subject.substr(name.size() + 1)] = std::move(text);
+        labels_ = registers::choose_labels(contract, name + '.', language);
     }
     description_ = registers::ListedColumns::parse(entry_).description;
 }
 
 std::string LabelledCollection::label(const std::string& path) const {
-    return labels_.contains(path) ? labels_.at(path) : write_in_words(path);
+    return labels_.contains(path) ? labels_.at(path) : registers::write_in_words(path);
 }
 
 std::string LabelledCollection::label_choice(const std::string& path,

@@ -20,8 +20,6 @@ using TextMap = std::map<std::string, std::string>;
 
 /// Returns the key itself if the map lacks it.
 std::string find_or_keep(const TextMap& texts, const std::string& key);
-/// Turns `valid_until` into `Valid until`.
-std::string write_in_words(std::string name);
 
 /// What the contract of a collection says about it in one language.
 class LabelledCollection {

@@ -28,6 +28,7 @@ void check_node(const World& world) {
     check_derived(model, list);
     check_export(model, read_export(product, model.today, false));
     check_views(world);
+    check_published_views(world);
     check_partial_reader(world);
     if (model.today > 0) {
         const int day = story.size() % 2 == 0 ? 0 : model.today - 1;

@@ -59,7 +59,12 @@ void check_derived(const Model& model, const Table& table);
 
 /// The view of a date has the records that are due before this many days have passed.
 inline constexpr int kViewDays = 7;
+bool is_in_view(const Model& model, const Column& column, const Version& record);
 void check_views(const World& world);
+
+// published.cpp: a stranger gets the published columns of those records, and nothing else.
+
+void check_published_views(const World& world);
 
 // erasures.cpp: an erasure removes what it names and nothing else, in all places.
 

@@ -11,8 +11,6 @@
 
 namespace lives {
 
-namespace {
-
 bool is_in_view(const Model& model, const Column& column, const Version& record) {
     const auto text = record.cell(column.id).show();
     if (column.type == Type::choice) return text == "passed";
@@ -20,8 +18,6 @@ bool is_in_view(const Model& model, const Column& column, const Version& record)
     return !text.empty() &&
            (column.type != Type::date || text < write_day(model.today + kViewDays));
 }
-
-}  // namespace
 
 void check_views(const World& world) {
     const auto& model = world.model;

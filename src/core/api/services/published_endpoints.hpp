@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <cstdint>
+#include <span>
+
+#include "api/endpoints.hpp"
+
+namespace api {
+
+/// A request for a published view, or about it.
+enum class PublishedRequest : std::uint8_t { show, preview, list, change };
+
+std::span<const Endpoint> published_endpoints();
+
+}  // namespace api

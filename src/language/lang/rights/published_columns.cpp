@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lang/rights/published_columns.hpp"
+
+#include <string>
+
+#include "lang/cursor.hpp"
+#include "lang/derived/derived_columns.hpp"
+#include "lang/registers/declarations.hpp"
+#include "lang/registers/presentation.hpp"
+
+namespace lang {
+
+namespace {
+
+/// A node decides about one record at a time, by the values that it has under their present names.
+std::optional<Diagnostic> refuse_published_use(const Collection& collection, const Token& member) {
+    for (const auto& column : collection.declared->derived)
+        if (column.name == member.text && !column.reads.empty())
+            return Diagnostic{
+                member.position,
+                "a published view cannot use " + quoted(member.text) +
+                    ", because it reads other records",
+                "its result would tell about records that are not published; use a stored column"};
+    const auto* rules = find_rules(collection, member.text);
+    if (rules == nullptr || rules->successor.empty()) return std::nullopt;
+    return Diagnostic{member.position, quoted(member.text) + " is being replaced",
+                      "let the view name " + quoted(rules->successor)};
+}
+
+std::optional<Diagnostic> refuse_published_type(const Type& type, const Token& member) {
+    const Type& plain = type.is(Type::Kind::sealed) ? *type.item : type;
+    const auto start = quoted(member.text) + " cannot be published, because ";
+    if (plain.party == Party::wallet)
+        return Diagnostic{member.position, start + "it names a wallet", "leave it out"};
+    if (plain.is_word() || plain.is(Type::Kind::text)) return std::nullopt;
+    return Diagnostic{member.position, start + "it is not a single value",
+                      "leave out files, lists, sign-offs and nested members"};
+}
+
+}  // namespace
+
+std::optional<Diagnostic> find_publishing_error(const View& view, const Collection& collection) {
+    if (!collection.declared || collection.is_foreign)
+        return Diagnostic{view.collection.position,
+                          "a view can publish only a collection that this contract declares",
+                          "write `collection NAME { … }`"};
+    if (view.published.size() > kPublishedColumnsMax ||
+        view.filters.size() > kPublishedConditionsMax)
+        return Diagnostic{view.position,
+                          "a published view has at most 32 columns and 64 comparisons", ""};
+    if (view.name == "." || view.name == "..")
+        return Diagnostic{view.position, "this name cannot be a part of an address",
+                          "give the view a name with letters"};
+    for (const auto& [member, relation, value] : view.filters) {
+        if (auto error = refuse_published_use(collection, member)) return error;
+        if (value.kind == Expr::Kind::name &&
+            (value.text == "caller" || value.text == "organisation"))
+            return Diagnostic{value.position,
+                              "a published view cannot compare with " + quoted(value.text),
+                              "its readers do not sign in; leave this comparison out"};
+    }
+    for (const Token& member : view.published) {
+        if (auto error = refuse_published_use(collection, member)) return error;
+        const auto type = find_member_type(make_shown_type(collection), member);
+        if (auto error = refuse_published_type(type.value(), member)) return error;
+    }
+    return std::nullopt;
+}
+
+}  // namespace lang

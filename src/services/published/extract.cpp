@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "published/extract.hpp"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "api/records/private_values.hpp"
+#include "api/records/record_filters.hpp"
+#include "base/loose_json.hpp"
+#include "lang/utc_offset.hpp"
+#include "read_model/filters.hpp"
+#include "read_model/sqlite.hpp"
+#include "read_model/terms.hpp"
+#include "registers/derived/listed_columns.hpp"
+#include "registers/labels.hpp"
+
+namespace published {
+
+using base::Json;
+
+namespace {
+
+/// Each query has a budget of cells for derived columns.
+constexpr std::int64_t kRecordsPerQuery = 1'000;
+
+class ExtractMaker {
+  public:
+    ExtractMaker(const Publication& publication, api::Queries& queries, const engine::View& node,
+                 std::shared_ptr<api::ReadNotes> reads)
+        : view_{publication.view},
+          queries_{queries},
+          today_{lang::read_utc_offset(*publication.contract).day_of(node.now)},
+          listed_{
+              registers::ListedColumns::find(queries.block().state, view_.collection).description},
+          reader_{node, view_, queries, std::move(reads)} {
+        const auto prefix = view_.collection + '.';
+        for (const auto& label : registers::list_labels(*publication.contract, prefix))
+            if (label.subject.contains('='))
+                read_model::append_words(label.text,
+                                         choice_words_[label.subject.substr(prefix.size())]);
+    }
+
+    ExtractOrError run() && {
+        const auto derived = api::read_conditions(view_.list_conditions(true), today_, {});
+        if (!derived || reader_.rights().rules().empty())
+            return std::unexpected{"This node cannot apply the conditions of the view."};
+        for (const auto& filter : *derived)
+            derived_filters_.push_back(
+                read_model::make_plain_filter(filter, listed_.type_of(filter.member).kind));
+        extract_.columns.is_declared = true;
+        extract_.columns.members = view_.columns;
+        for (const auto& column : view_.columns)
+            extract_.columns.types[column].kind = listed_.type_of(column).kind;
+        auto query = make_query();
+        do {
+            const auto page = queries_.list_records(query);
+            if (!page) return std::unexpected{page.error()};
+            if (auto error = add_page(*page)) return std::unexpected{std::move(*error)};
+            query.after = page->next;
+        } while (!query.after.empty());
+        std::ranges::sort(extract_.rows, {}, &Row::sort_keys);
+        return std::move(extract_);
+    }
+
+  private:
+    /// The filters only save work.  The reader decides about each record.
+    [[nodiscard]] api::RecordQuery make_query() const {
+        api::RecordQuery query{.collection = view_.collection, .limit = kRecordsPerQuery};
+        for (const auto& filter : reader_.rights().rules().front().filters)
+            if (!listed_.type_of(filter.member).is_private) query.filters.push_back(filter);
+        if (view_.derived.empty()) return query;
+        query.today = today_;
+        query.find_reader = [this](const std::string& collection) {
+            return collection == view_.collection ? &reader_ : nullptr;
+        };
+        return query;
+    }
+
+    /// A formula without a result meets no condition.
+    [[nodiscard]] bool passes_derived(const Json& results) const {
+        return std::ranges::all_of(derived_filters_, [&](const read_model::Filter& filter) {
+            const Json* result = results.find(filter.member);
+            return result != nullptr && result->members() == nullptr &&
+                   filter.passes(results, listed_);
+        });
+    }
+
+    std::optional<std::string> add_page(const api::RecordPage& page) {
+        if (page.total > kRecordsMax)
+            return fmt::format("The node would have to read {} records for this view; the limit is "
+                               "{}. Add a condition on a public column.",
+                               page.total.value(), kRecordsMax);
+        for (const auto& record : page.rows) {
+            const ledger::RecordKey key{view_.collection, record.key};
+            if (passes_derived(record.derived) && reader_.publishes(key))
+                add_row(open_columns(key, record));
+            if (bytes_ > kExtractBytesMax)
+                return "The view has more than 16 MiB. Publish fewer columns, or add a condition.";
+        }
+        return std::nullopt;
+    }
+
+    Json open_columns(const ledger::RecordKey& key, const api::RecordPage::Row& row) {
+        const auto record =
+            read_model::parse_members(row.text, reader_.rights().columns().description);
+        auto part = Json::object();
+        for (const auto& column : view_.columns)
+            part.set(column, base::loose::member_or_null(
+                                 view_.derived.contains(column) ? row.derived : record, column));
+        if (view_.private_columns.empty()) return part;
+        reader_.add({key, base::write_json(part)}, queries_.block(), queries_.height());
+        part = reader_.reveal(part);
+        std::ignore = reader_.take_items();  // another record can have a copy of a digest
+        return part;
+    }
+
+    void add_row(const Json& opened) {
+        Row row;
+        for (const auto& column : view_.columns) {
+            Json& value = row.values.emplace_back(*opened.find(column));
+            // A digest and an erased value are lists, and the mark of a formula is an object.
+            if (value.array() != nullptr || value.members() != nullptr) value = Json{};
+            row.sort_keys.push_back(read_model::sort_key_of(&value, listed_.type_of(column).kind));
+            read_model::append_words(value, row.words);
+            row.words += find_choice_words(column, value);
+            bytes_ += column.size() + std::size(R"("":)") + base::write_json(value).size();
+        }
+        row.words += ' ';
+        extract_.rows.push_back(std::move(row));
+    }
+
+    [[nodiscard]] std::string find_choice_words(const std::string& column,
+                                                const Json& value) const {
+        if (value.string() == nullptr) return {};
+        const auto found = choice_words_.find(column + '=' + *value.string());
+        return found == choice_words_.end() ? "" : found->second;
+    }
+
+    const registers::PublishedView& view_;
+    api::Queries& queries_;
+    std::int64_t today_;
+    registers::CollectionDescription listed_;  // with the derived columns
+    api::PrivateReader reader_;
+    std::vector<read_model::Filter> derived_filters_;
+    std::map<std::string, std::string> choice_words_;  // of the labels, by COLUMN=CHOICE
+    Extract extract_;
+    std::size_t bytes_ = 0;
+};
+
+}  // namespace
+
+ExtractOrError make_extract(const Publication& publication, api::Queries& queries,
+                            const engine::View& node, std::shared_ptr<api::ReadNotes> reads) try {
+    return ExtractMaker{publication, queries, node, std::move(reads)}.run();
+} catch (const read_model::TimeExceeded&) {
+    return std::unexpected{
+        "The node needs too much time to read this view. Add a condition on a public column."};
+}
+
+}  // namespace published

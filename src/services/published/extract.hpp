@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// An *extract* is a copy of what a view publishes, and of nothing else.  It has no keys, heights or
+// other columns, and its order follows from its own values.
+//
+// Nothing that a stranger sends takes part in making it.  Search, order, filters and pages then
+// work on the extract alone.  So no count, error or duration can tell about unpublished values,
+// which the indexes of the read model mix with the published ones.
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "api/records/queries.hpp"
+#include "base/json.hpp"
+#include "published/publication.hpp"
+#include "registers/collection_description.hpp"
+
+namespace published {
+
+/// Of the records that meet the conditions on public columns.
+inline constexpr std::int64_t kRecordsMax = 50'000;
+/// Of all published records as JSON.
+inline constexpr std::size_t kExtractBytesMax = 16 << 20;
+
+struct Row {
+    base::Json::Array values = {};  // null if one is empty, erased, closed or not on this node
+    std::vector<std::string> sort_keys = {};
+    std::string words = {};  // each is between spaces
+};
+
+struct Extract {
+    registers::CollectionDescription columns = {};  // only `members` and their kinds
+    std::vector<Row> rows = {};                     // sorted by their first value, and so on
+};
+
+/// The error is a sentence for a manager.
+using ExtractOrError = std::expected<Extract, std::string>;
+
+/// Requires: the publication has no obstacle.  `reads` may be null.
+ExtractOrError make_extract(const Publication& publication, api::Queries& queries,
+                            const engine::View& node, std::shared_ptr<api::ReadNotes> reads);
+
+}  // namespace published

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "published/published_service.hpp"
+
+#include <chrono>
+#include <optional>
+#include <stop_token>
+#include <utility>
+
+#include "published/answers.hpp"
+#include "published/extract_cache.hpp"
+#include "published/management.hpp"
+
+namespace published {
+
+namespace {
+
+constexpr std::chrono::seconds kDropPause{2};
+
+ViewName read_view_name(const api::Request& request) {
+    return {request.route.values.at("table"), request.route.values.at("view")};
+}
+
+api::Response refuse_without_lists() {
+    return api::problem(501, "Not Implemented",
+                        "This node publishes nothing, because it runs with --read-model off.");
+}
+
+/// The request of a stranger.
+struct Visit {
+    ViewName name;
+    Selection selection;
+    base::Height asked;
+    bool is_answered = false;  // otherwise the read model has responded with an error of its own
+};
+
+api::Response answer_visit(const Visit& visit, ExtractCache& extracts, api::Queries& queries,
+                           const engine::View& node) {
+    const auto publication = Publication::find(queries.block().state, visit.name);
+    if (!publication || publication->find_state(node) != State::on)
+        return answer_not_published(visit.selection);
+    if (publication->find_obstacle(node)) return answer_unavailable(visit.selection);
+    const auto extract = extracts.find_or_make(*publication, visit.asked, queries, node);
+    return *extract ? answer_selection(*publication, **extract, visit.selection)
+                    : answer_unavailable(visit.selection);
+}
+
+}  // namespace
+
+PublishedService::PublishedService(read_model::ReadModel* lists,
+                                   const base::Latest<engine::View>& view,
+                                   const logging::Logger& log)
+    : lists_{lists}, view_{view}, log_{log}, extracts_{std::make_shared<ExtractCache>()} {
+    if (lists == nullptr) return;
+    const auto drop = [this](const std::stop_token&) {
+        if (const auto node = view_.get()) extracts_->drop_outdated(*node);
+        return os::Worker::Pause{kDropPause};
+    };
+    worker_.start({"published", drop});
+}
+
+void PublishedService::answer(api::PublishedRequest what, const api::Request& request,
+                              const Respond& respond) {
+    switch (what) {
+        case api::PublishedRequest::show: return show(request, respond);
+        case api::PublishedRequest::preview: return preview(request, respond);
+        case api::PublishedRequest::list: return respond(answer_list(request.caller, *view_.get()));
+        case api::PublishedRequest::change: return change(request, respond);
+    }
+}
+
+void PublishedService::show(const api::Request& request, const Respond& respond) {
+    const auto now = view_.get();
+    const auto visit = std::make_shared<Visit>(
+        Visit{read_view_name(request), Selection::parse(request.query), now->tip->height()});
+    if (!visit->selection.format) visit->selection.format = Format::html;
+    if (lists_ == nullptr || !may_be_on(*now, visit->name))
+        return respond(answer_not_published(visit->selection));
+    const auto read = [visit, extracts = extracts_](api::Queries& queries,
+                                                    const engine::View& node) {
+        auto response = answer_visit(*visit, *extracts, queries, node);
+        visit->is_answered = true;
+        return response;
+    };
+    lists_->ask_published(request.client, false, {read}, [visit, respond](api::Response response) {
+        respond(visit->is_answered ? std::move(response) : answer_unavailable(visit->selection));
+    });
+}
+
+void PublishedService::preview(const api::Request& request, const Respond& respond) {
+    if (auto refusal = refuse_non_manager(request.caller, *view_.get()))
+        return respond(std::move(*refusal));
+    if (lists_ == nullptr) return respond(refuse_without_lists());
+    api::Query query{std::bind_front(answer_preview, request.caller, read_view_name(request),
+                                     Selection::parse(request.query))};
+    lists_->ask_published(request.client, true, std::move(query), respond);
+}
+
+void PublishedService::change(const api::Request& request, const Respond& respond) {
+    if (lists_ == nullptr) return respond(refuse_without_lists());
+    // An HTTP thread must not wait for the disk.
+    const auto save = [request, &log = log_](api::Queries&, const engine::View& node) {
+        return answer_switch(request, node, log);
+    };
+    lists_->ask(request, {.answer = save, .may_be_stale = true}, respond);
+}
+
+}  // namespace published

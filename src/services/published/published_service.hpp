@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+// Shows published views to anybody.  extract.hpp explains why nothing else can show.
+#pragma once
+#include <functional>
+#include <memory>
+
+#include "api/request.hpp"
+#include "api/services/published_endpoints.hpp"
+#include "base/latest.hpp"
+#include "engine/view.hpp"
+#include "log/logger.hpp"
+#include "os/worker.hpp"
+#include "read_model/read_model.hpp"
+
+namespace published {
+
+class ExtractCache;
+
+/// Its thread drops old extracts even if nobody asks for a view.  Any thread may call it.
+class PublishedService {
+  public:
+    using Respond = std::function<void(api::Response)>;
+
+    /// `lists` may be null.  The references must outlive the service and its queries.
+    PublishedService(read_model::ReadModel* lists, const base::Latest<engine::View>& view,
+                     const logging::Logger& log);
+
+    /// Calls `respond`, possibly later and on a thread of the read model.
+    void answer(api::PublishedRequest what, const api::Request& request, const Respond& respond);
+    void stop() { worker_.stop(); }
+
+  private:
+    void show(const api::Request& request, const Respond& respond);
+    void preview(const api::Request& request, const Respond& respond);
+    void change(const api::Request& request, const Respond& respond);
+
+    read_model::ReadModel* lists_;
+    const base::Latest<engine::View>& view_;
+    const logging::Logger& log_;
+    std::shared_ptr<ExtractCache> extracts_;
+    os::Worker worker_;
+};
+
+}  // namespace published

@@ -1,0 +1,71 @@
+"""A published view of the usual register, as a stranger gets it from a real node of a closed network."""
+import base64
+import csv
+import hashlib
+import io
+import pathlib
+import re
+import signal
+import urllib.request
+
+from harness import Node, fetch
+from releases.register import CORRECTED, DELETED, ERASED, wait_until_readable
+from signin import call
+from usual_register import restart
+
+VIEW = 'view "Members / 2025" = members where fee >= 0 sort name publish id, name, section, city, joined, newsletter;\n'
+PATH = "/published/members/Members%20%2F%202025"
+SWITCH = {"collection": "members", "view": "Members / 2025", "version": 3, "on": True}
+FROM_A_LINK = {"Sec-Fetch-Site": "cross-site", "Sec-Fetch-Mode": "navigate"}
+
+
+def read(node: Node, path: str, headers: dict[str, str]) -> tuple[str, dict[str, str]]:
+    with urllib.request.urlopen(urllib.request.Request(node.api + path, headers=headers)) as response:
+        return response.read().decode("utf-8-sig"), dict(response.headers)
+
+
+def read_rows(node: Node) -> dict[str, dict[str, str]]:
+    return {row["ID"]: row for row in csv.DictReader(io.StringIO(read(node, PATH + "?format=csv", {})[0]))}
+
+
+def test_a_stranger_gets_what_the_preview_has_shown(usual_register: Node, tmp_path: pathlib.Path) -> None:
+    node = usual_register
+    source = pathlib.Path("club_2.jot").read_text().replace("version 2;", "version 3;")
+    (tmp_path / "club.jot").write_text(source + VIEW)
+    assert "This publishes the private columns name, city" in node.cli("contract", "diff", tmp_path / "club.jot")
+    node.cli("contract", "register", tmp_path / "club.jot")
+    assert [(view["path"], view["state"]) for view in node.get("/v1/published")["views"]] == [(PATH, "off")]
+    assert fetch(node.api + PATH)[0] == 404
+    assert call(node, "/v1" + PATH)[0] == call(node, "/v1/published", None, SWITCH)[0] == 401
+
+    queries = ["?format=html", "?format=csv", "?format=json&sort=-city&page=2"]
+    bearer = {"Authorization": f"Bearer {node.api_key()}"}
+    previews = [read(node, "/v1" + PATH + query, bearer)[0] for query in queries]
+    assert len(call(node, "/v1" + PATH, node.api_key())[1]["cells"]) == 50
+    assert ["city", "name", "newsletter"] in [one["columns"] for one in node.get("/v1/reads")["reads"]]
+    for mistake, status in ({"version": 2}, 409), ({"view": "Rowers"}, 404), ({"on": 1}, 400), ({}, 200):
+        assert call(node, "/v1/published", node.api_key(), SWITCH | mistake)[0] == status
+    restart(node, "members")
+    assert [read(node, PATH + query, FROM_A_LINK)[0] for query in queries] == previews
+
+    page, headers = read(node, PATH, FROM_A_LINK)
+    digest = base64.b64encode(hashlib.sha256(re.findall("<style>(.*)</style>", page, re.S)[0].encode()).digest())
+    assert headers["Content-Security-Policy"].startswith(f"default-src 'none'; style-src 'sha256-{digest.decode()}';")
+    assert headers["Cache-Control"] == "no-store"
+
+    rows = read_rows(node)
+    assert len(rows) == node.get("/v1/records/members")["total"] and DELETED not in rows
+    assert (rows[CORRECTED]["City"], rows[ERASED]["Name"]) == ("Århus", "")
+    node.cli("submit", "erase_member", f"id={CORRECTED}", 'erased=["city"]', "reason=Request 18")
+    assert read_rows(node)[CORRECTED]["City"] == ""
+
+    # The view may have been switched off since the backup.
+    node.cli("backup", tmp_path / "backup")
+    node.kill(signal.SIGTERM)
+    restored = Node("restored")
+    restored.cli("restore", tmp_path / "backup", "--old-node-is-gone")
+    wait_until_readable(restored.start("--alone"))
+    assert fetch(restored.api + PATH)[0] == 404
+    assert restored.get("/v1/published")["views"][0]["state"] == "outdated"
+    assert call(restored, "/v1/published", restored.api_key(), SWITCH)[0] == 200
+    assert read_rows(restored).keys() == rows.keys()
