@@ -80,12 +80,14 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
           {t.navigation["change-log"]}
         </Button>
         <StatementButton collection={collection} />
-        <Button
-          icon="token"
-          onClick={() => openRequests(list).catch(reportFailure(t.grid.useFromProgram))}
-        >
-          {t.grid.useFromProgram}
-        </Button>
+        {singular && (
+          <Button
+            icon="token"
+            onClick={() => openRequests(list).catch(reportFailure(t.grid.useFromProgram))}
+          >
+            {t.grid.useFromProgram}
+          </Button>
+        )}
         {mayChangeColumns(collection) && (
           <Button
             icon="view"
