@@ -53,7 +53,6 @@ struct Request {
     std::string if_match = {};         // header If-Match
     std::string idempotency_key = {};  // header Idempotency-Key
     std::string accept = {};           // header Accept
-    std::string accept_language = {};  // header Accept-Language
     /// A request is matched once, when it is made.  Use `set_target` to change its method or path.
     Route route = find_route(method, path);
     /// If a task inside the node has made the request: the `read_way` of the task's endpoint.

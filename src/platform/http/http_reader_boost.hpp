@@ -104,7 +104,6 @@ class HttpRequestReader {
         request.cookie = join_headers(http::field::cookie, "; ");
         request.if_match = join_headers(http::field::if_match, ", ");
         request.accept = join_headers(http::field::accept, ", ");
-        request.accept_language = join_headers(http::field::accept_language, ", ");
         request.idempotency_key = to_std_string(header["Idempotency-Key"]);
         // No file has a validator that If-Range could match (RFC 9110 section 13.1.5).
         if (header.count(http::field::if_range) == 0)

@@ -1,6 +1,4 @@
-"""The plain API on the usual register: curl, many writers with one key, and kills of the node.
-
-PLAIN_WRITES sets the number of writes in the case with kills."""
+"""The plain API on the usual register: curl, many writers with one key, and kills of the node."""
 # Threat: repeated-plain-write
 import collections
 import csv
@@ -26,7 +24,7 @@ from service_accounts import add_account
 from usual_register import start_usual_register
 
 CLIENTS = 20
-WRITES = int(os.environ.get("PLAIN_WRITES", "60"))
+WRITES = 1000 if os.environ.get("JOT_LONG_TESTS") else 60
 MEMBER = {"id": "M900", "section": "Chess", "joined": "2025-03-17", "name": "Zoë Curl", "street": "Quay 1",
           "postcode": "24103", "city": "Kiel", "email": "zoe@example.org", "phone": "0431 1", "born": "1990-01-31",
           "iban": "DE02120300000000202051", "fee": 4.5, "children": 0, "newsletter": True}

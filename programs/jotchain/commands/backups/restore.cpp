@@ -118,6 +118,9 @@ void restore_backup(const RestoreOptions& options) {
     if (manifest.contains(service_accounts::kAccountsFile))
         print("API keys work again after a manager has confirmed them. When the node runs, see "
               "`jotchain service-account list`.");
+    if (manifest.contains("acceptances.json"))
+        print("Any published views are off until a manager switches them on. Reading rights are "
+              "accepted as in the backup; check them with `jotchain rights show`.");
     if (!manifest.contains(store::kGenesisFile))
         return print("The backup has no network. Join one with `jotchain join`.");
     print("Start the node as usual, while the other nodes are reachable. It rebuilds its state, "

@@ -41,7 +41,7 @@ struct ReadObstacle {
     std::string detail;
 };
 
-/// For the API key, it returns the wallet of the node.
+/// For api.key, it returns the wallet of the node.
 std::optional<ledger::Wallet> find_caller_wallet(const engine::View& view, const Caller& caller);
 std::optional<ledger::Wallet> find_node_wallet(const engine::View& view);
 /// Returns the collections in which the wallet has the role of a `read` right.
