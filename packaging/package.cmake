@@ -10,6 +10,7 @@ install(CODE "file(REMOVE_RECURSE \"${documents}\")
     execute_process(COMMAND node \"${CMAKE_SOURCE_DIR}/packaging/documents.mjs\" \"${documents}\"
         COMMAND_ERROR_IS_FATAL ANY)")
 install(DIRECTORY ${documents}/ DESTINATION share/doc/jotchain)
+include(packaging/clients.cmake)
 include(packaging/generated_files.cmake)
 
 set(CPACK_GENERATOR DEB)

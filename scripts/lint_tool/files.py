@@ -8,6 +8,7 @@ from pathlib import Path
 TOOL = Path(__file__).resolve().parent
 ROOT = TOOL.parents[1]
 OLDER_FILES = TOOL / "older_files.txt"
+GENERATED = "/clients/js/types"
 LANGUAGES = {".c": "c", ".cpp": "c", ".hpp": "c", ".h": "c", ".py": "python", ".pyi": "python",
              ".sh": "shell", ".bash": "shell",
              **dict.fromkeys([".js", ".cjs", ".mjs", ".jsx", ".ts", ".cts", ".mts", ".tsx"], "javascript")}
@@ -40,8 +41,8 @@ def _walk(folder: Path, ignored: list[str]) -> Iterator[str]:
 
 
 def find_files() -> list[str]:
-    """Returns the files that .gitignore does not name."""
-    return list(_walk(ROOT, [".git", *(pattern.rstrip("/") for pattern in read_list(ROOT / ".gitignore"))]))
+    """Returns the files that .gitignore does not name, without generated ones."""
+    return list(_walk(ROOT, [".git", GENERATED, *(pattern.rstrip("/") for pattern in read_list(ROOT / ".gitignore"))]))
 
 
 def find_missing_files() -> list[str]:

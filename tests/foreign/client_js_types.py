@@ -1,14 +1,9 @@
-"""TypeScript accepts the library for JavaScript in strict mode, and its declarations reveal mistakes of a caller."""
-import shutil
-
+"""TypeScript accepts the library for JavaScript in strict mode, and the committed declarations are those of its
+sources.  libraries_install.py uses them."""
 from harness import CLIENTS, FOLDER
 from libraries import run
-from foreign import npm
 
-npm.install()
-package = shutil.copytree(CLIENTS / "js", FOLDER / "js", ignore=shutil.ignore_patterns("types", "node_modules"))
-(FOLDER / "node_modules").symlink_to(npm.TREE / "node_modules")
-tsc = FOLDER / "node_modules/.bin/tsc"
-run(tsc, "--project", package)
-run(tsc, "--noEmit", "--strict", "--skipDefaultLibCheck", "--target", "es2022", "--module", "preserve",
-    package / "test/usage.ts")
+run(CLIENTS / "js/write_types", FOLDER / "types")
+fresh, committed = ({(path.name, path.read_text()) for path in folder.glob("types/*")}
+                    for folder in (FOLDER, CLIENTS / "js"))
+assert fresh and fresh == committed, f"Run clients/js/write_types for {sorted(dict(fresh ^ committed))}."

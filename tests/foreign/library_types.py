@@ -60,7 +60,8 @@ def annotate(number: int, action: dict[str, object]) -> str:
 
 
 (FOLDER / "usage.py").write_text("\n".join([
-    "import register",
+    "import decimal, register",
+    "product: register.CreateProductActionRecord = {'id': 'P', 'price': decimal.Decimal('1.5'), 'buyer': 'Ada'}",
     "def count(order: register.OrdersRecord) -> int: return order['lines'][0]['count']",
     "def price(product: register.ProductsRecord) -> float: return product['price']  # type: ignore",
     *(annotate(number, action) for number, action in enumerate(RIGHT)),

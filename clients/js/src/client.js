@@ -273,11 +273,8 @@ export class Client {
   async dryRun(actions, {wallet, each, signal} = {}) {
     wallet ??= (await this.#requireSession().validLogin()).wallet;
     const copy = structuredClone([actions].flat());  // The check must see what is sent.
-    // A page that only reads need not load these modules.
-    const [{prepareDryRun}, {omitRepeatedValues}] =
-      await Promise.all([import("./readers.js"), import("./repeated_values.js")]);
-    const needed = each ? copy : await omitRepeatedValues(this, wallet, copy);
-    const body = {wallet, each, actions: await prepareDryRun(this, wallet, needed)};
+    const {writeDryRun} = await import("./arguments.js");  // A page that only reads need not load it.
+    const body = await writeDryRun(this, wallet, copy, each);
     return this.request("/v1/dry-run", {body, signal});
   }
 

@@ -23,6 +23,7 @@ export {
 export * from "./notarise.js";
 export {extractFile, hashFile, isNotaryProof, verifyNotaryProof} from "./notary_proof.js";
 export {listCreatedKeys} from "./outcome.js";
+export {prepareUpdate, updateRecord} from "./partial_update.js";
 export {PrivateValue} from "./private_value.js";
 export {createRecordCertificate} from "./record_certificates.js";
 export {verifyRecordCredential} from "./record_credential.js";

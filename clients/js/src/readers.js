@@ -9,7 +9,7 @@ import {READERS, Sealer, findArgument, isRestricted, listReaderSources} from "./
 import {apiPath} from "./transport.js";
 
 /** @param {unknown} error @returns {undefined} */
-function ignoreAbsent(error) {
+export function ignoreAbsent(error) {
   if (!isAbsent(error)) throw error;
 }
 

@@ -4,8 +4,9 @@
 /** @import {Client} from "./client.js" */
 /** @import {Action, PrivateItem, Schema} from "./types.js" */
 import {findDigests, revealAnswer} from "./disclosures.js";
-import {hashText, isObject, toBytes} from "./encoding.js";
+import {isObject} from "./encoding.js";
 import {ApiError} from "./errors.js";
+import {findGeneratedUpdate} from "./generated_update.js";
 import {isSameValue} from "./private_value.js";
 import {findOrganisation, hasPrivateValues} from "./readers.js";
 import {READERS, findArgument, isRestricted, listReaderSources} from "./schema.js";
@@ -13,17 +14,9 @@ import {apiPath} from "./transport.js";
 
 /** The node limits the size of a request. */
 const KEY_CHARACTERS_MAX = 3_000;
-const RECORD_KEY_BYTES_MAX = 128;
 
 /** @typedef {Record<string, any>} Members */
 /** @typedef {{stored: Members, shown: Members, items: Record<string, PrivateItem>}} KnownRecord */
-
-/** @param {unknown[]} parts */
-async function makeKey(parts) {
-  if (parts.length === 1) return String(parts[0]);
-  const text = JSON.stringify(parts);
-  return toBytes(text).length > RECORD_KEY_BYTES_MAX ? hashText(text) : text;
-}
 
 /** @param {Client} client @param {string} collection @param {string[]} keys */
 async function readRecords(client, collection, keys) {
@@ -87,24 +80,19 @@ function omitInCall(params, call, {stored, shown, items}, named) {
  * @returns {Promise<[Action, Action][]>}
  */
 async function omitInCalls(client, sender, name, calls) {
-  const {params, contract} = await client.request(apiPath("functions", name));
+  const called = await client.request(apiPath("functions", name));
+  const {params} = called;
   const own = calls.filter(
     (call) => call.action === name && hasPrivateValues(params, {record: call.record}),
   );
-  if (own.length === 0 || !contract?.name) return [];
-  const {description, collections} = await client.request(apiPath("contracts", contract.name));
-  const {verb, collection} = description?.actions?.[name] ?? {};
-  if (verb !== "update") return [];
-  /** @type {{key?: string[], readers?: string[]}} */
-  const {key = [], readers = []} = collections[collection] ?? {};
-  const keys = await Promise.all(
-    own.map((call) => makeKey(key.map((part) => findArgument(call.record, part)))),
-  );
-  const records = await readRecords(client, collection, keys);
+  const update = own.length > 0 && (await findGeneratedUpdate(client, called));
+  if (!update) return [];
+  const keys = await Promise.all(own.map((call) => update.makeKey(Object(call.record))));
+  const records = await readRecords(client, update.collection, keys);
   const organisation = isRestricted(params) && (await findOrganisation(client, sender));
   return own.map((call, index) => {
     const record = records.get(keys[index]);
-    const named = [organisation, ...readers.map((member) => record?.stored[member])];
+    const named = [organisation, ...update.entry.readers.map((member) => record?.stored[member])];
     return [call, record ? omitInCall(params, call, record, named) : call];
   });
 }

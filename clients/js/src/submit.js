@@ -5,6 +5,7 @@
 /** @import {Accepted, Action, SubmitOptions, TokenSigner} from "./types.js" */
 /** @import {SignedTransaction, UnsignedTransaction} from "./types.js" */
 import {isProtocolAction, proposeChange} from "./actions.js";
+import {adaptArguments} from "./arguments.js";
 import {AttemptLog} from "./attempts.js";
 import {joinSdJwt} from "./disclosures.js";
 import {hashText, randomBytes} from "./encoding.js";
@@ -177,7 +178,8 @@ export async function signAndSubmit(client, wallet, actions, options) {
   for (;;) {
     const earlier = await log?.review(deadline, signal);
     if (typeof earlier === "object") return earlier;
-    const needed = await omitRepeatedValues(client, wallet.keyId, actions);
+    const adapted = await adaptArguments(client, actions);
+    const needed = await omitRepeatedValues(client, wallet.keyId, adapted);
     const {sealed, disclosures} = await sealActions(client, wallet.keyId, needed, options);
     const seq = options.seq ?? earlier ?? (await client.member(wallet.keyId)).next_seq;
     const accepted = await send(sealed, disclosures, seq).catch((error) => {

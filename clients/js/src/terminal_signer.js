@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /** @import {Client} from "./client.js" */
 /** @import {Accepted, Action, CertificateRequest, Login, Signer, SubmitOptions} from "./types.js" */
+import {adaptArguments} from "./arguments.js";
 import {InputError, JotchainError, RefusedError, isTemporary} from "./errors.js";
 import {sealActions} from "./submit.js";
 import {sleep} from "./time.js";
@@ -44,9 +45,10 @@ export class TerminalSigner {
   async submit(client, actions, options = {}) {
     const {signal, idempotencyKey} = options;
     if (idempotencyKey !== undefined) throw new InputError("An idempotency key needs a `Wallet`.");
+    const adapted = await adaptArguments(client, actions);
     // This reports wrong arguments as a wallet does.  The command must show the plain values.
-    await sealActions(client, client.login?.wallet ?? "", actions, options);
-    return this.#ask(client, {actions}, signal);
+    await sealActions(client, client.login?.wallet ?? "", adapted, options);
+    return this.#ask(client, {actions: adapted}, signal);
   }
 
   /**

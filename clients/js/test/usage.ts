@@ -1,6 +1,6 @@
 // The compiler accepts correct uses of the declarations, and refuses wrong ones.
 import {Client, TerminalSigner, openWallet, setRoles, verifyProof, watchEvents} from "jotchain";
-import {SignOnSigner, downloadFile, uploadFile} from "jotchain";
+import {SignOnSigner, downloadFile, updateRecord, uploadFile} from "jotchain";
 import type {PrivateFile, Signer} from "jotchain/types";
 
 const client = new Client("https://ledger.example.org");
@@ -16,6 +16,10 @@ for await (const {value} of client.records<{name: string}>("students", {private:
   // @ts-expect-error
   value.grade;
 }
+
+(await updateRecord(client, "fees", "F1", {amount: "4.5"}, {reason: "Typo"})).id.toUpperCase();
+// @ts-expect-error
+await updateRecord(client, "fees", {amount: "4.5"});
 
 await client.list("fees", {view: "Due", where: {day: {le: "2027-01-25"}, state: {in: ["open"]}}});
 // @ts-expect-error

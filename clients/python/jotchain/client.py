@@ -5,16 +5,19 @@ import threading
 import time
 
 from . import files
+from .arguments import adapt_arguments
 from .changes import read_changes
+from .decimals import write_decimals
 from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
 from .errors import ApiError, InputError, SignedOutError, verify
 from .events import EventStream
+from .partial_update import prepare_update
 from .readers import add_declared_readers, check_receiver
 from .repeated_values import omit_repeated_values
 from .session import Session
 from .submission import Submission, sign_unique
 from .tokens import read_token
-from .transactions import follow_transaction, seal_actions
+from .transactions import cache_functions, follow_transaction, seal_actions
 from .transport import Transport, api_path
 
 IDLE_PAGES_MAX = 1000  # An honest node sends an empty page only after it has searched 10,000 records.
@@ -150,6 +153,7 @@ class Client:
     def dry_run(self, *actions, wallet=None, each=False):
         """Says what the actions would change.  With `each`, the run continues after a refusal."""
         wallet = wallet or self._require_session().login["wallet"]
+        actions = adapt_arguments(self, write_decimals(actions), cache_functions(self))
         actions = actions if each else omit_repeated_values(self, wallet, actions)
         actions = add_declared_readers(self, wallet, actions)
         check_receiver(self, wallet, actions)
@@ -157,7 +161,9 @@ class Client:
 
     def sign_transaction(self, wallet, *actions):
         """Returns the next transaction of a wallet and its disclosures, without sending them."""
-        sealed, disclosures = seal_actions(self, actions)
+        function_of = cache_functions(self)
+        actions = adapt_arguments(self, write_decimals(actions), function_of)
+        sealed, disclosures = seal_actions(self, actions, function_of)
         seq = self.request(api_path("wallets", wallet.key_id))["next_seq"]
         return sign_unique(wallet, self.network_id(), seq, sealed), disclosures
 
@@ -167,7 +173,7 @@ class Client:
         `accept_new_readers` prevents NewReadersError, and `force` the error `stops_network`."""
         wallet = wallet or self._require_session().wallet
         with self._submitting:
-            return Submission(self, wallet, actions, idempotency_key,
+            return Submission(self, wallet, write_decimals(actions), idempotency_key,
                               accepts_new_readers=accept_new_readers, force=force).run()
 
     def follow(self, transaction_id, *, until="final", timeout_seconds=600):
@@ -178,6 +184,18 @@ class Client:
     def submit_and_follow(self, *actions, until="final", timeout_seconds=600, **options):
         """Submits the actions with the options of `submit`, and returns the transaction as `follow` does."""
         return self.follow(self.submit(*actions, **options)["id"], until=until, timeout_seconds=timeout_seconds)
+
+    def prepare_update(self, collection, key, changes, *, reason=None):
+        """Returns the action that `update` submits."""
+        action = prepare_update(self, collection, key, write_decimals(dict(changes)))
+        return action if reason is None else action | {"reason": reason}
+
+    def update(self, collection, key, changes, *, reason=None, until="final", timeout_seconds=600,
+               accept_new_readers=False):
+        """Changes only the given members, and returns the transaction as `follow` does.  None empties a member.  If
+        `changes` has a `revision`, the record must still have it."""
+        return self.submit_and_follow(self.prepare_update(collection, key, changes, reason=reason), until=until,
+                                      timeout_seconds=timeout_seconds, accept_new_readers=accept_new_readers)
 
     def upload(self, path, **options):
         """Returns the value for the argument of an action.  `action` and `argument`, such as "record.report", decide

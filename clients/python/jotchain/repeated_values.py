@@ -7,16 +7,14 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from .disclosures import find_digests, reveal_answer
-from .encoding import canonical_json, sha256
+from .encoding import canonical_json
 from .errors import ApiError, ArgumentError, SignedOutError
+from .generated_update import Document, find_generated_update
 from .readers import changes_readers, has_private_values
 from .schema import READERS, Sealer
 from .transport import api_path
 
 KEY_CHARACTERS_MAX = 3_000  # The node limits the size of a request.
-RECORD_KEY_BYTES_MAX = 128
-
-Document = dict[str, Any]
 
 
 class _Record(NamedTuple):
@@ -24,13 +22,6 @@ class _Record(NamedTuple):
     stored: Document
     shown: Document
     items: Document  # by digest
-
-
-def _make_key(parts: list[Any]) -> str:
-    if len(parts) == 1:
-        return str(parts[0])
-    text: str = canonical_json(parts).decode()
-    return str(sha256(text).hex()) if len(text.encode()) > RECORD_KEY_BYTES_MAX else text
 
 
 def _read_records(client: Any, collection: str, keys: Iterable[str]) -> Iterator[_Record]:
@@ -65,20 +56,15 @@ def _omit_in_calls(client: Any, sender: str, name: str, calls: list[Document]) -
     function = client.request(api_path("functions", name))
     params = function["params"]
     calls = [call for call in calls if has_private_values(params, {"record": call["record"]})]
-    if not calls or "name" not in function.get("contract", {}):
+    if not calls or not (update := find_generated_update(client, function)):
         return
-    contract = client.request(api_path("contracts", function["contract"]["name"]))
-    action = contract.get("description", {}).get("actions", {}).get(name, {})
-    if action.get("verb") != "update":
-        return
-    entry = contract["collections"][action["collection"]]
     first_calls: dict[str, Document] = {}  # by key; a later one has another revision
     for call in calls:
         Sealer().seal(params, {argument: value for argument, value in call.items() if argument != "action"})
-        first_calls.setdefault(_make_key([call["record"][member] for member in entry["key"]]), call)
+        first_calls.setdefault(update.make_key(call["record"]), call)
     organisation = client.request(api_path("wallets", sender)).get("organisation")
-    for record in _read_records(client, action["collection"], first_calls):
-        named = [organisation, *map(record.stored.get, entry.get("readers", ()))]
+    for record in _read_records(client, update.collection, first_calls):
+        named = [organisation, *map(record.stored.get, update.entry.get("readers", ()))]
         _omit_in_call(params, first_calls[record.key], record, named)
 
 

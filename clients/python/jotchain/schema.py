@@ -2,6 +2,7 @@
 """Checks arguments before they are signed.  Otherwise a private value with a mistyped name would be signed in plain
 text."""
 import secrets
+from typing import Any
 
 from .disclosures import DISCLOSURE_CHARACTERS_MAX, digest_of, is_sealed
 from .encoding import canonical_json, encode_json, parse_json
@@ -14,9 +15,18 @@ RANGES = (("minimum", "maximum"), ("minLength", "maxLength"), ("minItems", "maxI
 READERS = "@readers"  # names further organisations that may read the private values of a call
 
 
+def find_private_schema(schema: dict[str, Any]) -> Any:
+    """Returns the schema of the plain value if the argument is private, and otherwise None."""
+    if "..." not in schema.get("items", {}).get("properties", {}):
+        return None
+    return parse_json(schema.get("description", "").removeprefix("private ").encode())
+
+
 def _find_mismatch(schema, value):
     """Returns the reason or None, without looking at members and items."""
     expected, name = TYPES[schema["type"]]
+    if isinstance(value, float) and schema.get("format", "").startswith("decimal:"):
+        return "must be a Decimal or text, because a float is not exact"
     if not isinstance(value, expected) or (expected is int and isinstance(value, bool)):
         return f"must be {name}"
     for allowed in (schema.get("enum"), "const" in schema and [schema["const"]]):
@@ -39,8 +49,7 @@ class Sealer:
 
     def seal(self, schema, value, path=()):
         """Returns a copy with digests instead of private values.  Raises ArgumentError."""
-        if "..." in schema.get("items", {}).get("properties", {}) and value != [] and not is_sealed(value):
-            plain = parse_json(schema.get("description", "").removeprefix("private ").encode())
+        if value != [] and not is_sealed(value) and (plain := find_private_schema(schema)):
             return self._seal_private(plain, value, path)
         if reason := _find_mismatch(schema, value):
             raise ArgumentError(path, reason)

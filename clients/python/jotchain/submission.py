@@ -5,6 +5,7 @@ import time
 from collections.abc import Sequence
 from typing import Any
 
+from .arguments import adapt_arguments
 from .attempts import Attempt, AttemptLog
 from .encoding import sha256
 from .errors import ApiError, JotchainError, UnconfirmedError
@@ -12,7 +13,7 @@ from .readers import add_declared_readers, check_readers, check_receiver
 from .repeated_values import omit_repeated_values
 from .schema import READERS
 from .tokens import is_signed_by, read_token, signing_input
-from .transactions import seal_actions, send_transaction
+from .transactions import cache_functions, seal_actions, send_transaction
 from .transport import api_path
 from .wallet import Wallet, validity
 
@@ -106,10 +107,12 @@ class Submission:
 
     def _send(self, member: Document) -> Document | None:
         """Returns None if another program was faster."""
-        actions = omit_repeated_values(self._client, member["id"], self._actions)
+        function_of = cache_functions(self._client)
+        adapted = adapt_arguments(self._client, self._actions, function_of)
+        actions = omit_repeated_values(self._client, member["id"], adapted)
         if member.get("organisation"):
             actions = add_declared_readers(self._client, member["id"], actions)
-        sealed, disclosures = seal_actions(self._client, actions)
+        sealed, disclosures = seal_actions(self._client, actions, function_of)
         if member.get("organisation") and not self._accepts_new_readers:
             check_readers(self._client, self._actions)
         if any(READERS in action for action in sealed):

@@ -2,6 +2,8 @@
 """Seals, sends and follows transactions."""
 import functools
 import time
+from collections.abc import Callable
+from typing import Any
 
 from .disclosures import join_sd_jwt
 from .encoding import sha256
@@ -33,18 +35,22 @@ def _check_proposal(proposal):
     return proposal
 
 
-def seal_actions(client, actions):
-    """Returns the actions and their disclosures.  Asks for the schemas each time, because a new version can make an
-    argument private."""
+def cache_functions(client: Any) -> Callable[[str], dict[str, Any]]:
+    """Use the result for one transaction only, because a new version can make an argument private."""
+    return functools.cache(lambda name: client.request(api_path("functions", name)))
+
+
+def seal_actions(client, actions, function_of=None):
+    """Returns the actions and their disclosures."""
     if not 1 <= len(actions) <= ACTIONS_MAX:
         raise InputError(f"A transaction has 1 to {ACTIONS_MAX} actions, not {len(actions)}.")
-    schema_of = functools.cache(lambda name: client.request(api_path("functions", name))["params"])
+    function_of = function_of or cache_functions(client)
     sealer, sealed = Sealer(), []
     try:
         for arguments in map(dict, actions):
             name = arguments.pop("action")
             is_protocol = name in PROTOCOL_ACTIONS
-            checked = _check_proposal(arguments) if is_protocol else sealer.seal(schema_of(name), arguments)
+            checked = _check_proposal(arguments) if is_protocol else sealer.seal(function_of(name)["params"], arguments)
             sealed.append({"action": name} | checked)
     except ArgumentError as error:
         error.action = len(sealed)

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+// tests/functional/clients/clients_updates_test.py runs this on the usual register.
+import assert from "node:assert/strict";
+import {readFile} from "node:fs/promises";
+import {isDeepStrictEqual} from "node:util";
+import * as jot from "../src/node.js";
+
+const {url, passphrase, file, padded, refused, erased, withFile, timeMs} = JSON.parse(
+  process.argv[2],
+);
+// The register has its own clock.
+Date.now = () => timeMs + Math.round(performance.now());
+const client = new jot.Client(url, {timeoutSeconds: 300});
+await client.signIn(await jot.openWallet(await readFile(file, "utf8"), passphrase));
+
+const reason = "A test";
+const read = (key, options = {current: true}) => client.record("members", key, options);
+const update = (key, changes) => jot.updateRecord(client, "members", key, changes, {reason});
+
+/** Compares private values by their digests. */
+async function listChanged(before) {
+  const after = await read(before.id);
+  const names = Object.keys({...before, ...after}).filter((name) => name !== "revision");
+  return names.filter((name) => !isDeepStrictEqual(before[name], after[name])).sort();
+}
+
+// A partial update keeps the other values.
+const first = await read(withFile);
+await update(withFile, {fee: "6.5", city: "Plön", name: undefined});
+assert.deepEqual(await listChanged(first), ["city", "fee"]);
+const shown = await read(withFile, {private: true, current: true});
+assert.deepEqual([shown.fee, shown.city], ["6.50", "Plön"]);
+const second = await read(withFile);
+await update(withFile, {...shown, fee: "6.5", application: null});
+assert.deepEqual(await listChanged(second), ["application"]);
+await assert.rejects(update(withFile, shown), /changed/);
+
+// Decimals are padded, and public members stay unless they are emptied.
+const tool = {shelf: 2, name: "4.5", maker: "Kern"};
+const create = (prices) => ({action: "create_tool", record: {...tool, place: "Shed", prices}});
+const refuse = (price) => assert.rejects(client.submit(create([price])), jot.ArgumentError);
+await Promise.all([...refused, 4.5].map(refuse));
+assert.equal((await client.dryRun(create(["4.5"]))).status, "applied");
+await client.submitAndFollow(create(Object.keys(padded)));
+await jot.updateRecord(client, "tools", '[2,"4.5"]', {place: null});
+assert.deepEqual(await client.record("tools", '[2,"4.5"]'), {
+  ...tool,
+  prices: Object.values(padded),
+  count: 1,
+  revision: 2,
+});
+
+// Records are written back as they were read.
+const records = [
+  await read("M031", {}),
+  await read("M032", {private: true}),
+  await read(erased, {private: true, current: true}),
+];
+const before = await Promise.all(records.map(({id}) => read(id)));
+const writeBack = (record) => ({action: "update_member", record: {...record, locker: 88}, reason});
+await assert.rejects(client.submit(writeBack({...records[1], review: "2030-01-01"})), /review/);
+await client.submitAndFollow(records.map(writeBack));
+assert.deepEqual(await Promise.all(before.map(listChanged)), [["locker"], ["locker"], ["locker"]]);
+
+// A change that cannot be saved is named.
+const wrong = {nmae: "Ada", review: "2030-01-01", id: "M025", name: null, locker: null};
+await Promise.all(
+  Object.entries(wrong).map(([name, value]) =>
+    assert.rejects(update("M034", {[name]: value}), {path: ["record", name]}),
+  ),
+);
+await assert.rejects(update("none", {}), /has no record/);
+await assert.rejects(jot.updateRecord(client, "wallets", "none", {}), /generated update/);
+await client.signOut();

@@ -1,0 +1,3 @@
+/** @type {AttemptStore} */
+export const attemptFiles: AttemptStore;
+import type { AttemptStore } from "./types.js";

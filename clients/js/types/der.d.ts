@@ -1,0 +1,20 @@
+export const DAMAGED: "A time stamp or a certificate is damaged.";
+export class Der {
+    /** Reads the value at the beginning of the bytes. @param {Uint8Array} bytes */
+    constructor(bytes: Uint8Array);
+    tag: number;
+    bytes: Uint8Array;
+    content: Uint8Array;
+    get items(): Der[];
+    /** The content in hexadecimal, in which object identifiers and names are compared. */
+    get hex(): string;
+    /** Follows the indexes through nested values. @param {number[]} path @returns {Der} */
+    at(...path: number[]): Der;
+    /** @param {number} tag */
+    find(tag: number): Der | undefined;
+    /** The value that an octet string contains. */
+    get inner(): Der;
+    get text(): string;
+    /** A UTCTime or a GeneralizedTime, in whole seconds since 1970. */
+    get seconds(): number;
+}

@@ -1,0 +1,44 @@
+/** Returns nothing for any other function. @param {Client} client @param {LedgerFunction} called */
+export function findGeneratedUpdate(client: Client, called: LedgerFunction): Promise<GeneratedUpdate | undefined>;
+/** @typedef {Record<string, any>} Members */
+export class GeneratedUpdate {
+    /** @param {string} collection @param {Members} contract @param {Schema} params */
+    constructor(collection: string, contract: Members, params: Schema);
+    collection: string;
+    /**
+     * The description of the collection.
+     * @type {{key: string[], schema: Schema, was: Record<string, string[]>, removed: string[],
+     *   defaults: Members, readers: string[]}}
+     */
+    entry: {
+        key: string[];
+        schema: Schema;
+        was: Record<string, string[]>;
+        removed: string[];
+        defaults: Members;
+        readers: string[];
+    };
+    /** The members that the action takes. */
+    members: Map<string, Schema>;
+    /** @param {Members} record */
+    makeKey(record: Members): Promise<string>;
+    /**
+     * Returns the members under their present names, without removed ones.  A present name takes
+     * precedence, because the caller has added it.
+     * @param {Members} record
+     */
+    rename(record: Members): {
+        [x: string]: any;
+    };
+    /**
+     * Takes a record that was read, and leaves out what the contract sets itself.  If the caller has
+     * changed such a member, it stays, so that the action is refused.
+     * @param {Client} client @param {Members} record @returns {Promise<Members>}
+     */
+    stripRecord(client: Client, record: Members): Promise<Members>;
+    #private;
+}
+export type Members = Record<string, any>;
+import type { Client } from "./client.js";
+import type { LedgerFunction } from "./types.js";
+import type { Schema } from "./types.js";

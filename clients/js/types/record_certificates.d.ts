@@ -1,0 +1,44 @@
+/**
+ * Returns what certificates would show now, and why they could not be issued.  The user must be a
+ * reader of each collection with private values from which they show a member.
+ * @param {Client} client @param {T.CertificateKind} kind
+ * @param {{record: string, members: string[]}[]} requests @returns {Promise<T.CertifiedContent[]>}
+ */
+export function readCertified(client: Client, kind: T.CertificateKind, requests: {
+    record: string;
+    members: string[];
+}[]): Promise<T.CertifiedContent[]>;
+/**
+ * Returns the action that issues a certificate with exactly this content.
+ * @param {T.CertificateKind} kind @param {T.CertifiedContent} content
+ */
+export function certifyContent(kind: T.CertificateKind, { record, shows, obstacle }: T.CertifiedContent): {
+    action: string;
+    id: string;
+    record: string;
+    link: string;
+    shows: string;
+};
+/**
+ * Prepares a certificate for a record.  The caller submits its `action`.
+ * @param {Client} client @param {string} collection @param {string} record
+ */
+export function createRecordCertificate(client: Client, collection: string, record: string): Promise<{
+    id: string;
+    action: {
+        action: string;
+        id: string;
+        record: string;
+        link: string;
+        shows: string;
+    };
+    values: Record<string, T.Json>;
+    link: string;
+}>;
+export function hasPrivateValues({ contract }: T.CertificateKind, collection: string): boolean;
+export function isOutOfDate(issued: T.IssuedRecord, { obstacle, owner, shows }: T.CertifiedContent): boolean;
+export function writeRecordLink({ url }: {
+    url: string;
+}, id: string, link: string): string;
+import type { Client } from "./client.js";
+import type * as T from "./types.js";

@@ -1,0 +1,14 @@
+/**
+ * Returns the actions without the private values that their generated updates only repeat.
+ * @param {Client} client @param {string} sender a wallet or its key @param {Action[]} actions
+ */
+export function omitRepeatedValues(client: Client, sender: string, actions: Action[]): Promise<Action[]>;
+export type Members = Record<string, any>;
+export type KnownRecord = {
+    stored: Members;
+    shown: Members;
+    items: Record<string, PrivateItem>;
+};
+import type { Client } from "./client.js";
+import type { Action } from "./types.js";
+import type { PrivateItem } from "./types.js";

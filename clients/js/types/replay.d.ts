@@ -1,0 +1,38 @@
+/** @param {unknown} value @param {(hash: string, size: unknown) => void} visit */
+export function visitFiles(value: unknown, visit: (hash: string, size: unknown) => void): void;
+export class Replay {
+    /**
+     * @param {Scope} scope
+     * @param {CollectionDescription} description
+     */
+    constructor(scope: Scope, description: CollectionDescription);
+    /** @type {Change[]} */
+    changes: Change[];
+    /** The erasures that are foreign or not covered. @type {Change[]} */
+    otherErasures: Change[];
+    coveredCount: number;
+    /** The number of an entry, or 0. */
+    lastReplayed: number;
+    undisclosedInChanges: number;
+    /** @param {Label} label */
+    isForeign({ before, after }: Label): boolean;
+    /** Whether the body is shown or withheld as it must be. @param {Entry} entry */
+    allows({ label, body }: Entry): boolean;
+    /** @param {string} hash @param {number} size */
+    namesFile(hash: string, size: number): boolean;
+    /** @param {Entry} entry */
+    add({ number, label, body, disclosures }: Entry): void;
+    /**
+     * Follows the last entry.
+     * @param {number} now the time of the proof
+     * @returns {Pick<Table, "rows" | "totals" | "named" | "gaps" | "fates" | "privateValues">}
+     */
+    finish(now: number): Pick<Table, "rows" | "totals" | "named" | "gaps" | "fates" | "privateValues">;
+    #private;
+}
+import type { Change } from "./statement_types.js";
+import type { Label } from "./statement_types.js";
+import type { Entry } from "./statement_types.js";
+import type { Table } from "./statement_types.js";
+import type { Scope } from "./statement_types.js";
+import type { CollectionDescription } from "./collection_description.js";

@@ -1,0 +1,12 @@
+/** Checks the names and sizes of the parts, and reads only statement.json. @param {Blob} file */
+export function openStatement(file: Blob): Promise<{
+    scope: Scope;
+    trails: Map<string, ZipPart>;
+    proof: ZipPart;
+    heads: ZipPart[];
+    workbook: ZipPart | undefined;
+    files: Map<string, ZipPart>;
+}>;
+export function sumSizes(parts: ZipPart[]): number;
+import type { Scope } from "./statement_types.js";
+import type { ZipPart } from "./zip.js";

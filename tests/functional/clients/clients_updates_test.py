@@ -1,0 +1,112 @@
+"""Both libraries change parts of records in the usual register, write back what they have read, and pad decimals."""
+import json
+import pathlib
+import time
+from decimal import Decimal
+from typing import Any
+
+import pytest
+
+from harness import CLIENTS, ENV, Node
+from jotchain import ArgumentError, Client, InputError, RefusedError, Wallet
+from jotchain.decimals import pad_decimals, write_decimals
+from laboratories import register_contract
+from libraries import run
+from releases.register import ERASED, WITH_FILE
+from usual_register import start_usual_register
+
+TOOLS = """contract tools version 1;
+collection tools {
+    key shelf: int; key name: string(1..9);
+    place?: string(1..9); maker?: string(1..9); prices: [decimal(2)]; count: int default 1; manual?: file;
+    create, update by clerk;
+}
+"""
+PADDED = {"4.5": "4.50", "4": "4.00", "-4.5000": "-4.50", "-0.0": "0.00", "9" * 16 + ".9": "9" * 16 + ".90"}
+REFUSED = ["4.567", "4.5001", "-0.001", "4,5", "1e2", "4.", "", "4.5\n", "04.5", "9" * 17]
+
+
+@pytest.fixture(scope="module")
+def register() -> Node:
+    node = start_usual_register()
+    register_contract(node, TOOLS)
+    return node
+
+
+@pytest.fixture(scope="module")
+def client(register: Node) -> Client:
+    signed_in = Client(register.api, timeout_seconds=300)
+    signed_in.sign_in(Wallet.open(register.home / "wallet.jwe", ENV["JOTCHAIN_PASSPHRASE"]))
+    return signed_in
+
+
+def list_changed(client: Client, before: dict[str, Any]) -> set[str]:
+    """Compares private values by their digests."""
+    after = client.record("members", before["id"], current=True)
+    return {name for name in before | after if before.get(name) != after.get(name)} - {"revision"}
+
+
+def test_decimals_are_padded_and_never_rounded(client: Client) -> None:
+    for given, padded in [*PADDED.items(), (Decimal("4.5"), "4.50"), (Decimal("1E+2"), "100.00"), (7, "7.00")]:
+        assert pad_decimals({"format": "decimal:2"}, write_decimals(given)) == padded
+    action = client.prepare_update("members", "M020", {"fee": "4.5"}, reason="New fee")
+    assert client.dry_run(action)["status"] == "applied"
+    for wrong in [*REFUSED, Decimal("4.567"), Decimal("NaN"), Decimal("1E+999999999"), 4.5, True]:
+        with pytest.raises(ArgumentError, match="fee"):
+            client.submit(action | {"record": action["record"] | {"fee": wrong}})
+
+
+def test_a_partial_update_keeps_the_other_values(client: Client) -> None:
+    before = client.record("members", WITH_FILE, current=True)
+    client.update("members", WITH_FILE, {"fee": Decimal("4.50"), "city": "Husum", "notes": "12"}, reason="Moved")
+    assert list_changed(client, before) == {"fee", "city", "notes"}
+    shown = client.record("members", WITH_FILE, private=True, current=True)
+    assert (shown["fee"], shown["city"], shown["notes"]) == ("4.50", "Husum", "12")
+    client.update("members", WITH_FILE, shown | {"notes": None}, reason="Done")
+    assert list_changed(client, before | {"notes": []}) == {"fee", "city"}
+    with pytest.raises(RefusedError, match="changed"):
+        client.update("members", WITH_FILE, shown, reason="Too late")
+
+
+def test_public_members_stay_unless_they_are_emptied(client: Client, tmp_path: pathlib.Path,
+                                                     monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    (tmp_path / "manual.txt").write_text("Pull.")
+    manual = client.upload(tmp_path / "manual.txt", private=False)
+    tool = {"shelf": 1, "name": "Saw", "place": "Shed", "maker": "Kern", "prices": [Decimal("1.5")], "manual": manual}
+    action = {"action": "create_tool", "record": tool}
+    created = client.submit_and_follow(action, idempotency_key="saw")
+    assert client.submit(action, idempotency_key="saw")["id"] == created["id"]
+    client.update("tools", '[1,"Saw"]', {"place": None, "manual": None})
+    assert client.record("tools", '[1,"Saw"]') == {"shelf": 1, "name": "Saw", "maker": "Kern", "prices": ["1.50"],
+                                                   "count": 1, "revision": 2}
+
+
+def test_records_are_written_back_as_they_were_read(client: Client) -> None:
+    ways = {"M021": {}, "M022": {"private": True}, "M023": {"private": True, "current": True},
+            ERASED: {"private": True}}
+    before = [client.record("members", key, current=True) for key in ways]
+    records = [client.record("members", key, **options) | {"locker": 77} for key, options in ways.items()]
+    client.submit_and_follow(*({"action": "update_member", "record": one, "reason": "Locker"} for one in records))
+    assert [list_changed(client, one) for one in before] == [{"locker"}] * len(ways)
+
+
+def test_a_change_that_cannot_be_saved_is_named(client: Client) -> None:
+    record = client.record("members", "M024", private=True)
+    wrong = {"nmae": "Ada", "review": "2030-01-01", "id": "M025", "name": None, "locker": None}
+    for name, value in wrong.items():
+        for changes in {name: value}, record | {name: value}:
+            with pytest.raises(ArgumentError, match=f"record.{name}"):
+                client.prepare_update("members", "M024", changes)
+    with pytest.raises(ArgumentError, match="review"):
+        client.submit({"action": "update_member", "record": record | {"review": "2030-01-01"}, "reason": "Later"})
+    for collection, message in ("members", "has no record"), ("wallets", "generated update"):
+        with pytest.raises(InputError, match=message):
+            client.update(collection, "none", {})
+
+
+def test_javascript_does_the_same(register: Node) -> None:
+    run("node", CLIENTS / "js/test/updates.js", json.dumps({
+        "url": register.api, "passphrase": ENV["JOTCHAIN_PASSPHRASE"], "file": str(register.home / "wallet.jwe"),
+        "padded": PADDED, "refused": REFUSED, "erased": ERASED, "withFile": WITH_FILE,
+        "timeMs": int(time.time() * 1000)}))
