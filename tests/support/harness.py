@@ -83,12 +83,12 @@ def check_answer(method, url, response, body):
         api_description().check_answer(method, url, response.status, response.headers["Content-Type"], body)
 
 
-def fetch(url, body=None, headers=None, retries=100):
+def fetch(url, body=None, headers=None, retries=100, method=None):
     """Returns status and body of the response, even for errors.  Sets the content type that a node requires.
     Repeats a GET request that gets 503 with Retry-After."""
     if body is not None and not headers:
         headers = {"Content-Type": f"application/{'jwt' if url.endswith('/tokens') else 'json'}"}
-    request = urllib.request.Request(url, data=body, headers=headers or {})
+    request = urllib.request.Request(url, data=body, headers=headers or {}, method=method)
     try:
         response = urllib.request.urlopen(request, timeout=40)
     except urllib.error.HTTPError as error:
@@ -98,7 +98,7 @@ def fetch(url, body=None, headers=None, retries=100):
     check_answer(request.get_method(), url, response, answer)
     if body is None and response.status == 503 and "Retry-After" in response.headers and retries:
         time.sleep(int(response.headers["Retry-After"]))
-        return fetch(url, body, headers, retries - 1)
+        return fetch(url, body, headers, retries - 1, method)
     return response.status, answer
 
 

@@ -22,7 +22,8 @@ def resolve(part, document, visiting=()):
     if part["$ref"] in visiting:
         return part
     _, _, kind, name = part["$ref"].split("/")
-    return resolve(document["components"][kind][name], document, (*visiting, part["$ref"]))
+    condition = {keyword: part[keyword] for keyword in ("if", "then") if keyword in part}
+    return resolve(document["components"][kind][name] | condition, document, (*visiting, part["$ref"]))
 
 
 class ApiDescription:
@@ -55,7 +56,8 @@ class ApiDescription:
     def find_response(self, key, status, what):
         responses = self.operations[key]["responses"] if key else {}
         assert str(status) in responses or status >= 400, f"{what} is missing in src/core/api/openapi/operations.json."
-        return resolve(responses.get(str(status), {"$ref": "#/components/responses/Problem"}), self.document)
+        failure = responses.get("default", {"$ref": "#/components/responses/Problem"})
+        return resolve(responses.get(str(status), failure), self.document)
 
     def check_answer(self, method, url, status, content_type, body):
         key = self.find("GET" if method == "HEAD" else method, url)

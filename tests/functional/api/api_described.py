@@ -78,8 +78,10 @@ assert request_design(node, node.api_key(), {"member": "m", "schema": {"type": "
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")
-(node.home / "ping.jot").write_text('contract ping version 1; action ping() { emit("Ping", {}); }')
+(node.home / "ping.jot").write_text('contract ping version 1; action ping() { emit("Ping", {}); }\n'
+                                    "collection pings { key id: string(1..9); create; }")
 node.cli("contract", "register", node.home / "ping.jot")
+node.cli("submit", "create_ping", "id=S001")
 node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "reads_students")
 assert post("/v1/rights/acceptances", {"contract": "ping", "version": 1, "accepted": True}, node.api_key())["by"]
 register_papers(node)
@@ -104,6 +106,7 @@ assert not post("/v1/own-views/remove", {"id": "a"}, reader)["views"]
 
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "script": "main.js", "action": "add_course", "document": "OPERATIONS.md", "request": "x",
+            "table": "pings", "name": "add_course", "view": "None", "account": alice.id, "key_id": "x",
             "key": "S001", "transaction": transaction, "wallet": alice.id, "contract": "ping", "organisation": "alpha"}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")
@@ -112,11 +115,14 @@ UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS,
             *(("POST", f"/v1/mail/{step}") for step in ("subscribe", "confirm", "unsubscribe"))}
 # The tests in sign_on/ have the provider that these need.
 UNTESTED |= {(method, path) for method, path in description.operations if path.startswith("/v1/sign-on")}
+# service_accounts_test.py, plain_api_test.py and published_views_test.py have the accounts and views that these need.
+UNTESTED |= {(method, path) for method, path in description.operations if path.endswith("{view}") or (
+    method != "GET" and path.startswith(("/v1/service-accounts", "/v1/tables", "/v1/actions", "/v1/published")))}
 for (method, path), operation in description.operations.items():
     if (method, path) == EVENTS:
         continue
     url = node.api + path.format(**EXAMPLES)
-    status, _ = fetch(url, b"" if method == "POST" else None, {"Content-Type": "text/plain"})
+    status, _ = fetch(url, None if method == "GET" else b"", {"Content-Type": "text/plain"}, method=method)
     assert (status == 401) == (bool(operation["security"]) and {} not in operation["security"]), (method, path, status)
     if method == "GET":
         wait_for(url, lambda: fetch(url, headers={"Authorization": f"Bearer {node.api_key()}"})[0] != 503)
@@ -126,7 +132,7 @@ assert not missing, f"Add a request that succeeds to this test: {missing}"
 guide = (TESTS.parent / "docs/API.md").read_text()
 dry_run = re.search(r"<<END\n(.*?)\nEND", guide, re.S)[1].replace("$WALLET", alice.id)
 assert post("/v1/dry-run", json.loads(dry_run))["status"] == "applied"
-examples = re.findall(r'"\$API(/.*)"$', guide, re.M)
+examples = re.findall(r'"\$API(/[^"\n]*)"$', guide, re.M)
 assert examples
 for path in examples:
     if "wait=" in path:  # final_receipt has the transactions that these need

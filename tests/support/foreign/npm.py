@@ -13,15 +13,18 @@ HERE = pathlib.Path(__file__).parent
 TREE = pathlib.Path(JOTCHAIN).resolve().parent / "foreign"
 
 
-def install():
-    TREE.mkdir(exist_ok=True)
-    with open(TREE / "lock", "w") as one_at_a_time:
+def install(folder=""):
+    """Returns the directory node_modules.  A folder below this one has packages that only a long test needs."""
+    tree = TREE / folder
+    tree.mkdir(parents=True, exist_ok=True)
+    with open(tree / "lock", "w") as one_at_a_time:
         fcntl.flock(one_at_a_time, fcntl.LOCK_EX)
-        for name in ("package.json", "package-lock.json", ".npmrc"):
-            shutil.copy(HERE / name, TREE)
-        result = subprocess.run([TESTS.parent / "web/install", TREE], env=os.environ, timeout=600,
+        for path in (*(HERE / folder).glob("package*.json"), HERE / ".npmrc"):
+            shutil.copy(path, tree)
+        result = subprocess.run([TESTS.parent / "web/install", tree], env=os.environ, timeout=600,
                                 capture_output=True, text=True)
         assert result.returncode == 0, result.stdout + result.stderr
+    return tree / "node_modules"
 
 
 def node(script, **arguments):

@@ -69,7 +69,7 @@ def list_members(document, schema, path="", visiting=()):
         yield from list_members(document, member, f"{path}.{name}", visiting)
     yield from list_members(document, schema.get("items"), f"{path}[]", visiting)
     yield from list_members(document, schema.get("additionalProperties"), f"{path}.*", visiting)
-    for part in *schema.get("allOf", ()), *schema.get("anyOf", ()), *schema.get("oneOf", ()):
+    for part in *schema.get("allOf", ()), *schema.get("anyOf", ()), *schema.get("oneOf", ()), schema.get("then"):
         yield from list_members(document, part, path, visiting)
 
 
