@@ -10,6 +10,7 @@
 #include "lives/steps.hpp"
 #include "lives/world.hpp"
 #include "lives/worlds/comparison.hpp"
+#include "lives/worlds/outside_access.hpp"
 #include "lives/worlds/twin_values.hpp"
 
 namespace lives {
@@ -94,6 +95,7 @@ Outcome run_two_worlds(const Plan& plan) {
         run_steps(world, plan, outcome, false);
         add_district_records(make_last_step(world, plan));
         rename_and_watch_visits(make_last_step(world, plan));
+        publish_views(world);
     };
     return catch_failure(declared, [&](Outcome& outcome) {
         World first{.model = {declared}, .story = outcome.story};

@@ -6,8 +6,11 @@
 #include <algorithm>
 #include <cstddef>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "api/endpoints.hpp"
+#include "lives/worlds/outside_access.hpp"
 #include "lives/worlds/plain_answers.hpp"
 #include "lives/worlds/questions.hpp"
 
@@ -30,6 +33,7 @@ std::string quote_difference(const std::string& first, const std::string& second
 struct Interview {
     const api::Endpoint& endpoint;
     const World& world;
+    const AccountKeys& keys;
     Questions questions;
 
     /// Returns the status and the body.
@@ -39,22 +43,50 @@ struct Interview {
                                                                      {endpoint.body_type, body});
         return fmt::format("{} {}", reply.status, make_plain(reply.body));
     }
+
+    /// For a stranger or an account, the result also has the headers.
+    [[nodiscard]] std::string ask(Asker asker, std::size_t index) const {
+        if (asker == Asker::person) return ask(kPartialUser, index);
+        api::Request request;
+        request.set_target(endpoint.method, questions.at(index).target);
+        request.body = questions.at(index).body;
+        request.content_type = "application/json";
+        if (asker != Asker::stranger)
+            request.authorization =
+                "Bearer " + (asker == Asker::clerk_account ? keys.clerk : keys.cashier);
+        const auto response = world.product.node().send(std::move(request));
+        auto answer = fmt::format("{} {}", response.status, make_plain(response.body));
+        for (const auto& [name, value] : response.headers)
+            answer += fmt::format("{}: {}", name, make_plain(value));
+        return answer;
+    }
 };
 
+/// Accounts change the worlds, so they come last.  They read before they write and delete.
+std::vector<api::Endpoint> order_endpoints() {
+    std::vector<api::Endpoint> ordered{api::endpoints().begin(), api::endpoints().end()};
+    std::ranges::stable_sort(ordered, {}, [](const api::Endpoint& endpoint) {
+        if (endpoint.policy.audience != api::Audience::programs) return 0;
+        if (endpoint.method == "GET") return 1;
+        return endpoint.method == "DELETE" ? 3 : 2;
+    });
+    return ordered;
+}
+
 /// Returns what is wrong, or an empty text.
-std::string find_fault(const Interview& first, const Interview& second, Reach reach) {
-    bool has_succeeded = reach == Reach::refusal;
+std::string find_fault(const Interview& first, const Interview& second, const Topic& topic) {
+    bool has_succeeded = topic.reach == Reach::refusal;
     std::string answer;
     for (std::size_t index = 0; index < first.questions.size(); ++index) {
-        answer = first.ask(kPartialUser, index);
+        answer = first.ask(topic.asker, index);
         const auto& [target, body] = first.questions[index];
-        if (const auto other = second.ask(kPartialUser, index); other != answer)
+        if (const auto other = second.ask(topic.asker, index); other != answer)
             return fmt::format("{} {:.300} has two answers:{}", target, body,
                                quote_difference(answer, other));
         has_succeeded = has_succeeded || answer.starts_with('2');
     }
     if (!has_succeeded) return "All questions are refused: " + answer;
-    if (reach != Reach::private_values) return {};
+    if (topic.reach != Reach::private_values) return {};
     for (std::size_t index = 0; index < first.questions.size(); ++index)
         if (first.ask(kFullReader, index) != second.ask(kFullReader, index)) return {};
     return fmt::format("Even a full reader sees no difference: {:.300}", answer);
@@ -68,12 +100,19 @@ int compare_worlds(const World& first, const World& second, const HiddenValues& 
     std::size_t count = 0;
     std::string kind;
     std::string faults;
-    for (const auto& endpoint : api::endpoints()) {
+    AccountKeys first_keys;
+    AccountKeys second_keys;
+    for (const auto& endpoint : order_endpoints()) {
+        if (endpoint.policy.audience == api::Audience::programs && first_keys.clerk.empty()) {
+            first_keys = add_accounts(first);
+            second_keys = add_accounts(second);
+        }
         const auto& topic = find_topic(endpoint);
-        const Interview interview{endpoint, first, topic.list_questions(one, endpoint)};
+        const Interview interview{endpoint, first, first_keys, topic.list_questions(one, endpoint)};
         count += interview.questions.size();
         const auto fault = find_fault(
-            interview, {endpoint, second, topic.list_questions(other, endpoint)}, topic.reach);
+            interview, {endpoint, second, second_keys, topic.list_questions(other, endpoint)},
+            topic);
         if (fault.empty()) continue;
         const auto name = fmt::format("{} {}", endpoint.method, endpoint.path);
         if (kind.empty())

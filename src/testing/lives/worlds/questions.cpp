@@ -19,6 +19,8 @@ namespace {
 
 using Strings = std::vector<std::string>;
 
+constexpr std::string_view kWithTitles = "titles=true&";
+
 Questions ask_with(const Subject& subject, const Endpoint& endpoint, const Strings& queries) {
     Questions questions;
     for (const auto& path : subject.fill_path(endpoint.path))
@@ -59,7 +61,7 @@ Strings list_selections(const Subject& subject, const std::string& collection) {
     for (const auto& column : subject.world.model.declared.columns)
         if (column.has_view) queries.push_back("view=" + column.id);
     for (const auto& word : subject.words)
-        queries.push_back("titles=true&q=" + base::percent_encode(word));
+        queries.push_back(fmt::format("{}q={}", kWithTitles, base::percent_encode(word)));
     queries.push_back("as=" + subject.world.product.admin().wallet());
     queries.insert(queries.end(), {"q=7000", "q=3000"});  // most values begin like one of these
     for (const auto& probe : subject.probes) {
@@ -283,6 +285,81 @@ Questions ask_about_others(const Subject& subject, const Endpoint& endpoint) {
     return ask_with(subject, endpoint, {"", "wallet=" + subject.world.product.admin().wallet()});
 }
 
+/// Adds a sample of the selections and orders of lists.  The formats take turns.
+void add_flat_lists(const Subject& subject, const std::string& path, const Strings& formats,
+                    std::size_t step, Questions& questions) {
+    const std::string collection = path.contains("items") ? "items" : "tools";
+    auto queries = list_selections(subject, collection);
+    for (const auto& query : list_orders(subject, collection)) queries.push_back(query);
+    for (auto index = subject.changes.size() % step; index < queries.size(); index += step) {
+        std::string_view query = queries[index];
+        if (query.starts_with(kWithTitles)) query.remove_prefix(kWithTitles.size());
+        questions.push_back(
+            {fmt::format("{}?{}&{}", path, formats[index % formats.size()], query)});
+    }
+}
+
+Questions ask_tables(const Subject& subject, const Endpoint& endpoint) {
+    const Strings formats{"format=json", "format=csv"};
+    auto questions = ask_with(subject, endpoint, formats);
+    for (const auto& path : subject.fill_path(endpoint.path))
+        add_flat_lists(subject, path, formats, 3, questions);
+    return questions;
+}
+
+Questions ask_published(const Subject& subject, const Endpoint& endpoint) {
+    const Strings formats{"format=html", "format=json", "format=csv"};
+    auto questions = ask_with(subject, endpoint, formats);
+    add_flat_lists(subject, subject.fill_path(endpoint.path).front(), formats, 1, questions);
+    return questions;
+}
+
+/// After a private column was removed and a public one added, the node suspects new readers.
+Question write_item(const Subject& subject, const std::string& key, Json body) {
+    if (subject.world.model.declared.needs_reasons) body.set("_reason", "A test");
+    return {"/v1/tables/items/" + key + "?accept_new_readers=true", base::write_json(body)};
+}
+
+/// Each guess changes nothing in the first world.  A node that noticed this could keep the
+/// revision, or accept a column that the caller may not write.
+Questions patch_guesses(const Subject& subject, const Endpoint& /*endpoint*/) {
+    const auto& declared = subject.world.model.declared;
+    Questions questions;
+    const auto add = [&](const std::string& key, const char* id, const std::string& text) {
+        questions.push_back(
+            write_item(subject, key, Json::object({{declared.column(id).name, text}})));
+    };
+    add(subject.hidden.at("person").back().key, "receipt", "1");
+    for (const char* id : {"paid", "person", "price", "visit"})
+        if (const auto values = subject.hidden.find(id); values != subject.hidden.end())
+            add(values->second.back().key, id, values->second.back().first);
+    return questions;
+}
+
+std::string guess_tool(const Subject& subject, const char* key) {
+    return base::write_json(Json::object({{"id", key},
+                                          {"maker", subject.hidden.at("maker").back().first},
+                                          {"serial", "2"},
+                                          {"site", subject.hidden.at("site").back().first}}));
+}
+
+/// T2 exists, and has these values in the first world.
+Questions create_guesses(const Subject& subject, const Endpoint& /*endpoint*/) {
+    return {{"/v1/tables/tools", guess_tool(subject, "T2")},
+            {"/v1/tables/tools", guess_tool(subject, "T3")}};
+}
+
+Questions call_with_guess(const Subject& subject, const Endpoint& /*endpoint*/) {
+    const auto stored = subject.world.product.admin().node.get("/v1/state/tools/T2");
+    return {{"/v1/actions/update_tool",
+             fmt::format(R"({{"record":{},"revision":{}}})", guess_tool(subject, "T2"),
+                         client::number_of(stored, "revision"))}};
+}
+
+Questions delete_hidden_record(const Subject& subject, const Endpoint& /*endpoint*/) {
+    return {write_item(subject, subject.hidden.at("person").back().key, Json::object())};
+}
+
 std::vector<Topic> list_topics() {
     using enum Reach;
     // clang-format off
@@ -298,6 +375,14 @@ std::vector<Topic> list_topics() {
         {private_values, ask_workbooks, {"/v1/workbook"}},
         {private_values, ask_spreadsheets, {"/v1/spreadsheets"}},
         {private_values, ask_statements, {"/v1/statements"}},
+        {private_values, ask_tables, {"GET /v1/tables/{table}"}, Asker::cashier_account},
+        {private_values, ask_at_heights, {"GET /v1/tables/{table}/{key}"}, Asker::cashier_account},
+        {success, ask_plainly, {"/v1/tables", "/v1/tables/openapi.json"}, Asker::cashier_account},
+        {success, patch_guesses, {"PATCH /v1/tables/{table}/{key}"}, Asker::cashier_account},
+        {success, create_guesses, {"POST /v1/tables/{table}"}, Asker::clerk_account},
+        {success, delete_hidden_record, {"DELETE /v1/tables/{table}/{key}"}, Asker::clerk_account},
+        {success, call_with_guess, {"/v1/actions/{name}"}, Asker::clerk_account},
+        {success, ask_published, {"/published/{table}/{view}"}, Asker::stranger},
         {success, ask_list, {"/v1/records/{collection}", "/v1/totals/{collection}",
             "/v1/keys/{collection}"}},
         {success, ask_changes, {"/v1/change-log", "/v1/changes"}},
@@ -317,10 +402,14 @@ std::vector<Topic> list_topics() {
             "/v1/state/{collection}", "/v1/state/{collection}/{key}",
             "/v1/history/{collection}/{key}", "/v1/trails/{collection}",
             "/v1/proofs/{collection}/{key}", "/v1/proofs/{transaction}", "/v1/succession",
-            "GET /v1/own-views"}},
+            "GET /v1/own-views", "GET /v1/published", "/v1/wallets/{wallet}/organisation-plan"}},
         // These are only for operators, managers, or the sender of a lost transaction.
         {refusal, ask_plainly, {"/metrics", "/v1/exports", "/v1/backup", "/v1/backup/receipt",
-            "/v1/reads", "/v1/rights/acceptances", "/v1/disclosures/{transaction}"}},
+            "/v1/reads", "/v1/rights/acceptances", "/v1/disclosures/{transaction}",
+            "POST /v1/published", "/v1/published/{table}/{view}", "/v1/service-accounts",
+            "/v1/service-accounts/{account}/remove", "/v1/service-accounts/{account}/confirm",
+            "/v1/service-accounts/{account}/keys",
+            "/v1/service-accounts/{account}/keys/{key_id}/revoke"}},
         // The node of a test has no bytes of files.  They are encrypted with a private value.
         {refusal, ask_plainly, {"/v1/files", "/v1/files/{file}", "/v1/files/{file}/status",
             "/v1/files/{file}/torrent", "/v1/torrents", "/v1/torrents/{file}", "/announce"}},

@@ -24,10 +24,14 @@ enum class Reach : std::uint8_t {
     private_values,  // in addition, a full reader can tell the worlds apart
 };
 
+/// The person is kPartialUser.  outside_access.hpp describes the others.
+enum class Asker : std::uint8_t { person, stranger, cashier_account, clerk_account };
+
 struct Topic {
     Reach reach;
     Questions (*list_questions)(const Subject&, const api::Endpoint&);
     std::vector<std::string_view> paths;  // for all methods, unless one stands before the path
+    Asker asker = Asker::person;
 };
 
 /// Throws BrokenPromise if the endpoint has none.

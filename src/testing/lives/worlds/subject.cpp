@@ -42,7 +42,9 @@ Subject::Subject(const World& asked, const HiddenValues& values)
     for (const auto& [id, all] : hidden)
         for (const auto& word : {all.back().first, all.back().second})
             if (std::ranges::count(words, word) == 0) words.push_back(word);
-    path_values = {{"{action}", {"update_item"}},
+    path_values = {{"{account}", {wallet}},
+                   {"{account}/keys/{key_id}", {wallet + "/keys/none"}},
+                   {"{action}", {"update_item"}},
                    {"{block}", {std::to_string(client::number_of(changes.front(), "height"))}},
                    {"{code}", {"forbidden"}},
                    {"{collection}", {"items", "tools", "wallets"}},
@@ -54,12 +56,15 @@ Subject::Subject(const World& asked, const HiddenValues& values)
                    {"{organisation}", {"alpha"}},
                    {"{request}", {"none"}},
                    {"{script}", {"main.js"}},
+                   {"{table}", {"items", "tools"}},
+                   {"{table}/{view}", {"items/shown", "items/declared", "items/watched"}},
                    {"{transaction}",
                     {client::text_of(changes.front(), "transaction"),
                      client::text_of(changes.back(), "transaction")}},
                    {"{wallet}", {wallet}}};
     for (const auto& [key, versions] : world.model.histories)
         path_values["{collection}/{key}"].push_back("items/" + key);
+    path_values["{table}/{key}"] = path_values.at("{collection}/{key}");
 }
 
 std::vector<std::string> Subject::fill_path(std::string_view path) const {

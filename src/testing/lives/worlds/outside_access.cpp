@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "lives/worlds/outside_access.hpp"
+
+#include "base/json.hpp"
+#include "client/client.hpp"
+#include "design/edit.hpp"
+#include "test_node/service_account.hpp"
+#include "testnet/testnet.hpp"
+
+namespace lives {
+
+using base::Json;
+
+namespace {
+
+void declare_published_views(const World& world) {
+    const auto name = [&](const char* id) { return world.model.declared.column(id).name; };
+    const design::Edit shown{
+        .verb = design::Edit::Verb::add_view,
+        .collection = "items",
+        .value = "shown",
+        .conditions = {{name("district"), "eq", {"passed"}}},
+        .view = {.sort = name("price"),
+                 .published = {"id", name("tool"), name("person"), name("visit")}}};
+    auto declared = shown;
+    declared.value = "declared";
+    declared.conditions.front().relation = "ne";
+    world.product.admin().change_register("life", {shown, declared});
+}
+
+/// Empty pages would be equal in both worlds too.
+void require_published_value(const World& world) {
+    const auto page = world.product.node().send({"GET", "/published/items/shown", "", "", "", ""});
+    for (const auto& record : world.model.list_records(world.model.today))
+        if (const auto person = record.cell("person").show();
+            !person.empty() && page.body.contains(person))
+            return;
+    throw BrokenPromise{"the published view has no private value", page.body};
+}
+
+void create_own_organisation(const test_node::User& admin) {
+    const Json::Array roles{"cashier",     "clerk",       "inspector",
+                            "reads_items", "reads_tools", "trainee"};
+    const auto consent =
+        testnet::sign_staff(admin.key, "founder", "alpha", client::request_network_id(admin.node),
+                            admin.node.clock().now(), ledger::Post::first_manager);
+    const auto action = Json::object({{"action", "organisation.create"},
+                                      {"id", "alpha"},
+                                      {"name", "alpha"},
+                                      {"roles", roles},
+                                      {"token", consent}});
+    admin.submit(base::write_json(Json::Array(1, action)));
+}
+
+}  // namespace
+
+void publish_views(const World& world) {
+    declare_published_views(world);
+    const auto& node = world.product.admin().node;
+    const auto version = client::number_of(node.get("/v1/contracts/life"), "version");
+    const auto body = base::write_json(Json::object(
+        {{"collection", "items"}, {"on", true}, {"version", version}, {"view", "shown"}}));
+    const auto reply = node.send("POST", "/v1/published", {"application/json", body});
+    if (reply.status != 200) throw BrokenPromise{"a view cannot be published", reply.body};
+    require_published_value(world);
+}
+
+AccountKeys add_accounts(const World& world) {
+    const auto& admin = world.product.admin();
+    if (!world.model.declared.is_owned) create_own_organisation(admin);
+    const auto add = [&](const std::string& role) {
+        return test_node::add_service_account(admin, role, {role, "inspector", "trainee"}).key;
+    };
+    return {add("cashier"), add("clerk")};
+}
+
+}  // namespace lives
