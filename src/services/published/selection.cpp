@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "published/selection.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -8,6 +10,7 @@
 #include <utility>
 
 #include "api/records/record_filters.hpp"
+#include "base/percent.hpp"
 #include "read_model/filters.hpp"
 #include "read_model/selection.hpp"
 #include "text/normal_form.hpp"
@@ -20,15 +23,31 @@ namespace {
 constexpr std::int64_t kPageRowsMax = 1'000;
 
 /// A name with a dot stays, so that a mistyped filter is an error.
-std::string drop_foreign_parameters(std::string_view query) {
+std::string drop_foreign_parameters(std::string_view query, std::vector<std::string>& dropped) {
     constexpr std::array<std::string_view, 6> kOwn{"format", "lang", "limit", "page", "q", "sort"};
     std::string kept;
     for (const auto part : query | std::views::split('&')) {
         const std::string_view pair{part};
         const auto name = pair.substr(0, pair.find('='));
-        if (name.contains('.') || std::ranges::count(kOwn, name) > 0) kept.append(pair) += '&';
+        if (name.contains('.') || std::ranges::count(kOwn, name) > 0)
+            kept.append(pair) += '&';
+        else if (!name.empty())
+            dropped.emplace_back(name);
     }
     return kept;
+}
+
+/// A filter without `where.` must not return all rows.  Only the page ignores the parameters that
+/// other sites add to links, such as `utm_source`.
+std::optional<std::string> find_parameter_mistake(const Extract& extract,
+                                                  const Selection& selection) {
+    for (const auto& name : selection.foreign_names) {
+        const bool is_column = std::ranges::count(extract.columns.members, name) > 0;
+        if (is_column || selection.format != Format::html)
+            return fmt::format("There is no parameter `{}`. To filter, use `where.{}`.",
+                               base::percent_encode(name), is_column ? name : "COLUMN");
+    }
+    return std::nullopt;
 }
 
 std::optional<Format> take_format(api::ListParameters& parameters) {
@@ -60,8 +79,8 @@ void apply_search(const std::string& typed, std::vector<const Row*>& rows) {
 }  // namespace
 
 Selection Selection::parse(std::string_view query) {
-    api::ListParameters given{drop_foreign_parameters(query)};
     Selection selection;
+    api::ListParameters given{drop_foreign_parameters(query, selection.foreign_names)};
     selection.parameters = api::ListParameters{given}.take_prefixed("", query.size());
     selection.format = take_format(given);
     selection.language = given.take("lang").value_or("en");
@@ -85,6 +104,8 @@ std::span<const Row* const> Matches::cut_page(const Selection& selection) const 
 
 std::expected<Matches, std::string> find_matches(const Extract& extract, const Selection& selection,
                                                  const std::string& default_sort) {
+    if (auto mistake = find_parameter_mistake(extract, selection))
+        return std::unexpected{std::move(*mistake)};
     Matches matches{.sort = selection.sort.empty() ? default_sort : selection.sort};
     const bool is_descending = matches.sort.starts_with('-');
     const auto order = matches.sort.substr(is_descending ? 1 : 0);

@@ -24,10 +24,10 @@ struct Selection {
     std::vector<api::RecordQuery::Filter> filters = {};
     std::int64_t page = 1;
     std::int64_t limit = 50;
-    api::ListParameters::Pairs parameters = {};  // for the links of the page
+    api::ListParameters::Pairs parameters = {};   // for the links of the page
+    std::vector<std::string> foreign_names = {};  // of unknown parameters, not decoded
     std::optional<api::Response> mistake = {};
 
-    /// It ignores the parameters that other sites add to links, such as `utm_source`.
     static Selection parse(std::string_view query);
 };
 

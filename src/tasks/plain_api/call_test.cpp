@@ -171,6 +171,48 @@ TEST(PlainApi, tells_missing_values_from_empty_ones_and_keeps_them) {
     EXPECT_EQ(kept["fee"] + kept["town"] + kept["_missing"], R"(4.50Turku{"name":"erased"})");
 }
 
+TEST(PlainApi, names_the_field_of_a_blank_text) {
+    const Office office;
+    office.expect(201, "POST", kPeople, kPerson);
+    const std::string blank = R"({"id":"P2","section":"rowing","name":" "})";
+    EXPECT_EQ(office.expect(422, "POST", kPeople, blank)["field"], "name");
+    EXPECT_EQ(office.expect(422, "PATCH", kFirst, R"({"name":" "})")["field"], "name");
+    const auto arguments = R"({"record":)" + blank + '}';
+    EXPECT_EQ(office.expect(422, "POST", "/v1/actions/create_people", arguments)["field"],
+              "record");
+}
+
+TEST(PlainApi, writes_a_column_by_its_former_name) {
+    const Office office;
+    office.node.user("founder").change_register("club",
+                                                {{.verb = design::Edit::Verb::rename,
+                                                  .collection = "people",
+                                                  .member = {.name = "town", .label = "City"}}});
+    const auto made = office.expect(201, "POST", kPeople, kPerson);
+    EXPECT_EQ(made["city"], "Kiel");
+    EXPECT_EQ(made["town"], "absent");
+    for (const char* body :
+         {R"({"town":"Turku"})", R"({"town":null,"_missing":{"town":"withheld"}})"})
+        EXPECT_EQ(office.expect(200, "PATCH", kFirst, body)["city"], "Turku");
+    EXPECT_EQ(office.expect(422, "PATCH", kFirst, R"({"city":"A","town":"B"})")["field"], "city");
+}
+
+TEST(PlainApi, names_the_role_that_a_search_or_a_filter_needs) {
+    Office office;
+    office.expect(201, "POST", kPeople, kPerson);
+    const auto list = [&](int status, const std::string& query) {
+        return office.expect(status, "GET", kPeople + query);
+    };
+    EXPECT_EQ(list(200, "?q=kiel")["warning"], "absent");
+    office.key = office.add_account("Form", {"clerk"});
+    EXPECT_TRUE(list(200, "?q=kiel")["warning"].contains("reads_people"));
+    EXPECT_EQ(list(200, "?q=kiel").json, list(200, "?q=oslo").json);
+    for (const char* query : {"?where.town=Kiel", "?where.town=Oslo", "?sort=-fee&format=csv"})
+        EXPECT_TRUE(list(403, query)["detail"].contains("reads_people")) << query;
+    EXPECT_EQ(list(200, "?where.section=rowing")["warning"], "absent");
+    list(400, "?where.nmae=A");
+}
+
 TEST(PlainApi, obeys_the_rights_for_columns_and_rows) {
     std::string source = test_node::kUsualSource;
     source.insert(source.rfind('}'), R"(update fee by cashier;

@@ -100,4 +100,10 @@ Json read_members(const Json& schema, const Json& given) {
     return values;
 }
 
+void check_normalised(const Json& schema, const Json& given, const Json& normal) {
+    for (const auto& [name, value] : loose::members_or_none(normal))
+        if (value != loose::member_or_null(given, name))
+            read_value(name, registers::find_member_schema(schema, name), value);
+}
+
 }  // namespace plain_api

@@ -32,14 +32,30 @@ struct RowPage {
     std::vector<Row> rows = {};
 };
 
+std::string read_problem_detail(const http::HttpReply& reply) {
+    return loose::text_or_empty(base::parse_json(reply.body).value_or(Json{}), "detail");
+}
+
 /// Each parameter of `query` begins with `&`.
 Json request_list(const Call& call, const Table& table, const std::string& query) {
     const auto rest = table.name + "?emptied=true" + query;
-    if (table.description.has_private) {
-        const auto reply = call.node.send("GET", "/v1/private/" + rest);
-        if (reply.status != 403) return read_or_pass_on(reply);
+    const auto public_path = "/v1/records/" + rest + "&linked=true";
+    if (!table.description.has_private) return read_or_pass_on(call.node.send("GET", public_path));
+    const auto private_reply = call.node.send("GET", "/v1/private/" + rest);
+    if (private_reply.status != 403) return read_or_pass_on(private_reply);
+
+    const auto reply = call.node.send("GET", public_path);
+    // For a filter or an order by a private column, the node advises the path that it has refused.
+    if (reply.status == 400 && read_problem_detail(reply).contains("use /v1/private/"))
+        pass_on(private_reply);
+    auto list = read_or_pass_on(reply);
+    if (!api::query_value(query, "q").value_or("").empty()) {
+        auto warning =
+            "The private columns were not searched. " + read_problem_detail(private_reply);
+        if (list.find("warning") != nullptr) warning += ' ' + client::text_of(list, "warning");
+        list.set("warning", std::move(warning));
     }
-    return read_or_pass_on(call.node.send("GET", "/v1/records/" + rest + "&linked=true"));
+    return list;
 }
 
 RowPage read_row_page(const Call& call, const Table& table, const std::string& query) {

@@ -50,6 +50,16 @@ Json begin_action(const RecordWrite& write) {
     return action;
 }
 
+/// Returns the action with these columns, and with its texts in normal form.
+Json make_normal_action(const RecordWrite& write, const Json& record) {
+    auto action = begin_action(write);
+    action.set(kRecordArgument, record);
+    action = client::NormalTexts{write.node}.normalise(write.fields, action);
+    check_normalised(find_argument_schema(write, kRecordArgument), record,
+                     client::member_of(action, kRecordArgument));
+    return action;
+}
+
 /// Returns the members of the body that the action takes.  The others must be as in `present`.
 Json select_writable(const RecordWrite& write, const Json& present) {
     const auto& table = write.table;
@@ -104,9 +114,7 @@ class ColumnChanges {
     }
 
     Json finish() {
-        auto given = begin_action(write_);
-        given.set(kRecordArgument, values_);
-        given = client::NormalTexts{write_.node}.normalise(write_.fields, given);
+        const auto given = make_normal_action(write_, values_);
         auto action = tables::complete_update(update_, stored_, given);
         auto record = client::member_of(action, kRecordArgument);
         for (const auto& [name, value] : client::members_of(whole_))
@@ -150,11 +158,9 @@ class ColumnChanges {
 }  // namespace
 
 Json make_create(const RecordWrite& write) {
-    auto record =
+    const auto record =
         read_members(find_argument_schema(write, kRecordArgument), select_writable(write, {}));
-    auto action = begin_action(write);
-    action.set(kRecordArgument, std::move(record));
-    return client::NormalTexts{write.node}.normalise(write.fields, action);
+    return make_normal_action(write, record);
 }
 
 Json make_update(const RecordWrite& write, const Row& present) {

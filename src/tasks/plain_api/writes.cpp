@@ -49,6 +49,20 @@ Json admit_write(const api::Request& request) {
     return parse_body(request.body);
 }
 
+/// A program keeps working after a column is renamed.
+Json use_current_names(const Table& table, const Json& body) {
+    auto renamed = Json::object();
+    for (const auto& [name, value] : loose::members_or_none(body)) {
+        const auto current = table.has_column(name) ? name : table.description.current_name(name);
+        if (renamed.find(current) != nullptr)
+            refuse_field(current,
+                         current +
+                             " was renamed, and the body has two of its names. Send only one.");
+        renamed.set(current, name == kMissingMember ? use_current_names(table, value) : value);
+    }
+    return renamed;
+}
+
 /// A majority of the admins must not get the values of an organisation by changing the contract.
 void check_readers(const Call& call, const client::ArgumentFields& fields) {
     if (call.request.query == kAcceptsReaders) return;
@@ -128,7 +142,7 @@ api::Response create_record(const Call& call) {
     const auto table = find_table(call.state, call.request.route.values.at("table"));
     const auto written = submit_write(call, body, [&] {
         auto fields = find_action(call.state, table, "create");
-        auto action = make_create({call.node, table, fields, body});
+        auto action = make_create({call.node, table, fields, use_current_names(table, body)});
         return Draft{std::move(fields), std::move(action)};
     });
     std::string key;  // only the last event has a running number
@@ -147,8 +161,8 @@ api::Response update_record(const Call& call) {
     const auto table = find_table(call.state, path.at("table"));
     const auto written = submit_write(call, body, [&] {
         auto fields = find_action(call.state, table, "update");
-        auto action =
-            make_update({call.node, table, fields, body}, read_expected_row(call, table, body));
+        auto action = make_update({call.node, table, fields, use_current_names(table, body)},
+                                  read_expected_row(call, table, body));
         return Draft{std::move(fields), std::move(action), true};
     });
     return written.add_headers(present_written(call, table, path.at("key")));
@@ -172,8 +186,9 @@ api::Response run_action(const Call& call) {
         auto fields = find_action(call.state, call.request.route.values.at("name"));
         auto action = read_members(fields.schema().document(), body);
         action.set("action", fields.action());
-        action = client::NormalTexts{call.node}.normalise(fields, action);
-        return Draft{std::move(fields), std::move(action)};
+        auto normal = client::NormalTexts{call.node}.normalise(fields, action);
+        check_normalised(fields.schema().document(), action, normal);
+        return Draft{std::move(fields), std::move(normal)};
     });
     return written.add_headers(api::json_response(
         Json::object({{"events", written.events()},

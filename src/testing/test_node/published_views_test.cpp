@@ -147,7 +147,7 @@ TEST_F(PublishedViews, are_on_only_for_the_version_that_was_switched_on) {
 TEST_F(PublishedViews, search_sort_and_filter_only_what_is_published) {
     set(true);
     EXPECT_EQ(list(), "Max Éva Zoe");
-    EXPECT_EQ(list("sort=-name&utm_source=mail"), "Zoe Max Éva");
+    EXPECT_EQ(list("sort=-name"), "Zoe Max Éva");
     EXPECT_EQ(list("sort=fee", "fee"), "9.00 10.50 -");
     EXPECT_EQ(list("q=eva+tax"), "Éva");
     EXPECT_EQ(list("where.trade=taxi&lt.fee=10"), "Zoe");
@@ -158,11 +158,24 @@ TEST_F(PublishedViews, search_sort_and_filter_only_what_is_published) {
     for (const char* query : {"sort=key", "sort=id", "sort=-", "where.desk=attic", "refers.id=K1",
                               "empty.town=true", "lt.fee=x", "wher.name=x", "limit=1001", "q=%ff"})
         EXPECT_EQ(list(query), "400") << query;
-    EXPECT_EQ(list("at=1&key=K2&view=Internal"), list());
+    EXPECT_EQ(visit("at=1&key=K2&view=Internal").body, visit().body);
     for (const char* query : {"", "format=csv", "format=json", "sort=tow", "where.des=1"})
         for (const char* hidden :
              {"K1", "attic", "desk", "Kiel", "town", "Tom", "alice", "revision"})
             EXPECT_THAT(visit(query).body, Not(HasSubstr(hidden))) << query;
+}
+
+TEST_F(PublishedViews, refuse_a_filter_without_its_prefix) {
+    set(true);
+    for (const char* query : {"name=Zoe", "format=csv&name=Zoe", "format=json&name=Zoe"}) {
+        const auto response = visit(query);
+        EXPECT_EQ(response.status, 400) << query;
+        EXPECT_THAT(response.body, HasSubstr("where.name"));
+    }
+    for (const char* query : {"utm_source=mail", "town=Kiel"}) {
+        EXPECT_EQ(visit(query).status, 200) << query;
+        EXPECT_THAT(visit(std::string{"format=json&"} + query).body, HasSubstr("where.COLUMN"));
+    }
 }
 
 TEST_F(PublishedViews, lose_a_value_at_once_if_it_is_erased_or_misplaced) {
@@ -192,7 +205,8 @@ TEST_F(PublishedViews, follow_the_day_of_the_node) {
     set(true, 1, "founder", "Valid");
     EXPECT_EQ(list("", "id", "people/Valid"), "K5");
     node.clock().sleep_for(std::chrono::days{2});
-    EXPECT_EQ(list("today=2000-01-01", "id", "people/Valid"), "");
+    EXPECT_EQ(list("", "id", "people/Valid"), "");
+    EXPECT_EQ(list("today=2000-01-01", "id", "people/Valid"), "400");
 }
 
 TEST_F(PublishedViews, keep_text_as_text) {

@@ -4,9 +4,11 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {reportFailure} from "../records/failure";
 import {describeCollection} from "../state/descriptions";
+import {members} from "../state/network";
 import {route} from "../state/router";
 import {language, t} from "../texts";
 import {Button, Note} from "../ui/basics";
+import {isServiceAccount} from "../widgets/held_keys";
 import {Sheet, openDialog, showDialog} from "../widgets/sheet";
 import {type ChangeBasis, ChangeSheet, type ColumnProps} from "./change_sheet";
 import {ChoicesSheet} from "./choices_sheet";
@@ -19,12 +21,16 @@ import {NewColumnSheet} from "./new_column_sheet";
 import {type Edit, requestSource} from "./requests";
 import {findObstacle} from "./submit";
 
+const hasServiceAccount = (): boolean =>
+  [...members.value.values()].some((one) => isServiceAccount(one) && one.revoked === undefined);
+
 function RenameSheet({basis, column}: ColumnProps): JSX.Element {
   const [label, setLabel] = useState(column.label);
   const edit: Edit = {...nameColumn(column), verb: "rename", label, language: language.value};
   return (
     <ChangeSheet basis={basis} edits={["", column.label].includes(label.trim()) ? [] : [edit]}>
       <TextField label={t.designer.newName} value={label} onChange={setLabel} />
+      {hasServiceAccount() && <Note kind="warn" title={t.column.renameAffectsPrograms} />}
     </ChangeSheet>
   );
 }

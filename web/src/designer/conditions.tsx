@@ -15,10 +15,12 @@ type Props = {
   advice?: string;
   /** The column of a new condition. */
   proposed?: TypedColumn;
+  /** How a new condition compares a date with today. */
+  dateRelation?: Condition["op"];
   value: Condition[];
   onChange: (conditions: Condition[]) => void;
 };
-type RowProps = Pick<Props, "columns" | "isCheck"> & {
+type RowProps = Pick<Props, "columns" | "isCheck" | "dateRelation"> & {
   condition: Condition;
   onChange: (condition: Condition) => void;
 };
@@ -41,9 +43,10 @@ function listRelations(column: TypedColumn): Condition["op"][] {
     : ["eq", "ne", "not_empty", "empty"];
 }
 
-function startCondition(column: TypedColumn): Condition {
+function startCondition(column: TypedColumn, dateRelation?: Condition["op"]): Condition {
   if (column.isPrivate && isNumeric(column)) return {member: column.name, op: "gt", values: ["0"]};
-  return {member: column.name, op: listRelations(column)[0], variable: VARIABLES[column.kind]};
+  const op = column.kind === "date" && dateRelation ? dateRelation : listRelations(column)[0];
+  return {member: column.name, op, variable: VARIABLES[column.kind]};
 }
 
 /** Returns nothing if the user can enter any value. */
@@ -53,13 +56,17 @@ function listValues(column: TypedColumn): Option[] | undefined {
   return schema.enum && textsOf(schema.enum).map((one) => [one, labelChoice(scope, path, one)]);
 }
 
-export const startConditions = (columns: TypedColumn[]): Condition[] =>
+export const startConditions = (
+  columns: TypedColumn[],
+  dateRelation?: Condition["op"],
+): Condition[] =>
   columns
     .filter(({isPrivate}) => !isPrivate)
     .slice(-1)
-    .map(startCondition);
+    .map((column) => startCondition(column, dateRelation));
 
-function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX.Element {
+function ConditionFields(props: RowProps): JSX.Element {
+  const {columns, isCheck, dateRelation, condition, onChange} = props;
   const {member, op, variable, other} = condition;
   const words = t.designer.condition;
   const column = columns.find(({name}) => name === member);
@@ -90,7 +97,14 @@ function ConditionFields({columns, isCheck, condition, onChange}: RowProps): JSX
         label={words.column}
         value={member}
         options={columns.map(({name, label}) => [name, label])}
-        onChange={(name) => onChange(startCondition(columns.find((one) => one.name === name)!))}
+        onChange={(name) =>
+          onChange(
+            startCondition(
+              columns.find((one) => one.name === name)!,
+              dateRelation,
+            ),
+          )
+        }
       />
       <SelectField
         label={words.relation}
@@ -142,6 +156,7 @@ export function Conditions({
   isCheck,
   advice,
   proposed,
+  dateRelation,
   value,
   onChange,
 }: Props): JSX.Element {
@@ -154,6 +169,7 @@ export function Conditions({
           <ConditionFields
             columns={open}
             isCheck={isCheck}
+            dateRelation={dateRelation}
             condition={condition}
             onChange={(changed) => onChange(value.with(index, changed))}
           />
@@ -168,7 +184,9 @@ export function Conditions({
       <p class="row">
         <Button
           icon="plus"
-          onClick={() => onChange([...value, ...startConditions(proposed ? [proposed] : open)])}
+          onClick={() =>
+            onChange([...value, ...startConditions(proposed ? [proposed] : open, dateRelation)])
+          }
         >
           {words.add}
         </Button>

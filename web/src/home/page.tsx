@@ -74,11 +74,11 @@ export function HomePage() {
     {hasRegister ? <StartButtons/> : <NoRegister/>}
     {!me.value &&
       <Note kind="lock" title={t.errors.signedOut} buttons={signIn}>{t.home.visitorAdvice}</Note>}
+    {looksAfterNode() && <Safety part="Problems"/>}
     <Loaded query={sizes}>{(counts) => <>
       {me.value && <Attention key={!!template.value.useTasks} counts={counts}/>}
       {hasRegister && <Tables counts={counts}/>}
     </>}</Loaded>
-    {looksAfterNode() && <Safety part="Problems"/>}
     <Activity/>
     {looksAfterNode() && <Safety part="Upkeep"/>}
   </>;

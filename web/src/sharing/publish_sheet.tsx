@@ -126,6 +126,7 @@ function PublishSheet({basis, start}: {basis: ChangeBasis; start: Start}): JSX.E
               <Conditions
                 columns={listPublishable(collection)}
                 isCheck={false}
+                dateRelation="ge"
                 advice={added.where!.length > 0 ? words.conditionsHint : words.allRecords}
                 value={added.where!}
                 onChange={(where) => setAdded({...added, where})}

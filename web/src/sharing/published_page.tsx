@@ -57,6 +57,11 @@ function CardButtons({item, maySwitch, hasPreview}: CardProps): JSX.Element {
           <Button onClick={() => showWithdrawal(collection, view)}>{words.withdraw}</Button>
         </Menu>
       )}
+      {state === "on" && (
+        <a class="button" href={nodeAddress + item.path} target="_blank" rel="noopener">
+          {words.openPage}
+        </a>
+      )}
       {maySwitch && state !== "off" && (
         <Button onClick={() => switchView(item, false).catch(reportFailure(words.switchOff))}>
           {state === "on" ? words.switchOff : words.leaveOff}

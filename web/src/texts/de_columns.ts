@@ -15,6 +15,8 @@ const texts: ColumnTexts = {
       type: "Typ ändern",
       remove: "Spalte entfernen",
     },
+    renameAffectsPrograms:
+      "Programme nutzen dieses Netzwerk über Dienstkonten. Ändert sich der Name der Spalte in der API, können sie weiter schreiben, brauchen aber zum Lesen und Filtern den neuen Namen. Informieren Sie zuerst die Zuständigen.",
     inMenus: "Spalten ergänzen und ändern Sie in den Überschriften der Tabelle.",
     openTable: "Tabelle öffnen",
     checking: "Die Änderung wird geprüft…",

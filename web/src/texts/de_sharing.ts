@@ -124,6 +124,7 @@ const texts: SharingTexts = {
     leaveOff: "Ausgeschaltet lassen",
     isOutdated: (view) =>
       `„${view}“ ist nicht mehr veröffentlicht, weil das Register geändert oder wiederhergestellt wurde.`,
+    openPage: "Seite öffnen",
     links: {page: "Webseite", csv: "CSV für Tabellenkalkulationen", json: "JSON für Programme"},
   },
 };

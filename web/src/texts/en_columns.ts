@@ -16,6 +16,8 @@ const texts = {
       type: "Change the type",
       remove: "Remove the column",
     },
+    renameAffectsPrograms:
+      "Programs use this network through service accounts. If the name of the column changes in the API, they can still write it, but must read and filter by the new name. Tell their developers first.",
     inMenus: "To add or change a column, use the headings of the table.",
     openTable: "Open the table",
     checking: "The change is being checked…",

@@ -119,6 +119,7 @@ const texts = {
     leaveOff: "Leave it off",
     isOutdated: (view: string): string =>
       `“${view}” is no longer published, because the register was changed or restored.`,
+    openPage: "Open the page",
     links: {page: "Web page", csv: "CSV for spreadsheets", json: "JSON for programs"},
   },
 };

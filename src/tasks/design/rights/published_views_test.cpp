@@ -102,6 +102,18 @@ TEST(PublishedColumns, are_named_to_the_approvers) {
     EXPECT_THAT(compare_permits(source, kPermitSource), ElementsAre(HasSubstr("no longer")));
 }
 
+TEST(PublishedColumns, are_not_announced_again_after_a_plain_rename) {
+    const auto source = publish_permits(kPermitSource, R"("day","name")");
+    auto renamed = edit_permits(source, R"("verb":"rename","member":"name","label":"Holder")");
+    renamed = edit_permits(renamed, R"("verb":"rename","member":"day","label":"Issued")");
+    EXPECT_THAT(compare_permits(source, renamed), testing::IsEmpty());
+
+    const std::string former = "was name";
+    renamed.insert(renamed.find(former) + former.size(), ", diagnosis");
+    EXPECT_THAT(compare_permits(source, renamed),
+                testing::Contains(HasSubstr("private columns holder")));
+}
+
 TEST(PublishedColumns, that_no_compiler_has_written_do_not_count) {
     auto payload = compile_permits(kPermitSource);
     const auto count = [&](const std::string& members) {
