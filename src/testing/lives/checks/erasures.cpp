@@ -11,12 +11,16 @@ namespace lives {
 
 namespace {
 
-std::string find_under_any_name(const Texts& texts, const Column& column) {
-    auto text = find_text(texts, column.name);
-    for (auto name = column.former_names.rbegin();
-         text.empty() && name != column.former_names.rend(); ++name)
-        text = find_text(texts, *name);
-    return text;
+/// Returns the latest name under which the row has a value or its fate.  During a conversion, it
+/// can also have the public column that a private one replaces, which no erasure reaches.
+std::string find_stored_name(const Row& row, const Column& column) {
+    auto name = column.name;
+    for (auto former = column.former_names.rbegin(); former != column.former_names.rend();
+         ++former) {
+        if (!find_text(row.texts, name).empty() || row.fates.contains(name)) break;
+        name = *former;
+    }
+    return name;
 }
 
 /// An import and a conversion submit the same text again.
@@ -71,10 +75,10 @@ void check_history(const Model& model, const std::string& key, const History& hi
         for (const auto& column : model.declared.columns) {
             const auto cell = version.cell(column.id);
             if (cell.author.empty()) continue;  // nobody has entered it
-            check_cell(model, cell, find_under_any_name(row.texts, column), "the history",
+            const auto name = find_stored_name(row, column);
+            check_cell(model, cell, find_text(row.texts, name), "the history",
                        address + column.name);
-            check_named_fate(model, cell, find_under_any_name(row.fates, column),
-                             address + column.name);
+            check_named_fate(model, cell, find_text(row.fates, name), address + column.name);
         }
     }
 }
