@@ -79,7 +79,9 @@ secret = token.rpartition("_")[2]
 (node.home / "planted").write_bytes((node.home / "metrics_tokens/prometheus").read_bytes())
 for wrong in token[:-1], token + "0", f"jotm_other_{secret}", f"jotm_../planted_{secret}", "jotm_", "jotm_prometheus":
     assert get(wrong)[0] == 401, wrong
-for method, path in api_description().operations.keys() - {("GET", "/metrics")}:
+published = node.api + "/published/students/all"  # It ignores all credentials.
+assert fetch(published, headers={"Authorization": f"Bearer {other}"}) == fetch(published)
+for method, path in api_description().operations.keys() - {("GET", "/metrics"), ("GET", "/published/{table}/{view}")}:
     def answer():
         status = call(node, re.sub(r"\{\w+\}", "1", path), other, {} if method == "POST" else None)[0]
         return status != 429 and status
