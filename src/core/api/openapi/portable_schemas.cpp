@@ -64,7 +64,7 @@ class PortableSchemaWriter {
         return json;
     }
 
-    [[nodiscard]] const Json& resolve(const Json& schema) const {
+    [[nodiscard]] Json resolve(const Json& schema) const {
         const Json* reference = schema.find("$ref");
         if (reference == nullptr) return schema;
         const std::string_view path = *reference->string();
@@ -77,7 +77,7 @@ class PortableSchemaWriter {
     [[nodiscard]] bool refers_to_any_value(const Json& schema) const {
         const Json* reference = schema.find("$ref");
         if (reference == nullptr || !reference->string()->contains("/schemas/")) return false;
-        const Json& target = resolve(schema);
+        const Json target = resolve(schema);
         if (target.find("type") != nullptr) return has_several_types(target);
         return rewrite(target).find("type") == nullptr;
     }
@@ -86,7 +86,8 @@ class PortableSchemaWriter {
         Json alternatives = *schema.find("oneOf");
         auto all = Json::object();
         for (const Json& alternative : *alternatives.array()) {
-            const Json* members = resolve(alternative).find("properties");
+            const Json resolved = resolve(alternative);
+            const Json* members = resolved.find("properties");
             if (members == nullptr) return hide_from_generators(std::move(schema));
             for (const auto& [name, member] : *members->members()) {
                 const Json* earlier = all.find(name);
