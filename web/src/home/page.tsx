@@ -58,7 +58,7 @@ const NoRegister = () => <Empty icon="table" title={t.home.noRegister}
   {hasRole("admin") ? t.home.designAdvice : t.home.askForRegister(listAdmins())}
 </Empty>;
 
-function Safety({part}: {part: "Problems" | "Upkeep"}) {
+function Safety({part}: {part: "Prompts" | "Problems" | "Upkeep"}) {
   const Part = useQuery([], () => import("./safety")).data?.[part];
   return Part ? <Part/> : null;
 }
@@ -74,11 +74,12 @@ export function HomePage() {
     {hasRegister ? <StartButtons/> : <NoRegister/>}
     {!me.value &&
       <Note kind="lock" title={t.errors.signedOut} buttons={signIn}>{t.home.visitorAdvice}</Note>}
-    {looksAfterNode() && <Safety part="Problems"/>}
+    {looksAfterNode() && <Safety part="Prompts"/>}
     <Loaded query={sizes}>{(counts) => <>
       {me.value && <Attention key={!!template.value.useTasks} counts={counts}/>}
       {hasRegister && <Tables counts={counts}/>}
     </>}</Loaded>
+    {looksAfterNode() && <Safety part="Problems"/>}
     <Activity/>
     {looksAfterNode() && <Safety part="Upkeep"/>}
   </>;

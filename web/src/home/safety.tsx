@@ -9,11 +9,16 @@ import {t} from "../texts";
 import {AfterRestore} from "./after_restore";
 import {Survival} from "./survival";
 
+export const Prompts = (): VNode => (
+  <div class="unprinted">
+    <KeysPrompt />
+    <PublishingPrompt />
+  </div>
+);
+
 export const Problems = (): VNode => (
   <div class="problems unprinted">
     <AfterRestore />
-    <KeysPrompt />
-    <PublishingPrompt />
     <Backups isQuiet />
   </div>
 );
