@@ -51,7 +51,8 @@ PARAMETERS = {
     "action": ["put_instrument"], "block": range(height + 1), "code": ["bad_hex"], "collection": ["instruments"],
     "contract": ["calibration"], "document": ["SPEC"], "function": ["put_instrument"], "key": [*NAMES, "shared"],
     "organisation": NAMES, "script": ["main.js"], "transaction": transactions, "wallet": [alpha.clerk.id],
-    "request": ["0000-0000-0000-0000"],
+    "request": ["0000-0000-0000-0000"], "table": ["instruments"], "view": ["all"], "name": ["delete_instrument"],
+    "account": [alpha.clerk.id], "key_id": ["0"],
     "file": ["registration_blocks.txt", "blocks-000000.txt", "blocks-000000.torrent", "blocks.txt"]}
 
 
