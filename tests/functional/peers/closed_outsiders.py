@@ -17,7 +17,7 @@ OPEN = {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs", "/docs
         "/healthz", "/readyz", "/v1/openapi.json", "/v1/errors/{code}", "/announce", "/v1/welcome",
         "/v1/login/challenge", "/v1/login", "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}",
         "/v1/torrents", "/v1/torrents/{file}", "/v1/organisation-requests", "/v1/organisation-requests/{request}",
-        *(f"/v1/sign-on/{step}" for step in ("begin", "finish", "renew", "end"))}
+        "/published/{table}/{view}", *(f"/v1/sign-on/{step}" for step in ("begin", "finish", "renew", "end"))}
 
 alice, bob, carol = Wallet("alice"), Wallet("bob"), Wallet("carol")
 founder, = create_network("closed", 1, *alice.registration("registrar"), *bob.registration("registrar"), closed=True)
@@ -72,8 +72,9 @@ for path, methods in json.loads(fetch(founder.api + "/v1/openapi.json")[1])["pat
         assert (operation["security"] == []) == is_open, path
         values = {"collection": "courses", "key": "C001", "transaction": sent["id"], "file": "blocks.txt"}
         url = founder.api + re.sub(r"{(\w+)}", lambda found, values=values: values.get(found[1], "1"), path)
-        types = {"Content-Type": next(iter(operation["requestBody"]["content"]))} if method == "post" else None
-        status, body = fetch(url, b"{}" if types else None, types)
+        sent_body = operation.get("requestBody")
+        types = {"Content-Type": next(iter(sent_body["content"]))} if sent_body else None
+        status, body = fetch(url, b"{}" if types else None, types, method=method.upper())
         assert is_open or status == 401, (path, status)
         assert not reveals(body, MARKER), path
 assert call(founder, "/v1/state/courses/C001") == call(founder, "/v1/state/courses/C002")
