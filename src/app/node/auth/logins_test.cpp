@@ -59,6 +59,7 @@ TEST(OwnOrigins, include_loopback_only_for_local_clients_and_never_the_host_head
 TEST(WalletLimits, apply_to_each_route_to_the_wallet_and_to_logins) {
     api::WalletLimits limits{8};
     api::Request request;
+    request.method = "GET";
     request.caller.wallet = base::WalletId{};
     const auto count_allowed = [&](const char* route, std::int64_t now_ms) {
         int count = 0;
