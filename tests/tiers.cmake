@@ -21,7 +21,23 @@ set(first_tier
 # These run in the second tier again, because they show that the compiler of the release gives the same results.
 set(both_tiers vectors compiler_keeps_stores released_files released_register)
 
+# These would make the second tier too slow.  Run those that concern your change.
+set(third_tier
+    # More networks, faults and inputs
+    sim_scenarios_version_1 sim_attacks second_client_random bad_days_short storage_restart import_large load_measured
+    statement_falsified outsiders_varied format0_unusual
+    # Tools, and other programs
+    lint_catches libraries_install second_client_files docs_verify wallet_formats compose_runs
+    # Whole stories in the browser
+    trial_timber trial_training office_organisations organisation_asks_again office_lots office_corrections
+    sign_on_registrar
+    # Further cases in the browser
+    office_wide_register bulk_work office_grid office_transfer office_type_change office_import_interrupted
+    office_import_questions office_statement office_tabs office_texts office_certificates_hsm record_certificates
+    site_checks)
+
 set_property(TEST ${first_tier} APPEND PROPERTY LABELS first)
+set_property(TEST ${third_tier} APPEND PROPERTY LABELS long)
 get_directory_property(tests TESTS)
 foreach(test ${tests})
     get_test_property(${test} LABELS labels)
