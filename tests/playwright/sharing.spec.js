@@ -179,7 +179,7 @@ test.describe("an office from setup", () => {
       await takePicture(office, "sharing_prompt");
       expect(await readStatus()).toBe(404);
       await follow(office, "Home");
-      await office.locator(".problems").getByRole("link", {name: "Look and switch on"}).click();
+      await office.locator(".prompts").getByRole("link", {name: "Look and switch on"}).click();
       await click(office, "Switch on");
       await expect(main).toContainText("Switched on by");
       expect(await readStatus()).toBe(200);
@@ -244,7 +244,7 @@ test.describe("an office from setup", () => {
       await node.restore(`${node.folder}/backup`);
       expect(await runJson(second.request)).toMatchObject({status: 403});
       await signIn(office, node);
-      await office.locator(".problems").getByRole("link", {name: "Service accounts"}).click();
+      await office.locator(".prompts").getByRole("link", {name: "Service accounts"}).click();
       await expect(keyRows).toContainText("Not confirmed");
       await takePicture(office, "sharing_restored");
       await click(office, "Confirm the keys");

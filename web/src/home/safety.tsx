@@ -10,7 +10,7 @@ import {AfterRestore} from "./after_restore";
 import {Survival} from "./survival";
 
 export const Prompts = (): VNode => (
-  <div class="unprinted">
+  <div class="prompts unprinted">
     <KeysPrompt />
     <PublishingPrompt />
   </div>
