@@ -17,7 +17,7 @@ from typing import Any
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("program", help="a release build of jotchain; it must be the first argument")
 parser.add_argument("--rows", type=int, default=400)
-parser.add_argument("--writes", type=int, default=31, help="of each kind")
+parser.add_argument("--writes", type=int, default=11, help="of each kind")
 OPTIONS = parser.parse_args()
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
@@ -33,7 +33,7 @@ Write = Callable[[str], object]
 
 
 def time_write(write: Write, key: str) -> float:
-    time.sleep(0.25)  # the node is idle again, and the default rates are kept
+    time.sleep(1.3)  # under steady load, the leader spaces its blocks, which would hide any difference
     begin = time.monotonic()
     write(key)
     return (time.monotonic() - begin) * 1000
