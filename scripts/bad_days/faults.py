@@ -93,9 +93,11 @@ def restart_with_wrong_clock(members: list[Member], chance: random.Random) -> No
     announce(f"restart with a clock error of {error:+} s for {seconds} s", member)
     member.kill()
     member.set_clock(error)
-    member.start()
+    has_started = member.start_unless_too_early()
     time.sleep(seconds)
     member.set_clock(0)
+    if not has_started:
+        member.start()
 
 
 def shuffle_faults(chance: random.Random) -> Iterator[Fault]:

@@ -45,6 +45,16 @@ class Member:
         self.node.start("--api-rate=0", *peers, link=link, port=self.node.port or -1, environment=self._environment)
         self._url = self.node.api
 
+    def start_unless_too_early(self) -> bool:
+        """A node of an open network refuses to start if its clock shows a time before the first blocks."""
+        try:
+            self.start()
+        except AssertionError as error:
+            if self.node.is_closed() or "newer than the time of this computer's clock" not in str(error):
+                raise
+            return False
+        return True
+
     def kill(self) -> None:
         self._url = None
         self.node.kill()
