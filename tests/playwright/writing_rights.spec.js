@@ -26,6 +26,8 @@ test("the page follows the rights of the user", async ({office, usualRegister: n
   const submit = (action) => node.cli("submit", "--final", JSON.stringify(action));
   await addRights(node);
   await submit({action: "organisation.grant", organisation: "club", give: ["secretary"], take: []});
+  const view = office.locator("nav.side").getByRole("link", {name: "Families"});
+  await expect(view).toBeVisible();
 
   await test.step("typed and pasted rows have the first state", async () => {
     const newSubject = office.locator('tr.new [data-column="1"]').last();
@@ -92,9 +94,11 @@ test("the page follows the rights of the user", async ({office, usualRegister: n
   });
 
   await test.step("a view goes with the right to read its column", async () => {
-    const view = office.locator("nav.side").getByRole("link", {name: "Families"});
+    const below = office.locator("nav.side").getByRole("link", {name: "Requests"});
     await expect(view).toBeVisible();
+    await below.focus();
     await submit({action: "staff.set_roles", wallet, give: [], take: ["reads_members"]});
     await expect(view).toBeHidden();
+    await expect(below).toBeFocused();
   });
 });

@@ -90,7 +90,7 @@ export function RecordPicker(props: RecordPickerProps) {
       onInput={(event) => change(event.currentTarget.value)} onBlur={() => setOpen(false)}/>
     <ul id={listId} role="listbox" aria-label={labelOf(collection)} hidden={!rows.length}
       onMouseDown={(event) => event.preventDefault()}>
-      {rows.map((row, index) => <li id={`${listId}-${index}`} role="option"
+      {rows.map((row, index) => <li key={row.key} id={`${listId}-${index}`} role="option"
         aria-selected={index === active} onClick={() => change(row.key, row)}>
         <bdi>{row.title}</bdi>{" "}
         <small>{showKeyBeside(collection, row.key, row.title)}</small>

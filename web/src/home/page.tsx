@@ -46,7 +46,7 @@ function StartButtons() {
     .filter(({name}) => describeAction(name)?.verb === "create" && mayCall(name));
   return <div class="buttons starts">
     {Starts && <Starts/>}
-    {creating.slice(0, STARTS_MAX).map(({name}) => <Button icon="plus"
+    {creating.slice(0, STARTS_MAX).map(({name}) => <Button key={name} icon="plus"
       onClick={async () => (await import("../forms/call")).openCall(name)}>
       {labelOf(name)}
     </Button>)}

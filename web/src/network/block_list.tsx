@@ -22,7 +22,7 @@ export function BlockChain({selected}: {selected: number}) {
   const heights = Array.from({length: 2 * NEIGHBOURS + 1}, (_, i) => selected - NEIGHBOURS + i)
     .filter((height) => height >= 0 && height <= status.value.height);
   return <ol class="chain" aria-label={t.network.blocks}>{heights.map((height) =>
-    <li data-state={height > finalHeight.value ? "saved" : "final"}>
+    <li key={height} data-state={height > finalHeight.value ? "saved" : "final"}>
       <a href={linkToBlock(height)} aria-current={height === selected ? "page" : undefined}>
         {formatNumber(height)}
       </a>

@@ -103,7 +103,7 @@ export function DeletedSheet({collection}: {collection: string}): VNode {
             </p>
             <ul class="deleted">
               {records.filter(matches).map((one) => (
-                <Entry {...one} />
+                <Entry key={one.change.key} {...one} />
               ))}
             </ul>
             {hasMore && <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>}

@@ -30,7 +30,7 @@ function Link({to, icon, label, count}: LinkProps) {
 
 const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
   {title && <p class="title">{title}</p>}
-  <ul>{links.map((link) => <li><Link {...link}/></li>)}</ul>
+  <ul>{links.map((link) => <li key={linkTo(...link.to)}><Link {...link}/></li>)}</ul>
 </>;
 
 const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number | string) =>
@@ -104,7 +104,8 @@ export function Sidebar() {
 }
 
 export const PhoneTabs = () => <nav class="tabs" aria-label={t.navigation.shortcuts}>
-  {[homeLink(), ...listCollections().slice(0, 3)].map((link) => <Link {...link}/>)}
+  {[homeLink(), ...listCollections().slice(0, 3)]
+    .map((link) => <Link key={linkTo(...link.to)} {...link}/>)}
   <button aria-expanded={isMenuOpen.value} onClick={() => isMenuOpen.value = !isMenuOpen.value}>
     <Icon name="more"/>{t.navigation.more}
   </button>

@@ -48,7 +48,7 @@ function layOut({points, shape}: Plot, width: number): Layout {
 function decorate(part: SceneNode, {points, shape, step}: Layout): SceneNode {
   if (part.role === "grid" && part.ctx.axis.ticks[part.ctx.index] === 0)
     return part.addClass("zero");
-  // A point stands in the middle of its step, as a bar does.
+  // A point is in the middle of its step, as a bar does.
   if (part.role === "series" && shape === "line")
     return part.attr({transform: `translate(${step / 2})`});
   if (part.role !== "bar" && part.role !== "point") return part;
