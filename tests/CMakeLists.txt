@@ -176,9 +176,12 @@ set_tests_properties(sim_attacks sim_scenarios sim_scenarios_version_1 simulated
     office_organisations office_members office_certificates office_tabs office_register office_designer
     second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
-    status_problems readme_commands package_mixed package_upgrades package_installs source_installs
+    status_problems package_mixed package_upgrades package_installs source_installs
     archive_other_releases server_releases bad_days_lone PROPERTIES COST 1000)
 set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTIES COST 100)
+# These run whole demos.  Miners give way to other programs, so beside nine tests a demo could miss its deadlines.
+set_tests_properties(readme_commands PROPERTIES PROCESSORS 7 COST 2000)
+set_tests_properties(demo_story PROPERTIES PROCESSORS 3 COST 2000)
 # Each of these tests uses up to four of the eleven default ports.  Without a network namespace for each, they run one
 # after the other.
 execute_process(COMMAND unshare --net true RESULT_VARIABLE lacks_namespaces OUTPUT_QUIET ERROR_QUIET)
