@@ -16,7 +16,7 @@ jot_fuzz(block     USES chain)
 jot_fuzz(compiler  USES workbench)
 # Uses single files of `http`, because the server needs neither libcurl nor the logger.
 set(http_sources http/http_server.cpp http/detached_connection.cpp http/http_tls.cpp
-    http/addresses.cpp)
+    http/addresses.cpp http/connection_slots.cpp)
 list(TRANSFORM http_sources PREPEND ${PROJECT_SOURCE_DIR}/src/platform/)
 jot_fuzz(http      USES base api store os OpenSSL::SSL SOURCES ${http_sources})
 jot_fuzz(image     USES lang contract)

@@ -15,7 +15,6 @@
 #include <chrono>
 #include <future>
 #include <limits>
-#include <map>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -26,6 +25,7 @@
 
 #include "base/buckets.hpp"
 #include "http/addresses.hpp"
+#include "http/connection_slots.hpp"
 #include "http/http_reader_boost.hpp"
 #include "http/http_transport_boost.hpp"
 #include "http/pending_reply.hpp"
@@ -105,6 +105,14 @@ std::optional<std::string> read_last_address(const std::string& list) {
 }  // namespace
 
 struct HttpServer::Impl {
+    /// The other end of a connection.
+    struct Remote {
+        std::string address;
+        bool is_loopback = false;
+        bool is_proxy = false;
+        ConnectionSlots::Id slot = 0;
+    };
+
     HttpOptions options;
     Handler handler;
     asio::io_context io;
@@ -115,11 +123,11 @@ struct HttpServer::Impl {
     std::once_flag closing;
     std::promise<void> closed;  // the acceptors
     std::shared_future<void> is_closed = closed.get_future();
+    ConnectionSlots slots{api::kHttpConnectionsMax, api::kHttpConnectionsPerAddressMax};
     std::mutex mutex;  // guards the members below
     bool stopping = false;
     std::set<std::shared_ptr<TimedSocket>> connections;
     std::set<std::shared_ptr<PendingReply>> unanswered;
-    std::map<std::string, std::size_t> per_address;
     base::Buckets handshakes{options.handshakes_per_second,
                              kHandshakeBurstSeconds* options.handshakes_per_second};
 
@@ -202,39 +210,24 @@ struct HttpServer::Impl {
         return stopping;
     }
 
-    /// Returns false if there are too many connections.
-    bool add_connection(const std::shared_ptr<TimedSocket>& stream, const std::string& client,
-                        bool is_proxy) {
+    /// Returns nothing if there are too many connections.
+    std::optional<Remote> add_connection(const std::shared_ptr<TimedSocket>& stream,
+                                         const asio::ip::address& address) {
         const std::scoped_lock lock{mutex};
-        if (stopping || connections.size() >= api::kHttpConnectionsMax) return false;
-        auto& count = per_address[client];
-        if (!is_proxy && count >= api::kHttpConnectionsPerAddressMax) return false;
-        ++count;
+        if (stopping) return std::nullopt;
+        const bool is_proxy = options.is_behind_proxy && address.is_loopback();
+        const auto slot = slots.add(address.to_string(), is_proxy, [stream] {
+            asio::post(stream->get_executor(), [stream] { stream->close(); });
+        });
+        if (!slot) return std::nullopt;
         connections.insert(stream);
-        return true;
+        return Remote{address.to_string(), address.is_loopback(), is_proxy, *slot};
     }
-    void remove_connection(const std::shared_ptr<TimedSocket>& stream, const std::string& client) {
+    void remove_connection(const std::shared_ptr<TimedSocket>& stream, const Remote& remote) {
+        slots.remove(remote.slot);
         const std::scoped_lock lock{mutex};
         connections.erase(stream);
-        if (--per_address[client] == 0) per_address.erase(client);
     }
-
-    /// A connection of the proxy counts for a client while it carries a request of that client.
-    struct ForwardedRequest {
-        ForwardedRequest(Impl& s, std::string address) : server{s}, client{std::move(address)} {
-            const std::scoped_lock lock{server.mutex};
-            is_surplus = ++server.per_address[client] > api::kHttpConnectionsPerAddressMax;
-        }
-        ForwardedRequest(const ForwardedRequest&) = delete;
-        ~ForwardedRequest() {
-            const std::scoped_lock lock{server.mutex};
-            if (--server.per_address[client] == 0) server.per_address.erase(client);
-        }
-
-        Impl& server;
-        std::string client;
-        bool is_surplus = false;
-    };
 
     /// Returns false if the server is stopping.
     bool add_unanswered(const std::shared_ptr<PendingReply>& pending) {
@@ -259,21 +252,19 @@ struct HttpServer::Impl {
                 co_await pause.async_wait(into(error));
                 continue;
             }
-            const auto remote = without_mapping(socket.remote_endpoint(error).address());
+            const auto address = without_mapping(socket.remote_endpoint(error).address());
             if (error) continue;
             socket.set_option(tcp::no_delay(true), error);
             const auto stream = std::make_shared<TimedSocket>(std::move(socket));
-            const std::string client = remote.to_string();
-            if (!add_connection(stream, client, options.is_behind_proxy && remote.is_loopback()))
-                continue;
-            asio::co_spawn(strand, run(stream, client, remote.is_loopback()), asio::detached);
+            if (const auto remote = add_connection(stream, address))
+                asio::co_spawn(strand, run(stream, *remote), asio::detached);
         }
     }
 
-    awaitable<void> run(std::shared_ptr<TimedSocket> stream, std::string client, bool loopback) {
+    awaitable<void> run(std::shared_ptr<TimedSocket> stream, Remote remote) {
         try {
             HttpTransport transport{*stream};
-            co_await serve(transport, client, loopback);
+            co_await serve(transport, remote);
             transport.expires_after(seconds{2});
             if (!is_stopping()) co_await transport.end_tls();
         } catch (const std::exception&) {
@@ -287,7 +278,7 @@ struct HttpServer::Impl {
         std::array<char, 8192> waste{};
         while (!error && !is_stopping())
             co_await stream->socket().async_read_some(asio::buffer(waste), into(error));
-        remove_connection(stream, client);
+        remove_connection(stream, remote);
     }
 
     awaitable<Reply> call_handler(HttpTransport& stream, api::Request& request,
@@ -351,10 +342,10 @@ struct HttpServer::Impl {
                             "instead of http:// in its address.");
     }
 
-    awaitable<void> serve(HttpTransport& stream, const std::string& client, bool loopback) {
+    awaitable<void> serve(HttpTransport& stream, const Remote& remote) {
         beast::flat_buffer in{api::kHttpHeaderBytesMax + 16'384};
         error_code error;
-        co_await read_first(stream, in, client, error);
+        co_await read_first(stream, in, remote.address, error);
         if (error) co_return;
         for (bool keep = true; keep && !is_stopping();) {
             if (in.size() == 0) {
@@ -362,7 +353,8 @@ struct HttpServer::Impl {
                 co_await stream.read(in, error);
                 if (error) co_return;
             }
-            keep = co_await serve_request(stream, in, client, loopback);
+            keep = co_await serve_request(stream, in, remote);
+            if (remote.is_proxy) slots.assign(remote.slot, remote.address);
         }
     }
 
@@ -376,18 +368,18 @@ struct HttpServer::Impl {
 
     /// Returns true if another request may follow.
     awaitable<bool> serve_request(HttpTransport& stream, beast::flat_buffer& in,
-                                  const std::string& client, bool loopback) {
+                                  const Remote& remote) {
         HttpRequestReader reader{stream, in};
         int status = co_await reader.read_header(options);
         api::Request request;
         UploadDecision upload;
-        std::optional<ForwardedRequest> forwarded;
-        if (status == HttpRequestReader::kComplete && options.is_behind_proxy && loopback) {
-            if (const auto address = read_last_address(reader.forwarded_for()))
-                if (forwarded.emplace(*this, *address).is_surplus) status = 429;
-        }
+        std::optional<std::string> forwarded;
+        if (status == HttpRequestReader::kComplete && remote.is_proxy)
+            forwarded = read_last_address(reader.forwarded_for());
+        if (forwarded && !slots.assign(remote.slot, *forwarded)) status = 429;
         if (status == HttpRequestReader::kComplete) {
-            request = reader.describe_request(forwarded ? forwarded->client : client, loopback);
+            request =
+                reader.describe_request(forwarded.value_or(remote.address), remote.is_loopback);
             upload = decide_on_upload(request, reader.announced_bytes());
             if (upload && upload->write_part)
                 status = co_await reader.stream_body(upload->write_part, options.body_seconds);
@@ -403,10 +395,12 @@ struct HttpServer::Impl {
         } else if (status == HttpRequestReader::kComplete) {
             request.body = reader.take_body();
             const auto received = std::chrono::steady_clock::now();
+            slots.set_busy(remote.slot, true);
             if (needs_tls(request))
                 response = refuse_without_tls();
             else
                 response = co_await call_handler(stream, request, upload->receive);
+            slots.set_busy(remote.slot, false);
             const std::chrono::duration<double> took = std::chrono::steady_clock::now() - received;
             if (options.on_response)
                 options.on_response(request, (*response)->status, took.count());

@@ -32,6 +32,10 @@ class TimedSocket : public std::enable_shared_from_this<TimedSocket> {
         if (deadline_ < timer_.expiry()) start_timer();
     }
     void expires_never() { deadline_ = kNever; }
+    void close() {
+        boost::system::error_code ignored;
+        socket_.close(ignored);
+    }
 
   private:
     using Clock = std::chrono::steady_clock;
@@ -46,8 +50,7 @@ class TimedSocket : public std::enable_shared_from_this<TimedSocket> {
 
     void check_deadline() {
         if (Clock::now() < deadline_) return start_timer();
-        boost::system::error_code ignored;
-        socket_.close(ignored);
+        close();
     }
 
     asio::ip::tcp::socket socket_;

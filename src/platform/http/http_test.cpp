@@ -17,9 +17,10 @@ namespace http {
 
 namespace {
 
-/// Sends the bytes unchanged, and returns what the server sends until it closes the connection.
-std::string send_raw(int port, const std::string& bytes) {
+int connect_from(std::uint32_t address, int port) {
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    const sockaddr_in from{AF_INET, 0, {htonl(address)}, {}};
+    EXPECT_EQ(::bind(fd, reinterpret_cast<const sockaddr*>(&from), sizeof from), 0);
     sockaddr_in to{};
     to.sin_family = AF_INET;
     to.sin_port = htons(static_cast<std::uint16_t>(port));
@@ -27,6 +28,12 @@ std::string send_raw(int port, const std::string& bytes) {
     const timeval limit{20, 0};
     ::setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
     EXPECT_EQ(::connect(fd, reinterpret_cast<const sockaddr*>(&to), sizeof to), 0);
+    return fd;
+}
+
+/// Sends the bytes unchanged, and returns what the server sends until it closes the connection.
+std::string send_raw(int port, const std::string& bytes) {
+    const int fd = connect_from(INADDR_LOOPBACK, port);
     std::size_t sent = 0;
     while (sent < bytes.size()) {
         const auto n = ::send(fd, bytes.data() + sent, bytes.size() - sent, MSG_NOSIGNAL);
@@ -203,6 +210,17 @@ TEST(Http, closes_connections_above_the_limit_for_one_address) {
         answered += answers(sockets.back()) ? 1 : 0;
     }
     EXPECT_EQ(answered, api::kHttpConnectionsPerAddressMax);
+    for (const int fd : sockets) ::close(fd);
+}
+
+TEST(Http, answers_a_newcomer_while_others_hold_all_connections) {
+    TestServer server;
+    std::vector<int> sockets;
+    for (std::uint32_t i = 0; i < api::kHttpConnectionsMax; ++i)
+        sockets.push_back(connect_from(INADDR_LOOPBACK + 1 + i % 2, server.http.port()));
+    EXPECT_EQ(server.status("GET / HTTP/1.0\r\n\r\n"), 200);
+    char byte = 0;
+    EXPECT_EQ(::recv(sockets.front(), &byte, 1, 0), 0) << "the oldest connection is closed";
     for (const int fd : sockets) ::close(fd);
 }
 

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "http/connection_slots.hpp"
+
+#include <gtest/gtest.h>
+
+#include <optional>
+#include <string>
+
+namespace http {
+
+namespace {
+
+/// Has four slots, of which an address can have three.  Connections are named a, b, c and so on.
+struct FourSlots : testing::Test {
+    std::optional<ConnectionSlots::Id> connect(const std::string& address, bool is_proxy = false) {
+        return slots.add(address, is_proxy, [this, name = next_name++] { closed += name; });
+    }
+
+    ConnectionSlots slots{4, 3};
+    char next_name = 'a';
+    std::string closed;
+};
+
+}  // namespace
+
+TEST_F(FourSlots, an_address_has_its_limit_until_a_connection_ends) {
+    const auto first = connect("192.0.2.1").value();
+    EXPECT_TRUE(connect("192.0.2.1") && connect("192.0.2.1"));
+    EXPECT_FALSE(connect("192.0.2.1"));
+    slots.remove(first);
+    EXPECT_TRUE(connect("192.0.2.1"));
+    EXPECT_EQ(closed, "");
+}
+
+TEST_F(FourSlots, the_largest_holder_loses_the_connection_that_it_has_used_least_recently) {
+    connect("192.0.2.1");
+    const auto used = connect("2001:db8::1").value();
+    connect("2001:db8::2");
+    connect("2001:db8::3");
+    slots.set_busy(used, false);
+    EXPECT_FALSE(connect("2001:db8::4"));
+    EXPECT_TRUE(connect("192.0.2.2"));
+    EXPECT_FALSE(connect("192.0.2.2"));
+    EXPECT_EQ(closed, "c");
+}
+
+TEST_F(FourSlots, busy_connections_keep_their_slots) {
+    for (int i = 0; i < 3; ++i) slots.set_busy(connect("192.0.2.1").value(), true);
+    connect("192.0.2.2");
+    EXPECT_FALSE(connect("192.0.2.3"));
+    EXPECT_EQ(closed, "");
+}
+
+TEST_F(FourSlots, connections_of_a_proxy_count_for_its_clients) {
+    for (int i = 0; i < 4; ++i)
+        EXPECT_EQ(slots.assign(connect("127.0.0.1", true).value(), "192.0.2.1"), i < 3);
+    EXPECT_TRUE(connect("127.0.0.1", true));
+    EXPECT_EQ(closed, "a");
+}
+
+}  // namespace http
