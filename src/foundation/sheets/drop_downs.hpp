@@ -9,7 +9,7 @@
 
 namespace sheets {
 
-/// Finds the values of drop-downs, which can stand in another sheet of the file.
+/// Finds the values of drop-downs, which can be in another sheet of the file.
 class DropDownReader {
   public:
     /// `bytes` is the file, and must outlive the object.

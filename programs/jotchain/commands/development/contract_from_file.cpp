@@ -278,11 +278,11 @@ class ProposalCommand {
             names.push_back(type.kind == design::Kind::ref && !type.has_list_table
                                 ? "ref:" + proposal_.sheets[type.target].collection
                                 : type.name());
-        throw UsageError{
-            fmt::format("The type of {} can be one of: {}.{}", member.name, join(names),
-                        chosen.type == "choice" && member.is_private && !choices_.takes_drop_downs
-                            ? " Choices stand in the source, so they need --public or --drop-downs."
-                            : "")};
+        throw UsageError{fmt::format(
+            "The type of {} can be one of: {}.{}", member.name, join(names),
+            chosen.type == "choice" && member.is_private && !choices_.takes_drop_downs
+                ? " Choices are part of the source, so they need --public or --drop-downs."
+                : "")};
     }
 
     void require_complete_sheets() const {
