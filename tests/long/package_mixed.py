@@ -2,7 +2,7 @@
 both votes are needed for finality, and private values travel both ways.  The commands of each version use the node of
 the other."""
 import harness
-from releases.programs import NEW, unpack_program, using
+from releases.programs import NEW, Desk, unpack_program, using
 
 
 def check(label, first, second, *options):
@@ -14,7 +14,7 @@ def check(label, first, second, *options):
     founder.start()
     using(second, member).start(link=founder.magnet)
     harness.wait_for_peers(*nodes)
-    users = (second, founder), (first, member)
+    users = [(NEW, founder), (first, Desk(member))] if second == NEW else [(second, Desk(founder)), (NEW, member)]
     for number, user in enumerate(users):
         assert "final after" in using(*user).cli("submit", "--final", harness.student(number, f"Name {number}"))
     harness.wait_until_idle(nodes)

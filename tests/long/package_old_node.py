@@ -72,6 +72,6 @@ running.kill(signal.SIGTERM)
 for path in running.home.glob("read_model.db*"):
     path.unlink()
 before = hash_home(running)
-assert f"A newer version of jotchain has written {running.home}/protocol_version" in using(OLD, running).cli(
+assert f"A newer version of jotchain has written {running.home}/format_version" in using(OLD, running).cli(
     "node", code=1)
 assert hash_home(running) == before

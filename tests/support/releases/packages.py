@@ -57,6 +57,8 @@ def build_old_package(release):
     if release == "eab3a6f" and system != "bookworm":
         skip("release 0.2.0 builds only on Debian 12")
     kept = CACHE / f"{release}_{system}.deb"
+    if kept.exists():  # the lock may be held for the build of another release
+        return kept
     CACHE.mkdir(parents=True, exist_ok=True)
     with open(CACHE / "lock", "w") as lock, tempfile.TemporaryDirectory(dir=CACHE) as folder:
         fcntl.flock(lock, fcntl.LOCK_EX)

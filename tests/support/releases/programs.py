@@ -16,3 +16,16 @@ def using(program, node):
     """Makes the next calls of the harness run this program."""
     harness.JOTCHAIN = program
     return node
+
+
+class Desk(harness.Node):
+    """Runs commands with a copy of a node's wallet, and reaches the node by its URL.  Earlier programs refuse the data
+    directory of a new node."""
+
+    def __init__(self, node: harness.Node) -> None:
+        super().__init__(f"{node.name}_desk")
+        self.with_wallet_of(node)
+        self.api, self.api_key = node.api, node.api_key
+
+    def cli(self, *arguments: object, code: int = 0) -> str:
+        return super().cli(*arguments, "--node", self.api, code=code)
