@@ -50,6 +50,7 @@ std::string Item::encode(std::size_t party_number) const {
 Item Item::decode(const base::Hash& key, std::string_view bytes,
                   const std::vector<Party>& parties) {
     FieldReader fields{bytes};
+    // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange): `encode` wrote the bytes
     Item item{static_cast<Kind>(fields.take_number(1)), key};
     const auto bits = fields.take_number(1);
     item.is_only_here = (bits & kOnlyHereBit) != 0;

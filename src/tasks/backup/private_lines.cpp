@@ -48,7 +48,8 @@ void add_to_part(std::string& part, std::string_view line, const Sink& to) {
 
 bool LogPosition::fits(const os::File& log) const {
     if (end == 0) return true;
-    if (seal.empty() || ::lseek(log.descriptor(), 0, SEEK_END) < end) return false;
+    if (seal.empty() || !log.is_open() || ::lseek(log.descriptor(), 0, SEEK_END) < end)
+        return false;
     seek_log(log, seal_offset);
     std::string found;
     os::read_some(log, seal.size(), found);
