@@ -18,9 +18,9 @@ target_compile_options(${http_library} PRIVATE ${asio_macros})
 if(JOT_TESTS)
     target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
 endif()
-if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=")
-    # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  With
-    # a sanitizer's calls between them, g++ 12 no longer sees the pair.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  If
+    # g++ 12 inlines only one of them, it no longer sees the pair.
     jot_source_properties(http/http_server.cpp COMPILE_OPTIONS -Wno-mismatched-new-delete)
 endif()
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=.*undefined")
