@@ -40,6 +40,7 @@ from wallets import Key  # noqa: E402
 SYSTEMD = {11: "247", 12: "252", 13: "257"}
 NETWORK = "--difficulty", "256", "--template", "membership"
 INTERNAL = "--acme", "internal"
+BEFORE_UPGRADE = "/var/tmp/before"
 ADMIN = Key("alice")
 machines: list[Machine] = []
 
@@ -189,6 +190,18 @@ def interrupt(server: Machine, upgrade: Callable[[], object]) -> None:
     server.boot()
 
 
+def go_back(server: Machine, code: str) -> None:
+    """Follows docs/UPGRADING.md."""
+    directory = "/var/lib/private/jotchain"
+    server.run("systemctl", "stop", "jotchain-backup.timer", "jotchain")
+    server.run("mv", directory, "/root/upgraded")
+    install_package(server, OLD_PACKAGE)
+    server.run("jotchain", "restore", BEFORE_UPGRADE, "--home", directory, "--old-node-is-gone")
+    (server.root / "root/code").write_text(code)
+    server.set_up("--only-member", "--code-file", "/root/code", program="jotchain", https=INTERNAL)
+    wait_for("the record", lambda: "Zoë" in server.cli("state", "members", "M1"))
+
+
 def check_upgrade(debian: int, has_package: bool) -> None:
     server, place = boot(debian, "old.internal"), f"/mnt/old_{debian}_{has_package}"
     program = server.unpack(OLD_ARCHIVE)
@@ -203,6 +216,8 @@ def check_upgrade(debian: int, has_package: bool) -> None:
     create_network(server, link)
     print(f"0.4.0 has the user {owner}, and its backup ends with",
           server.try_to_run("systemctl", "start", "jotchain-backup.service").returncode)
+    if has_package:
+        server.cli("backup", BEFORE_UPGRADE)
     interrupt(server, partial(install_package, server, PACKAGE) if has_package else
               partial(server.try_to_run, server.unpack(ARCHIVE), "setup", "--domain", server.domain, "--yes"))
     assert owner in ("65534", server.run("id", "--user", "jotchain").strip()), "a dynamic user keeps its number"
@@ -210,8 +225,7 @@ def check_upgrade(debian: int, has_package: bool) -> None:
     check_timer(server)
     if not has_package:
         return
-    install_package(server, OLD_PACKAGE)  # the way back
-    server.run("systemctl", "restart", "jotchain")
+    go_back(server, code)
     add_member(server, "M3")
     restore(bare := replace(server, debian, code), place)
     add_member(bare, "M4")
