@@ -41,6 +41,15 @@ function emptyMember({entry, members}, record, name) {
 }
 
 /**
+ * If that would drop a change, the names stay, so that one is refused.
+ * @param {GeneratedUpdate} update @param {Members} changes
+ */
+function followRenames(update, changes) {
+  const renamed = update.rename(changes);
+  return Object.keys(renamed).length === Object.keys(changes).length ? renamed : changes;
+}
+
+/**
  * Returns the action that `updateRecord` submits.
  * @param {Client} client @param {string} collection @param {string} key @param {Members} changes
  * @param {{reason?: string}} options @returns {Promise<Action>}
@@ -60,7 +69,7 @@ export async function prepareUpdate(client, collection, key, changes, {reason} =
   const keys = Object.fromEntries(update.entry.key.map((name) => [name, present[name]]));
   const given =
     changes.revision === undefined
-      ? changes
+      ? followRenames(update, changes)
       : await update.stripRecord(client, {...keys, ...changes});
   for (const [name, value] of Object.entries(given)) {
     if (value === undefined) continue;

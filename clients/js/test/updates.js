@@ -35,6 +35,12 @@ await update(withFile, {...shown, fee: "6.5", application: null});
 assert.deepEqual(await listChanged(second), ["application"]);
 await assert.rejects(update(withFile, shown), /changed/);
 
+// A former name works, unless the present one is given too.
+await update("M035", {town: "Eutin"});
+assert.equal((await read("M035", {private: true})).city, "Eutin");
+await assert.rejects(update("M035", {town: "Kiel", city: "Ulm"}), {path: ["record", "town"]});
+await assert.rejects(update("M035", {fax: "1"}), {path: ["record", "fax"]});
+
 // Decimals are padded, and public members stay unless they are emptied.
 const tool = {shelf: 2, name: "4.5", maker: "Kern"};
 const create = (prices) => ({action: "create_tool", record: {...tool, place: "Shed", prices}});

@@ -51,6 +51,8 @@ def prepare_update(client: Any, collection: str, key: str, changes: Document) ->
     record = {name: value for name, value in present.items() if name in members and not _is_kept(members[name])}
     if "revision" in changes:
         changes = update.strip_record(client, {name: present[name] for name in update.entry["key"]} | changes)
+    elif len(renamed := update.rename(changes)) == len(changes):  # otherwise a name is refused below
+        changes = renamed
     for name, value in changes.items():
         if name not in members or (name in update.entry["key"] and value != present[name]):
             raise ArgumentError(("record", name), f"is not a member that {action} can change")

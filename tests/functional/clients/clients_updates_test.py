@@ -68,6 +68,14 @@ def test_a_partial_update_keeps_the_other_values(client: Client) -> None:
         client.update("members", WITH_FILE, shown, reason="Too late")
 
 
+def test_a_partial_update_follows_a_renamed_column(client: Client) -> None:
+    client.update("members", "M026", {"town": "Eutin"}, reason="Moved")
+    assert client.record("members", "M026", private=True)["city"] == "Eutin"
+    for name in "town", "fax":
+        with pytest.raises(ArgumentError, match=name):
+            client.update("members", "M026", {name: "Kiel", "city": "Ulm"}, reason="Moved")
+
+
 def test_public_members_stay_unless_they_are_emptied(client: Client, tmp_path: pathlib.Path,
                                                      monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
