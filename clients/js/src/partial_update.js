@@ -41,7 +41,7 @@ function emptyMember({entry, members}, record, name) {
 }
 
 /**
- * If that would drop a change, the names stay, so that one is refused.
+ * Changes with a removed name, or with two names of one member, keep their names and are refused.
  * @param {GeneratedUpdate} update @param {Members} changes
  */
 function followRenames(update, changes) {
