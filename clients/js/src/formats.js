@@ -32,7 +32,10 @@ export function findFormatMismatch(format, text) {
     return "must be the id of a wallet";
   const decimals = Number(/^decimal:([1-9])$/.exec(format)?.[1]);
   if (decimals && !isDecimal(text, decimals))
-    return `must be a number such as 12.${"5".padEnd(decimals, "0")}, with at most 18 digits`;
+    return (
+      `must be a number such as 12.${"5".padEnd(decimals, "0")}, with at most 18 digits, ` +
+      `and at most ${decimals} after the point`
+    );
   if (/^(key$|ref:)/.test(format) && (!/^\P{Cc}+$/u.test(text) || toBytes(text).length > 128))
     return "must have 1 to 128 bytes and no control characters";
 }

@@ -46,6 +46,7 @@ const tool = {shelf: 2, name: "4.5", maker: "Kern"};
 const create = (prices) => ({action: "create_tool", record: {...tool, place: "Shed", prices}});
 const refuse = (price) => assert.rejects(client.submit(create([price])), jot.ArgumentError);
 await Promise.all([...refused, 4.5].map(refuse));
+await assert.rejects(client.submit(create(["4.567"])), /at most 2 after the point/);
 assert.equal((await client.dryRun(create(["4.5"]))).status, "applied");
 await client.submitAndFollow(create(Object.keys(padded)));
 await jot.updateRecord(client, "tools", '[2,"4.5"]', {place: null});

@@ -7,10 +7,10 @@ import time
 from . import files
 from .arguments import adapt_arguments
 from .changes import read_changes
-from .decimals import write_decimals
 from .disclosures import digest_of, find_digests, join_sd_jwt, reveal_answer
 from .errors import ApiError, InputError, SignedOutError, verify
 from .events import EventStream
+from .native_values import write_native_values
 from .partial_update import prepare_update
 from .readers import add_declared_readers, check_receiver
 from .repeated_values import omit_repeated_values
@@ -153,7 +153,7 @@ class Client:
     def dry_run(self, *actions, wallet=None, each=False):
         """Says what the actions would change.  With `each`, the run continues after a refusal."""
         wallet = wallet or self._require_session().login["wallet"]
-        actions = adapt_arguments(self, write_decimals(actions), cache_functions(self))
+        actions = adapt_arguments(self, write_native_values(actions), cache_functions(self))
         actions = actions if each else omit_repeated_values(self, wallet, actions)
         actions = add_declared_readers(self, wallet, actions)
         check_receiver(self, wallet, actions)
@@ -162,7 +162,7 @@ class Client:
     def sign_transaction(self, wallet, *actions):
         """Returns the next transaction of a wallet and its disclosures, without sending them."""
         function_of = cache_functions(self)
-        actions = adapt_arguments(self, write_decimals(actions), function_of)
+        actions = adapt_arguments(self, write_native_values(actions), function_of)
         sealed, disclosures = seal_actions(self, actions, function_of)
         seq = self.request(api_path("wallets", wallet.key_id))["next_seq"]
         return sign_unique(wallet, self.network_id(), seq, sealed), disclosures
@@ -173,7 +173,7 @@ class Client:
         `accept_new_readers` prevents NewReadersError, and `force` the error `stops_network`."""
         wallet = wallet or self._require_session().wallet
         with self._submitting:
-            return Submission(self, wallet, write_decimals(actions), idempotency_key,
+            return Submission(self, wallet, write_native_values(actions), idempotency_key,
                               accepts_new_readers=accept_new_readers, force=force).run()
 
     def follow(self, transaction_id, *, until="final", timeout_seconds=600):
@@ -187,7 +187,7 @@ class Client:
 
     def prepare_update(self, collection, key, changes, *, reason=None):
         """Returns the action that `update` submits."""
-        action = prepare_update(self, collection, key, write_decimals(dict(changes)))
+        action = prepare_update(self, collection, key, write_native_values(dict(changes)))
         return action if reason is None else action | {"reason": reason}
 
     def update(self, collection, key, changes, *, reason=None, until="final", timeout_seconds=600,

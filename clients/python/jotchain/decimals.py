@@ -1,22 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The ledger has one spelling for each decimal.  This module finds it, and never rounds."""
 import re
-from decimal import Decimal
 from typing import Any
 
 from .disclosures import is_sealed
 from .schema import find_private_schema
-
-EXPONENT_MAX = 40  # No column takes such a number, and it could have millions of digits.
-
-
-def write_decimals(value: Any) -> Any:
-    """Returns a copy with a text for each Decimal."""
-    if isinstance(value, Decimal):
-        return format(value, "f") if abs(value.adjusted()) <= EXPONENT_MAX else str(value)
-    if isinstance(value, dict):
-        return {name: write_decimals(member) for name, member in value.items()}
-    return [write_decimals(item) for item in value] if isinstance(value, (list, tuple)) else value
 
 
 def _pad(text: str, places: int) -> str:

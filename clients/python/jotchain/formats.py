@@ -34,7 +34,8 @@ def find_format_mismatch(name: str, text: str) -> str | None:
     if name == "wallet" and not re.fullmatch("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]", text):
         return "must be the id of a wallet"
     if (decimal := re.fullmatch("decimal:([1-9])", name)) and not _is_decimal(text, int(decimal[1])):
-        return f"must be a number such as 12.{'5':0<{decimal[1]}}, with at most 18 digits"
+        return (f"must be a number such as 12.{'5':0<{decimal[1]}}, with at most 18 digits, "
+                f"and at most {decimal[1]} after the point")
     if (name == "key" or name.startswith("ref:")) and not _is_key(text):
         return "must have 1 to 128 bytes and no control characters"
     return None

@@ -2,6 +2,7 @@
 import json
 import pathlib
 import time
+from datetime import date, datetime
 from decimal import Decimal
 from typing import Any
 
@@ -9,7 +10,8 @@ import pytest
 
 from harness import CLIENTS, ENV, Node
 from jotchain import ArgumentError, Client, InputError, RefusedError, Wallet
-from jotchain.decimals import pad_decimals, write_decimals
+from jotchain.decimals import pad_decimals
+from jotchain.native_values import write_native_values
 from laboratories import register_contract
 from libraries import run
 from releases.register import ERASED, WITH_FILE
@@ -48,12 +50,31 @@ def list_changed(client: Client, before: dict[str, Any]) -> set[str]:
 
 def test_decimals_are_padded_and_never_rounded(client: Client) -> None:
     for given, padded in [*PADDED.items(), (Decimal("4.5"), "4.50"), (Decimal("1E+2"), "100.00"), (7, "7.00")]:
-        assert pad_decimals({"format": "decimal:2"}, write_decimals(given)) == padded
+        assert pad_decimals({"format": "decimal:2"}, write_native_values(given)) == padded
     action = client.prepare_update("members", "M020", {"fee": "4.5"}, reason="New fee")
     assert client.dry_run(action)["status"] == "applied"
     for wrong in [*REFUSED, Decimal("4.567"), Decimal("NaN"), Decimal("1E+999999999"), 4.5, True]:
         with pytest.raises(ArgumentError, match="fee"):
             client.submit(action | {"record": action["record"] | {"fee": wrong}})
+
+
+def test_too_many_decimals_are_named(client: Client) -> None:
+    with pytest.raises(ArgumentError, match="at most 2 after the point"):
+        client.update("members", "M020", {"fee": "4.567"}, reason="New fee")
+
+
+def test_python_takes_its_own_dates_and_times(client: Client) -> None:
+    client.update("members", "M027", {"born": date(1990, 1, 31), "joined": date(2020, 2, 29)}, reason="Checked")
+    shown = client.record("members", "M027", private=True)
+    assert (shown["born"], shown["joined"]) == ("1990-01-31", "2020-02-29")
+    paid = datetime.fromisoformat("2025-03-01T00:30:15+02:00")
+    key = client.list("payments")["records"][0]["key"]
+    client.update("payments", key, {"paid": paid.replace(microsecond=999_999)}, reason="Checked")
+    assert client.record("payments", key, private=True)["paid"] == "2025-02-28T22:30:15Z"
+    with pytest.raises(InputError, match="time zone"):
+        client.update("payments", key, {"paid": paid.replace(tzinfo=None)}, reason="Checked")
+    with pytest.raises(ArgumentError, match="born must be a date"):
+        client.update("members", "M027", {"born": paid}, reason="Checked")
 
 
 def test_a_partial_update_keeps_the_other_values(client: Client) -> None:
