@@ -3,13 +3,9 @@ include(GNUInstallDirs)
 set(CMAKE_SKIP_INSTALL_ALL_DEPENDENCY ON)  # scripts/package builds only the installed targets
 install(TARGETS jotchain RUNTIME DESTINATION bin)
 install(FILES packaging/jotchain.rules.yml packaging/jotchain.dashboard.json DESTINATION share/jotchain)
-install(DIRECTORY contracts examples DESTINATION share/jotchain PATTERN *.gas EXCLUDE)
+install(DIRECTORY contracts examples DESTINATION share/jotchain PATTERN *.gas EXCLUDE PATTERN README.md EXCLUDE)
 install(FILES packaging/copyright DESTINATION share/doc/jotchain)
-set(documents ${CMAKE_BINARY_DIR}/installed/documents)
-install(CODE "file(REMOVE_RECURSE \"${documents}\")
-    execute_process(COMMAND node \"${CMAKE_SOURCE_DIR}/packaging/documents.mjs\" \"${documents}\"
-        COMMAND_ERROR_IS_FATAL ANY)")
-install(DIRECTORY ${documents}/ DESTINATION share/doc/jotchain)
+include(packaging/documents.cmake)
 include(packaging/clients.cmake)
 include(packaging/generated_files.cmake)
 

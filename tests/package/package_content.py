@@ -20,7 +20,7 @@ def check_documents():
     pages = [path.name for path in ROOT.glob("docs/*.md")]
     for name in (*pages, "README.md", "copyright", "schema.sql", "verify.html", "verify_proof.py"):
         assert (docs / name).stat().st_size > 0, name
-    broken = find_broken_links(docs.glob("*.md"))
+    broken = find_broken_links(USR.rglob("*.md"))
     assert not broken, broken
     for name in ("jotchain.rules.yml", "jotchain.dashboard.json"):
         assert (USR / "share/jotchain" / name).read_bytes() == (ROOT / "packaging" / name).read_bytes()
