@@ -132,7 +132,7 @@ TEST(PlainApi, names_the_field_of_a_wrong_value) {
     const Office office;
     office.expect(201, "POST", kPeople, kPerson);
     for (const char* body :
-         {R"({"fee":4.567})", R"({"fee":1e2})", R"({"born":"2025-02-30"})", R"({"locker":0})",
+         {R"({"fee":4.567})", R"({"fee":"1e2"})", R"({"born":"2025-02-30"})", R"({"locker":0})",
           R"({"section":"secret"})", R"({"name":null})", R"({"section":null})", R"({"name":[]})",
           R"({"name":true})", R"({"nmae":"secret"})", R"({"id":"P2"})", R"({"revision":"secret"})",
           R"({"name":[{"...":"secret"}]})", R"({"_reason":{}})"}) {
@@ -152,6 +152,20 @@ TEST(PlainApi, names_the_field_of_a_wrong_value) {
     office.expect(404, "POST", "/v1/actions/set_roles", "{}");
     EXPECT_EQ(office.node.user("alice").node.send("DELETE", kFirst).status, 403);
     EXPECT_EQ(office.expect(200, "GET", kFirst)["revision"], "1");
+}
+
+TEST(PlainApi, reads_numbers_as_programs_write_their_floats) {
+    const Office office;
+    office.expect(201, "POST", kPeople, kPerson);
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"fee":1.23456785E7})")["fee"], "12345678.50");
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"fee":5e-02})")["fee"], "0.05");
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"locker":7.0})")["locker"], "7");
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"locker":1.2e+1})")["locker"], "12");
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"town":7.0})")["town"], "7.0");
+    for (const char* body :
+         {R"({"fee":5e-3})", R"({"fee":1.0000000000000001e2})", R"({"fee":1e-999})",
+          R"({"fee":1e300})", R"({"locker":7.5})", R"({"locker":"1.000"})"})
+        office.expect(422, "PATCH", kFirst, body);
 }
 
 TEST(PlainApi, tells_missing_values_from_empty_ones_and_keeps_them) {

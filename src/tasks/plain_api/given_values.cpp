@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <limits>
 #include <utility>
 #include <vector>
 
@@ -16,6 +17,7 @@
 #include "plain_api/catalog.hpp"
 #include "plain_api/refusal.hpp"
 #include "registers/schema.hpp"
+#include "sheets/cell_values.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace plain_api {
@@ -37,13 +39,24 @@ std::size_t measure_token(std::string_view text) {
     return std::min(size, text.size());
 }
 
+/// Java writes 12345678.5 as 1.23456785E7.  A number that this could round keeps its exponent.
+std::string expand_exponent(std::string_view token) {
+    const auto mantissa = token.substr(0, token.find_first_of("Ee"));
+    const auto digits =
+        std::ranges::count_if(mantissa, [](char c) { return c >= '0' && c <= '9'; });
+    if (mantissa == token || digits > std::numeric_limits<double>::digits10)
+        return std::string{token};
+    const auto number = sheets::Decimal::parse(token);
+    return number ? number->to_general() : std::string{token};
+}
+
 std::string quote_fractions(std::string_view text) {
     std::string quoted;
     while (!text.empty()) {
         const auto token = text.substr(0, measure_token(text));
         const bool is_fraction = token.size() > 1 && token.front() != '"' &&
                                  token.find_first_of(".Ee") != std::string_view::npos;
-        quoted += is_fraction ? base::quote_json(token) : std::string{token};
+        quoted += is_fraction ? base::quote_json(expand_exponent(token)) : std::string{token};
         text.remove_prefix(token.size());
     }
     return quoted;
@@ -74,10 +87,13 @@ Json parse_body(std::string_view body) try {
 Json read_value(const std::string& name, const Json& schema, const Json& given) {
     client::ArgumentField field{name, {name}, contract::plain_schema(schema).value_or(schema)};
     field.about.is_generated = true;  // only its schema makes it a date
-    const bool is_text = loose::text_or_empty(field.schema, "type") == "string";
-    if (is_text && given.string() == nullptr && given.integer() == nullptr)
+    const auto type = loose::text_or_empty(field.schema, "type");
+    if (type == "string" && given.string() == nullptr && given.integer() == nullptr)
         refuse_field(name, name + " must be " + field.describe() + '.');
-    auto value = field.parse(tables::write_cell(omit_null_members(given)));
+    auto cell = tables::write_cell(omit_null_members(given));
+    // pandas writes 7 as 7.0 if its column has a gap.  More zeros could mean thousands.
+    if (type == "integer" && cell.ends_with(".0")) cell.resize(cell.size() - 2);
+    auto value = field.parse(cell);
     if (!value) refuse_field(name, value.error());
     if (client::has_digests(*value)) refuse_field(name, name + " needs values, and not digests.");
     return std::move(*value);

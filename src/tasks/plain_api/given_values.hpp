@@ -8,8 +8,8 @@
 
 namespace plain_api {
 
-/// Returns an object, also for an empty body.  A number with a fraction becomes the text with the
-/// same digits, so it is never rounded.
+/// Returns an object, also for an empty body.  A number with a fraction or an exponent becomes a
+/// text, so it is never rounded.
 base::Json parse_body(std::string_view body);
 
 /// Returns the value in the form that the schema needs.  As in `jotchain submit`, a number can be
