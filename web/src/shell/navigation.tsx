@@ -90,10 +90,10 @@ export function Sidebar() {
     <Group title={t.navigation.network} links={[
       pageLink("members", "members", requests.filter(isForMe).length),
       ...hasOrganisations ? [pageLink("organisations", "building", unconfirmed.length)] : [],
+      pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
       pageLink("rights", "lock"),
       ...looksAfterNode()
         ? [pageLink("service-accounts", "token"), pageLink("published", "view")] : [],
-      pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
       pageLink("network", "network")]}/>
     <div class="me">
       {/* A new tab keeps the session and unsaved forms of this one. */}
