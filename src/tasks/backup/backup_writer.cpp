@@ -5,13 +5,12 @@
 // - The node drops blocks from `blocks.log` only after their segment is in `segments/`, where it
 //   never changes.  So the backup opens the log first, and lists the segments afterwards.
 // - A node that has started from a snapshot moves its blocks to the ordinary store, and then
-// deletes
-//   `snapshot/`.  So the backup opens the log in this folder before the ordinary one.
+//   deletes `snapshot/`.  So the backup opens the log in this folder before the ordinary one.
 // - The node appends a changed private value before it overwrites the old line.  So the backup
-// reads
-//   `private.log` up to its latest end, and leaves out lines that were being overwritten.
-// - An attached file is complete before a block names it.  So the backup lists them after the
-// blocks.
+//   reads `private.log` up to its latest end, and leaves out lines that were being overwritten.
+// - The node deletes a value or an attached file after the block that removes it.  So the backup
+//   copies them before it chooses its last block.
+// - The node stores them before the block that names them.  So the backup then adds the new ones.
 // - Key files change together, under a lock on the directory.  The backup takes this lock.
 // - The manifest is written last, so an interrupted backup cannot be restored by mistake.
 #include "backup/backup_writer.hpp"
@@ -24,6 +23,7 @@
 #include <limits>
 #include <memory>
 #include <optional>
+#include <set>
 #include <system_error>
 #include <utility>
 
@@ -47,6 +47,19 @@ using namespace client;
 
 namespace {
 
+struct OpenLog {
+    std::string name;
+    std::unique_ptr<disk::File> file;  // null if it does not exist
+    std::uint64_t size = 0;
+};
+
+/// The blocks that the node had at one moment.
+struct ChosenBlocks {
+    OpenLog provisional;
+    OpenLog ordinary;
+    std::int64_t segments = 0;
+};
+
 class BackupWriter {
   public:
     BackupWriter(const std::string& home, Output& output)
@@ -57,18 +70,14 @@ class BackupWriter {
 
     BackupResult write(const Contents& contents) {
         position_.time = manifest_.created = now();
-        const auto provisional = disk_.open(disk::join(store::kSnapshotFolder, "blocks.log"));
-        const auto log = disk_.open("blocks.log");
-        copy_segments(contents.has_segments);
-        position_.final = position_.height;
-        if (log || provisional)
-            add(output_.write("blocks.log", [&](const Sink& to) {
-                if (log) copy_block_records(*log, "blocks.log", to);
-                if (provisional) copy_block_records(*provisional, "snapshot/blocks.log", to);
-            }));
-        if (provisional || !damaged_.empty()) manifest_.has_all_blocks = false;
-        if (contents.has_files) copy_attached_files();
-        copy_private_values();  // before the keys: private.jwe is older than the first value
+        if (contents.has_files) copy_new_attached_files();
+        // The keys follow the values, because private.jwe is older than the first value.
+        const auto blocks = copy_private_values();
+        if (contents.has_files) {
+            note_damaged_attached_files();  // first, because the node can repair one meanwhile
+            copy_new_attached_files();
+        }
+        copy_blocks(blocks, contents.has_segments);
         position_.reads = copy_read_lines(home_, {}, output_, manifest_);
         copy_small_files();
         if (contents.has_machine_config) copy_file(kMachineConfigCopy, store::kServiceConfigFile);
@@ -103,11 +112,35 @@ class BackupWriter {
             add(output_.copy(name, *file, std::numeric_limits<std::int64_t>::max()));
     }
 
-    void copy_segments(bool with_segments) {
-        std::int64_t count = 0;
+    OpenLog open_block_log(const std::string& name) {
+        OpenLog log{name, disk_.open(name)};
+        if (log.file) log.size = log.file->size();
+        return log;
+    }
+
+    ChosenBlocks choose_blocks() {
+        ChosenBlocks blocks{open_block_log(disk::join(store::kSnapshotFolder, "blocks.log")),
+                            open_block_log("blocks.log")};
         for (const auto& name : disk_.list("segments"))
             if (const auto number = base::segment_number(name))
-                count = std::max(count, *number + 1);
+                blocks.segments = std::max(blocks.segments, *number + 1);
+        return blocks;
+    }
+
+    void copy_blocks(const ChosenBlocks& blocks, bool with_segments) {
+        const auto damaged_before = damaged_.size();
+        copy_segments(blocks.segments, with_segments);
+        position_.final = position_.height;
+        if (blocks.ordinary.file || blocks.provisional.file)
+            add(output_.write("blocks.log", [&](const Sink& to) {
+                copy_block_records(blocks.ordinary, to);
+                copy_block_records(blocks.provisional, to);
+            }));
+        if (blocks.provisional.file || damaged_.size() > damaged_before)
+            manifest_.has_all_blocks = false;
+    }
+
+    void copy_segments(std::int64_t count, bool with_segments) {
         if (!with_segments) {
             manifest_.has_all_blocks = count == 0;
             return;
@@ -141,29 +174,37 @@ class BackupWriter {
     }
 
     /// Copies the intact records.  Leaves out the offset of the log, which only `state/` needs.
-    void copy_block_records(const disk::File& log, const char* name, const Sink& to) {
+    void copy_block_records(const OpenLog& log, const Sink& to) {
+        if (!log.file) return;
         constexpr std::size_t kHeaderBytesMax = 128;
-        const auto start = log.read_at(0, kHeaderBytesMax);
+        const auto start = log.file->read_at(0, kHeaderBytesMax);
         const auto begin = start.starts_with("# offset ") ? start.find('\n') + 1 : 0;
-        chain_store::BlockRecords records{log, begin, log.size()};
+        chain_store::BlockRecords records{*log.file, begin, log.size};
         while (const auto lines = records.next()) {
             to(chain_store::make_record_frame(*lines) + *lines);
             const auto first_line = std::string_view{*lines}.substr(0, lines->find('\n'));
             if (const auto token = chain::parse_block_token(first_line)) note_block(*token);
         }
         if (records.skipped_bytes() > 0 || !records.is_rest_unfinished())
-            damaged_.emplace_back(name);
+            damaged_.push_back(log.name);
     }
 
-    void copy_attached_files() {
+    void note_damaged_attached_files() {
         const attachments::FileFolder folder{home_};
-        for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder) {
+        for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder)
             for (auto& name : folder.list_damaged(subfolder))
                 if (!disk_.exists(name)) damaged_.push_back(std::move(name));
+    }
+
+    void copy_new_attached_files() {
+        const attachments::FileFolder folder{home_};
+        for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder) {
             for (const auto& file : folder.list(subfolder)) {
+                const auto name = attachments::relative_path(file);
+                if (attached_.contains(name)) continue;
                 const auto from = open_if_exists(folder.path(file));
                 if (!from) continue;  // the node has deleted it meanwhile
-                const auto name = attachments::relative_path(file);
+                attached_.insert(name);
                 add(output_.copy(name, *from, file.bytes));
                 const attachments::FileFolder checked{checked_};
                 if (manifest_.files.back().bytes != file.bytes ||
@@ -174,12 +215,17 @@ class BackupWriter {
         }
     }
 
-    void copy_private_values() {
+    /// Returns the latest blocks whose values it has copied.
+    ChosenBlocks copy_private_values() {
+        auto blocks = choose_blocks();
         const auto from = open_if_exists(home_ + "/private.log");
-        if (!from) return;
+        if (!from) return blocks;
         add(output_.write("private.log", [&](const Sink& to) {
-            position_.values = copy_private_lines(*from, {}, Deletions::omit, to);
+            position_.values = copy_private_lines(*from, {}, Deletions::omit, to, [&] {
+                if (auto later = choose_blocks(); !is_replaced(*from)) blocks = std::move(later);
+            });
         }));
+        return blocks;
     }
 
     /// The lock ends before the copying, which a slow download could make last.
@@ -206,6 +252,7 @@ class BackupWriter {
     Output& output_;
     BackupManifest manifest_;
     Position position_;
+    std::set<std::string> attached_;  // the names of the copied files
     std::vector<std::string> damaged_;
 };
 

@@ -128,18 +128,33 @@ SentIncrement IncrementWriter::plan_next(std::size_t& kept) const {
     return next;
 }
 
-/// The node stores the values and files of a block before that block.  So the tip is read first.
+/// backup_writer.cpp gives the reasons for this order.
 void IncrementWriter::write_changes(const Position& from, SentIncrement& next, Output& output) {
     BackupManifest manifest{client::now(), {}, true, {}};
-    const auto tip = get_tip_();
+    const auto copy_files = [&](const FileNames& names) {
+        for (const auto& name : names)
+            if (const auto file = open_home_file(home_, name);
+                file.is_open() && next.files.insert(name).second)
+                manifest.files.push_back(
+                    output.copy(name, file, std::numeric_limits<std::int64_t>::max()));
+    };
+    copy_files(std::exchange(next.files, {}));  // those of the repeated increments
+    copy_files(find_new_files());
+
+    auto tip = get_tip_();
     const auto log = open_home_file(home_, kLogFile);
-    const auto sent = fit_position(from, *tip, log);
-    manifest.height = tip->height();
-    next.position = {manifest.created, tip->height(), tip->id(), tip->finality.final};
+    auto values = fit_position(from, *tip, log).values;
     if (log.is_open())
         manifest.files.push_back(output.write(kLogFile, [&](const Sink& to) {
-            next.position.values = copy_private_lines(log, sent.values, Deletions::copy, to);
+            values = copy_private_lines(log, values, Deletions::copy, to, [&] {
+                if (auto later = get_tip_(); !is_replaced(log)) tip = std::move(later);
+            });
         }));
+    copy_files(find_new_files());
+
+    const auto sent = fit_position(from, *tip, log);
+    manifest.height = tip->height();
+    next.position = {manifest.created, tip->height(), tip->id(), tip->finality.final, values};
     manifest.files.push_back(output.write("blocks.log", [&](const Sink& to) {
         for (auto height = sent.height.next(); height <= tip->height(); height = height.next()) {
             const auto lines = tip->text_at(height);
@@ -147,13 +162,6 @@ void IncrementWriter::write_changes(const Position& from, SentIncrement& next, O
         }
     }));
     next.position.reads = copy_read_lines(home_, from.reads, output, manifest);
-    next.files.merge(find_new_files());
-    for (const auto& name : std::exchange(next.files, {}))
-        if (const auto file = open_home_file(home_, name); file.is_open()) {
-            manifest.files.push_back(
-                output.copy(name, file, std::numeric_limits<std::int64_t>::max()));
-            next.files.insert(name);
-        }
     output.write_lists(manifest);
     next.bytes = manifest.total_bytes();
 }

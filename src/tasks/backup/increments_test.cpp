@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -147,6 +148,67 @@ TEST_F(ContinuedBackup, sends_only_the_changes_and_restores_them) {
     EXPECT_EQ(read_restored(first_file) + read_restored(second_file), "scanscan");
     EXPECT_EQ(read_restored("blocks.log"), make_record(*tip_->parent) + make_record(*tip_));
     EXPECT_EQ(manifest_.height, tip_->height());
+}
+
+/// Each block replaces the value and the file of one record, and the node deletes the old ones.
+class OvertakenBackup : public ContinuedBackup {
+  protected:
+    /// Lets a block come during each write of a backup in turn, and checks the restored record.
+    void check_each_moment(const std::function<void(const std::function<void()>&)>& back_up) {
+        for (int moment = 1, writes = 1; moment <= writes; ++moment) {
+            // Each further block would be one more write.
+            std::filesystem::resize_file(home_ / "blocks.log", 0);
+            replace_record();
+            writes = 0;
+            back_up([&] {
+                if (++writes == moment) replace_record();
+            });
+            ASSERT_TRUE(restore());
+            const int number = number_at(manifest_.height);
+            EXPECT_TRUE(has_value(number)) << moment;
+            EXPECT_EQ(read_restored(files_.at(number)), "scan") << moment;
+        }
+    }
+
+  private:
+    static int number_at(base::Height height) { return 100 + static_cast<int>(height.value); }
+
+    void replace_record() {
+        const int old = number_at(tip_->height());
+        add_value(old + 1);
+        files_[old + 1] = add_file(old + 1);
+        mine_transaction();
+        disk_.open("blocks.log")->append(make_record(*tip_));
+        if (!files_.contains(old)) return;
+        delete_value(old);
+        std::filesystem::remove(home_ / files_.at(old));
+    }
+
+    std::map<int, std::string> files_;
+};
+
+TEST_F(OvertakenBackup, has_the_value_and_the_file_of_its_last_block) {
+    check_each_moment([this](const auto& on_write) {
+        daily_.clear();
+        StreamOutput output{[&](std::string_view bytes) {
+            daily_ += bytes;
+            on_write();
+        }};
+        write_backup(home_.path(), output, {});
+    });
+}
+
+TEST_F(OvertakenBackup, has_them_in_an_increment_too) {
+    check_each_moment([this](const auto& on_write) {
+        writer_->write([&](const Increment& one, const Output::Fill& fill) {
+            keep(one, [&](const Sink& to) {
+                fill([&](std::string_view bytes) {
+                    to(bytes);
+                    on_write();
+                });
+            });
+        });
+    });
 }
 
 TEST_F(ContinuedBackup, sends_only_the_new_lines_of_the_log_of_reads) {

@@ -2,6 +2,7 @@
 #include "backup/private_lines.hpp"
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -57,9 +58,9 @@ bool LogPosition::fits(const os::File& log) const {
 }
 
 LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions deletions,
-                               const Sink& to) {
+                               const Sink& to, const std::function<void()>& at_end) {
     std::string part;
-    visit_log_lines(log, from.end, [&](std::string_view line) {
+    const auto copy_line = [&](std::string_view line) {
         if (line.starts_with(private_data::kSealPrefix) && base::is_utf8(line))
             from = {from.end, from.end, std::string{line}};
         else if (is_value_line(line) ||
@@ -67,10 +68,19 @@ LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions 
             add_to_part(part, line, to);
         from.end += std::ssize(line);
         return true;
-    });
+    };
+    visit_log_lines(log, from.end, copy_line);
+    at_end();
+    visit_log_lines(log, from.end, copy_line);
     to(part);
     // Otherwise a power failure could put other lines in front of this position.
     return log.sync_data() ? from : LogPosition{};
+}
+
+bool is_replaced(const os::File& log) {
+    struct stat status{};
+    if (::fstat(log.descriptor(), &status) != 0) os::throw_errno(private_data::kLogFile);
+    return status.st_nlink == 0;
 }
 
 bool has_private_changes(const os::File& log, const LogPosition& from) {

@@ -6,6 +6,7 @@
 // index.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -25,9 +26,12 @@ struct LogPosition {
 };
 
 enum class Deletions : std::uint8_t { omit, copy };
-/// Copies the intact lines from this position to the latest end, which it returns.
+/// Copies the intact lines from this position to the latest end, which it returns.  It calls
+/// `at_end` when it first reaches the end, and then copies what was appended meanwhile.
 LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions deletions,
-                               const Sink& to);
+                               const Sink& to, const std::function<void()>& at_end);
+/// Returns true if the node has compacted its log, and so appends to another file.
+bool is_replaced(const os::File& log);
 /// Returns true if a value or a deletion follows this position.
 bool has_private_changes(const os::File& log, const LogPosition& from);
 
