@@ -49,7 +49,8 @@ Json make_upload_action(const jose::PublicKey& key, const char* kind, const std:
     if (!fits_into_token(key, action))
         throw RefusedError{what +
                            " does not fit into a transaction of 64 KiB, whose encoding adds a "
-                           "third. Shorten it, or split the contract."};
+                           "third. Shorten it, or split the contract. If a table generates it, "
+                           "move some columns to another table."};
     return action;
 }
 
