@@ -320,7 +320,8 @@ class Description:
         row.cleared = {name for name, cell in self.join_columns(typed(old.value, dict)).items()
                        if after.get(name, []) == [] and list_private(cell) and self.find_column(name) == name}
         if any(action.startswith("erase_") for action in list_actions(body)):
-            row.erased |= row.cleared
+            # Every write drops the former member of a column whose type has changed.
+            row.erased |= row.cleared & (after.keys() | self.rename(old.value).keys())
 
     def list_erased(self, row: Row) -> list[str]:
         return sorted(row.erased - set(texts(self.entry, "removed")))

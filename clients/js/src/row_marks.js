@@ -84,12 +84,15 @@ export function findVacancies(description, old, {transaction, ownerBefore, actio
     if (vacancy !== "cleared" && isEmptyCell(cells.get(name))) vacancies.set(name, vacancy);
   if (!isObject(old.record)) return vacancies;
   const erases = actions.some(({name}) => name.startsWith("erase_"));
+  // Every write drops the former member of a column whose type has changed.
+  const isDropped = (/** @type {string} */ name) =>
+    !cells.has(name) && !description.rename(old.record).has(name);
   for (const [name, cell] of description.joinColumns(old.record))
     if (
       isEmptyCell(cells.get(name)) &&
       listPrivate(cell).length > 0 &&
       description.findColumn(name) === name
     )
-      vacancies.set(name, erases ? "erased" : "cleared");
+      vacancies.set(name, erases && !isDropped(name) ? "erased" : "cleared");
   return vacancies;
 }

@@ -162,10 +162,14 @@ void Replay::note_vacancies(const Entry& entry, const Record* before, Record& af
     if (!before->is_object) return;
     // Before generation 3, `erase` adds no erasure to the trail.
     const bool erases = std::ranges::any_of(entry.list_action_names(), is_erasing_action);
-    for (const auto& [name, value] : *before->members.members())
-        if (is_empty_cell(after.members.find(name)) && has_digest(value) &&
-            scope_.versions.find_column(name) == name)
-            after.vacancies[name] = erases ? Vacancy::erased : Vacancy::cleared;
+    for (const auto& [name, value] : *before->members.members()) {
+        const Json* cell = after.members.find(name);
+        if (!is_empty_cell(cell) || !has_digest(value) || scope_.versions.find_column(name) != name)
+            continue;
+        // Every write drops the former member of a column whose type has changed.
+        const bool is_dropped = cell == nullptr && before->stored().find(name) == nullptr;
+        after.vacancies[name] = erases && !is_dropped ? Vacancy::erased : Vacancy::cleared;
+    }
 }
 
 void Replay::note_erasure(const Entry& entry) {

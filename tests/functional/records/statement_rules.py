@@ -148,6 +148,19 @@ def test_a_column_keeps_one_total_through_a_change_of_type() -> None:
     assert things(ledger)["totals"] == {"fee_2": {"missing": 1}}
 
 
+def test_an_erasure_that_drops_a_replaced_member_erases_it_only_by_name() -> None:
+    old, new = {"fee": private_schema(INTEGER)}, {"fee_2": private_schema(CENTS)}
+    ledger = InventedLedger({"schema": {"properties": old | new}, "replaced": {"fee": "fee_2"}})
+    for key in "earlier", "named", "other":
+        ledger.write(key, {"fee": ledger.seal(None), "phone": ledger.seal("1")})
+    ledger.write("earlier", {"fee": []}, name="erase_thing")
+    ledger.describe({"schema": {"properties": new}, "removed": ["fee"]})
+    for key, members in ("named", ["fee", "phone"]), ("other", ["phone"]):
+        ledger.write(key, {"phone": []}, name="erase_thing")
+        ledger.erase(key, *members)
+    assert things(ledger)["erased"] == {"earlier": ["fee_2", "phone"], "named": ["fee_2", "phone"], "other": ["phone"]}
+
+
 def test_a_value_has_the_fate_of_the_place_that_had_it_last() -> None:
     ledger, fates = InventedLedger({}), {}
 
