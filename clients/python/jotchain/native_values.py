@@ -12,7 +12,7 @@ EXPONENT_MAX = 40  # No column takes such a number, and it could have millions o
 def _write_instant(instant: datetime.datetime) -> str:
     if instant.utcoffset() is None:
         raise InputError("A datetime has no time zone. Give it a `tzinfo`, or use a date for a day.")
-    return instant.astimezone(datetime.timezone.utc).isoformat(timespec="seconds").replace("+00:00", "Z")
+    return instant.astimezone(datetime.UTC).isoformat(timespec="seconds").replace("+00:00", "Z")
 
 
 def write_native_values(value: Any) -> Any:
