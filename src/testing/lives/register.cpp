@@ -117,9 +117,7 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
                 {.id = "total", .type = Type::integer, .input = "amount", .factor = 2});
     }
     const int percent = dice.chance("is wide", 15) ? 100 : 25;
-    // A wider table with these readers could outgrow the size of an action (docs/LIMITS.md).
-    const char last = drawn.readers == Readers::owner_and_buyer ? 'h' : 'l';
-    for (char letter = 'a'; letter <= last; ++letter)
+    for (char letter = 'a'; letter <= 'l'; ++letter)
         if (const auto id = fmt::format("col{}", letter); has(id, percent))
             drawn.columns.push_back(draw_column(dice.about(id), id, drawn.has_private));
     if (has("cashier", 55)) add_cashier_columns(drawn);
