@@ -222,7 +222,8 @@ class BackupWriter {
         if (!from) return blocks;
         add(output_.write("private.log", [&](const Sink& to) {
             position_.values = copy_private_lines(*from, {}, Deletions::omit, to, [&] {
-                if (auto later = choose_blocks(); !is_replaced(*from)) blocks = std::move(later);
+                if (auto later = choose_blocks(); !is_replaced(*from, home_))
+                    blocks = std::move(later);
             });
         }));
         return blocks;

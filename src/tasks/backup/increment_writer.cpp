@@ -147,7 +147,7 @@ void IncrementWriter::write_changes(const Position& from, SentIncrement& next, O
     if (log.is_open())
         manifest.files.push_back(output.write(kLogFile, [&](const Sink& to) {
             values = copy_private_lines(log, values, Deletions::copy, to, [&] {
-                if (auto later = get_tip_(); !is_replaced(log)) tip = std::move(later);
+                if (auto later = get_tip_(); !is_replaced(log, home_)) tip = std::move(later);
             });
         }));
     copy_files(find_new_files());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/increments.hpp"
 
+#include <fcntl.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -209,6 +210,14 @@ TEST_F(OvertakenBackup, has_them_in_an_increment_too) {
             });
         });
     });
+}
+
+TEST_F(ContinuedBackup, notices_a_replaced_log_that_still_has_another_name) {
+    const os::File log{home_ / "private.log", O_RDONLY};
+    std::filesystem::create_hard_link(home_ / "private.log", home_ / "copy");
+    EXPECT_FALSE(is_replaced(log, home_.path()));
+    os::write_file(home_ / "private.log", "", 0600);
+    EXPECT_TRUE(is_replaced(log, home_.path()));
 }
 
 TEST_F(ContinuedBackup, sends_only_the_new_lines_of_the_log_of_reads) {

@@ -77,10 +77,12 @@ LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions 
     return log.sync_data() ? from : LogPosition{};
 }
 
-bool is_replaced(const os::File& log) {
-    struct stat status{};
-    if (::fstat(log.descriptor(), &status) != 0) os::throw_errno(private_data::kLogFile);
-    return status.st_nlink == 0;
+bool is_replaced(const os::File& log, const std::string& home) {
+    const auto path = home + '/' + private_data::kLogFile;
+    struct stat opened{};
+    struct stat named{};
+    return ::fstat(log.descriptor(), &opened) != 0 || ::stat(path.c_str(), &named) != 0 ||
+           opened.st_ino != named.st_ino;
 }
 
 bool has_private_changes(const os::File& log, const LogPosition& from) {

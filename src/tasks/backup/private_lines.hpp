@@ -31,7 +31,7 @@ enum class Deletions : std::uint8_t { omit, copy };
 LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions deletions,
                                const Sink& to, const std::function<void()>& at_end);
 /// Returns true if the node has compacted its log, and so appends to another file.
-bool is_replaced(const os::File& log);
+bool is_replaced(const os::File& log, const std::string& home);
 /// Returns true if a value or a deletion follows this position.
 bool has_private_changes(const os::File& log, const LogPosition& from);
 
