@@ -11,7 +11,7 @@ from browser.explorer import Explorer
 from harness import TESTS, create_network, fetch, wait_for
 
 ROOT = TESTS.parent
-# The documents that the releases eab3a6f, 54274d0 and 62f6275 served.
+# The documents that the releases eab3a6f, 54274d0, 62f6275 and 6761c5f served.
 RELEASED = """
     0001-own-jose-profile 0002-state-as-immutable-trie 0003-own-logger 0004-pkcs11-without-engine
     0005-sqlite-for-the-read-model 0006-client-libraries 0007-openapi-from-the-table 0008-web-toolchain
@@ -21,7 +21,8 @@ RELEASED = """
     PROTOTYPE README READ_MODEL SECURITY SIMULATED_ATTACKS SIZING SPEC STORAGE VERIFY
     ATTACHMENTS CHANGING_A_REGISTER CLOSED_NETWORKS CONSENSUS CONTAINERS DEVELOPING FILES FILE_STORAGE GETTING_STARTED
     INTEGRATION NOTARY ORGANISATIONS PERFORMANCE RECORDS REGISTERS SPREADSHEETS TEMPLATES UPGRADING VOUCHERS
-    AUDITING COMMANDS HOW_IT_WORKS INSTALLING LIMITS MAIL PRODUCTION SIGN_ON WINDOWS_AND_MAC"""
+    AUDITING COMMANDS HOW_IT_WORKS INSTALLING LIMITS MAIL PRODUCTION SIGN_ON WINDOWS_AND_MAC
+    RIGHTS THREE_PEERS"""
 # Headings of a release that have another name now.
 RENAMED = """
     ACCESS.md#members-and-signing-in ACCESS.md#members-and-admins ACCESS.md#turning-members-into-staff

@@ -90,10 +90,15 @@ def check_upgrade(old, new):
     assert sorted(path.name for path in keys) == sorted(2 * ["private.jwe", "wallet.jwe", "wallet.recovery.jwe"]), keys
     assert all(path.read_bytes() == content for path, content in keys.items())
 
-    # The old program would take the converted private values for damaged, so it must refuse the directory.
     first.kill(signal.SIGTERM)
     values = (first.home / "private.log").read_bytes()
     install(old)
+    if old_version == "0.5.0":  # it has the same data format
+        register(first.start(port=first.port), 4)
+        assert "Student 3" in first.cli("state", "students")
+        return
+
+    # The old program would take the converted private values for damaged, so it must refuse the directory.
     refusal = subprocess.run([harness.JOTCHAIN, "node", "--home", first.home], capture_output=True, text=True, env=harness.ENV)
     assert refusal.returncode and "format_version: it has version 2" in refusal.stderr, refusal
     assert (first.home / "private.log").read_bytes() == values

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // tests/contracts/sources_of_eab3a6f.jsonl has each source in the tree of that release which
 // compiles to an action: its .jot files, and the sources in its documents, tests and fuzz corpus.
-// tests/released/62f6275/sources.jsonl has the templates of that release, and the sources in its
+// tests/released/RELEASE/sources.jsonl has the templates of that release, and the sources in its
 // documents.  The compiler of each release has written its lines, so never change them.
 //
 //     file     where the release has the source
@@ -20,7 +20,7 @@
 
 namespace {
 
-void expect_same_result(const base::Json& released, int generation = lang::kGeneration) {
+void expect_same_result(const base::Json& released, int generation) {
     const auto& source = *released.find("source")->string();
     SCOPED_TRACE(*released.find("file")->string() + ":\n" + source.substr(0, 400));
     const auto contract = lang::compile(source, generation);
@@ -36,21 +36,25 @@ void expect_same_result(const base::Json& released, int generation = lang::kGene
         EXPECT_THAT(passed, testing::Contains(*name.string()));
 }
 
-TEST(ReleasedSources, compile_to_the_same_bytes_and_pass_the_same_tests) {
-    std::istringstream lines{source_tree::read("tests/contracts/sources_of_eab3a6f.jsonl")};
+void expect_same_results(const std::string& file, int generation, int sources) {
+    std::istringstream lines{source_tree::read(file)};
     int count = 0;
     for (std::string line; std::getline(lines, line); ++count)
-        expect_same_result(*base::parse_json(line));
-    EXPECT_EQ(count, 118);
+        expect_same_result(*base::parse_json(line), generation);
+    EXPECT_EQ(count, sources);
+}
+
+TEST(ReleasedSources, compile_to_the_same_bytes_and_pass_the_same_tests) {
+    expect_same_results("tests/contracts/sources_of_eab3a6f.jsonl", lang::kGeneration, 118);
 }
 
 // Networks of protocol version 3 have this code, and `contract verify` must reproduce it.
 TEST(ReleasedSources, generation_3_keeps_its_bytes) {
-    std::istringstream lines{source_tree::read("tests/released/62f6275/sources.jsonl")};
-    int count = 0;
-    for (std::string line; std::getline(lines, line); ++count)
-        expect_same_result(*base::parse_json(line), 3);
-    EXPECT_EQ(count, 18);
+    expect_same_results("tests/released/62f6275/sources.jsonl", 3, 18);
+}
+
+TEST(ReleasedSources, generation_4_keeps_its_bytes) {
+    expect_same_results("tests/released/6761c5f/sources.jsonl", 4, 20);
 }
 
 // Networks of protocol version 2 get this code, and `contract verify` must reproduce it.  The

@@ -56,9 +56,11 @@ def check_data_directories(files, facts):
     notices = " ".join(beta.get("/v1/network").get("contract_notices", []))
     if files.name == "54274d0":
         assert "Version 1 of the contract calibration has known faults" in notices and "ref(owner)" in notices, notices
-    else:
+    elif files.name == "62f6275":
         assert "calibration has known faults" in notices and "an earlier author can sign" in notices, notices
         assert "membership" not in notices and "notary" not in notices, notices
+    else:
+        assert not notices, notices
     alpha.cli("site", "site", "--no-record")
     alpha.cli("proof", "renew", "instrument.proof", "--vouchers", "--out", "renewed.proof")
     jotchain("verify", "renewed.proof", "--network", facts["network"], *VOUCHED)
@@ -77,8 +79,9 @@ def check_data_directories(files, facts):
 
 
 def check_backups(files, facts):
+    backup_format = 2 if files.name in ("54274d0", "62f6275") else 4
     for name in CUSTOMERS:
-        assert json.loads((files / f"{name}_backup/manifest.json").read_text())["format"] == 2
+        assert json.loads((files / f"{name}_backup/manifest.json").read_text())["format"] == backup_format
         node = make_node(files / f"{name}_restored", facts, TEN_YEARS)
         node.cli("restore", f"{name}_backup", "--old-node-is-gone")
         check_records(node.start("--member", "--alone", mine=False), name, facts)

@@ -37,8 +37,8 @@ for release in RELEASES:
 IVO.submit(node, {"action": "create_lot", "record": {"id": "L1"}})
 wait_until_idle([node])
 node.cli("statement", "lots", "-o", FOLDER / "lots.zip")
-statement = pack(with_scope(unpack(FOLDER / "lots.zip"), statement=1))
 for release in REGISTER_RELEASES:
+    statement = pack(with_scope(unpack(FOLDER / "lots.zip"), statement=1 if release == "62f6275" else 2))
     old = extract_old_sources(release, FOLDER / release, "verifiers")
     for command in (("node", "--input-type=module", "-e", VERIFY_STATEMENT, old / "clients/js/src/node.js"),
                     (sys.executable, old / "verifiers/verify_statement.py")):

@@ -71,9 +71,9 @@ def check_restored(node, facts):
 
 
 for node, facts in open_registers("register"):
-    old_bytes = (node.home / "private.log").stat().st_size
+    old_bytes, is_converted = (node.home / "private.log").stat().st_size, facts["release"] == "62f6275"
     check_register(node, facts)
-    assert (node.home / "private.log").stat().st_size < old_bytes / 3
+    assert not is_converted or (node.home / "private.log").stat().st_size < old_bytes / 3
     assert (node.home / "format_version").read_text() == "2\n"
     node.kill(signal.SIGTERM)
     check_work_goes_on(node, facts)
@@ -81,7 +81,7 @@ for node, facts in open_registers("register"):
     set_clock(facts["time"] + TEN_YEARS)
     check_erasure(node)
     check_statements(facts)
-    assert json.loads(pathlib.Path("backup/manifest.json").read_text())["format"] == 3
+    assert json.loads(pathlib.Path("backup/manifest.json").read_text())["format"] == (3 if is_converted else 4)
     check_restored(restore(node, "backup"), facts)
 
 for node, facts in open_registers("small_register"):

@@ -6,9 +6,18 @@ import subprocess
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 HERE = ROOT / "tests/released"
 CERTIFICATE_SCRIPT = ROOT / "tests/support/releases/certificate.mjs"
-RELEASES = sorted(path.parent.name for path in HERE.glob("*/interface.txt"))
-CLOSED_RELEASES = sorted(path.parent.name for path in HERE.glob("*/closed.tar.xz"))
-REGISTER_RELEASES = sorted(path.parent.name for path in HERE.glob("*/register.tar.xz"))
+
+
+def find_releases(file):
+    """Returns the releases whose folders have this file."""
+    releases = sorted(path.parent.name for path in HERE.glob(f"*/{file}"))
+    assert releases, file
+    return releases
+
+
+RELEASES = find_releases("interface.txt")
+CLOSED_RELEASES = find_releases("closed.tar.xz")
+REGISTER_RELEASES = find_releases("register.tar.xz")
 
 
 def pack(folder, release, name="files"):

@@ -28,7 +28,7 @@ def set_clock(now):
 def open_register(release, name, folder):
     """Returns the node and the facts of a release, in a new folder within FOLDER and at the time of its recording."""
     os.chdir(unpack(release, folder, name))
-    facts = json.loads(pathlib.Path("facts.json").read_text())
+    facts = json.loads(pathlib.Path("facts.json").read_text()) | {"release": release}
     set_clock(facts["time"] + 60)
     return Node(f"{folder.relative_to(FOLDER)}/home"), facts
 
@@ -88,7 +88,8 @@ def check_register(node, facts):
     for name, command in facts["exports"].items():
         old, new = pathlib.Path(name), pathlib.Path(f"{node.home.name}_{name}")
         node.cli(*command, "--out", new)
-        read = read_workbook if old.suffix == ".xlsx" else read_without_signers
+        read = read_without_signers if facts["release"] == "62f6275" else pathlib.Path.read_bytes
+        read = read_workbook if old.suffix == ".xlsx" else read
         assert read(old) and read(new) == read(old), name
     assert ERASED_NAME not in node.cli("history", "members", ERASED)
     assert node.status()["storage"]["repairs"] == 0 and not node.event("damaged")

@@ -1,0 +1,70 @@
+"""What a release has set up for other systems and for strangers still works: API keys, idempotency keys, a published
+view, a reading right, saved filters and the log of reads.  Its increments restore the changes after the last backup."""
+import pathlib
+from typing import Any
+
+import pytest
+
+from archives import find_releases
+from harness import FOLDER, Node, fetch, wait_for
+from releases.outside import (ERASED_PHONE, LATE_CITY, LATE_MEMBER, LATE_SCAN, PLAIN_READS, PUBLISHED, SWITCH, pay_once,
+                              read_published)
+from releases.recorded import check_answers, contains
+from releases.register import open_register, restore_with_sheet, wait_until_readable
+from signin import Wallet, call
+
+Recorded = tuple[Node, dict[str, Any]]
+
+
+@pytest.fixture(params=find_releases("outside.tar.xz"))
+def recorded(request: pytest.FixtureRequest, tmp_path: pathlib.Path) -> Recorded:
+    return open_register(request.param, "outside", FOLDER / tmp_path.name)
+
+
+def start_unchanged(node: Node, facts: dict[str, Any]) -> None:
+    node.start("--member", "--alone", mine=False)
+    wait_for("the old blocks", lambda: node.head() == facts["head"])
+    wait_until_readable(node)
+    check_answers(node, facts["answers"])
+
+
+def test_the_data_directory_gives_the_same_answers(recorded: Recorded) -> None:
+    node, facts = recorded
+    start_unchanged(node, facts)
+    reads = node.get("/v1/reads")["reads"]
+    assert facts["reads"]["reads"]
+    for old in facts["reads"]["reads"]:
+        assert any(all(new[name] == old[name] for name in ("wallet", "way", "collection")) for new in reads), old
+    assert contains(read_published(node), facts["published"])
+    assert contains([call(node, path, facts["keys"]["valid"])[1] for path in PLAIN_READS], facts["plain"])
+    assert call(node, PLAIN_READS[0], facts["keys"]["revoked"])[0] == 401
+    assert contains(call(node, "/v1/own-views", Wallet("founder").log_in(node))[1], facts["filters"])
+    assert contains(call(node, "/v1/private/members", Wallet("grace").log_in(node))[1], facts["trainee"])
+    node.cli("contract", "verify", "club")
+
+
+def test_a_repeated_write_applies_once_and_the_account_still_signs(recorded: Recorded) -> None:
+    node, facts = recorded
+    wait_until_readable(node.start("--alone"))
+    key, count = facts["keys"]["valid"], node.get("/v1/records/payments")["total"]
+    status, answer = pay_once(node, key)
+    assert status == 201 and contains(answer, facts["payment"]), answer
+    assert node.get("/v1/records/payments")["total"] == count
+    status, answer = call(node, "/v1/tables/payments", key, {name: answer[name] for name in ("member", "paid", "amount")})
+    assert status == 201 and answer["no"] == facts["payment"]["no"] + 1, answer
+
+
+def test_the_increments_restore_the_last_changes(recorded: Recorded) -> None:
+    node, facts = restore_with_sheet(recorded[0], "place"), recorded[1]
+    start_unchanged(node, facts)
+    history = node.cli("history", "members", LATE_MEMBER)
+    assert LATE_CITY in history and ERASED_PHONE not in history
+    node.cli("download", f"members/{LATE_MEMBER}", "--out", "late.pdf")
+    assert pathlib.Path("late.pdf").read_text().strip() == LATE_SCAN
+
+    # A manager must confirm what may have been ended since the backup.
+    assert call(node, PLAIN_READS[0], facts["keys"]["valid"])[0] == 401 and fetch(node.api + PUBLISHED)[0] == 404
+    node.cli("service-account", "confirm", "Shop")
+    assert call(node, "/v1/published", node.api_key(), SWITCH)[0] == 200
+    assert contains(read_published(node), facts["published"])
+    assert [call(node, PLAIN_READS[0], facts["keys"][name])[0] for name in ("valid", "revoked")] == [200, 401]
