@@ -76,7 +76,7 @@ const texts = {
     introduction:
       "Anybody who can reach this node can read a view that is switched on, without signing in.",
     none: "Nothing is published.",
-    noneAdvice: "To publish a list, an admin opens its table and chooses More, “Publish”.",
+    noneAdvice: "To publish a view, an admin opens its table and chooses More, “Publish”.",
     showAll: "All views",
     needsVersion3: "Publishing needs protocol version 3.",
     notYet: "This step publishes nothing yet.",
