@@ -32,9 +32,10 @@ def test_the_data_directory_gives_the_same_answers(recorded: Recorded) -> None:
     node, facts = recorded
     start_unchanged(node, facts)
     reads = node.get("/v1/reads")["reads"]
-    assert facts["reads"]["reads"]
-    for old in facts["reads"]["reads"]:
-        assert any(all(new[name] == old[name] for name in ("wallet", "way", "collection")) for new in reads), old
+    assert {old["way"] for old in facts["reads"]["reads"]} >= {"record", "history", "statement", "backup"}
+    for old in facts["reads"]["reads"]:  # a span grows with the reads of the next ten minutes
+        same = {name: old[name] for name in ("wallet", "way", "collection") if name in old}
+        assert any(contains(new, same) for new in reads), old
     assert contains(read_published(node), facts["published"])
     assert contains([call(node, path, facts["keys"]["valid"])[1] for path in PLAIN_READS], facts["plain"])
     assert call(node, PLAIN_READS[0], facts["keys"]["revoked"])[0] == 401
@@ -50,20 +51,21 @@ def test_a_repeated_write_applies_once_and_the_account_still_signs(recorded: Rec
     status, answer = pay_once(node, key)
     assert status == 201 and contains(answer, facts["payment"]), answer
     assert node.get("/v1/records/payments")["total"] == count
-    status, answer = call(node, "/v1/tables/payments", key, {name: answer[name] for name in ("member", "paid", "amount")})
+    payment = {name: answer[name] for name in ("member", "paid", "amount")}
+    status, answer = call(node, "/v1/tables/payments", key, payment)
     assert status == 201 and answer["no"] == facts["payment"]["no"] + 1, answer
 
 
 def test_the_increments_restore_the_last_changes(recorded: Recorded) -> None:
     node, facts = restore_with_sheet(recorded[0], "place"), recorded[1]
     start_unchanged(node, facts)
-    history = node.cli("history", "members", LATE_MEMBER)
-    assert LATE_CITY in history and ERASED_PHONE not in history
+    record = node.cli("state", "members", LATE_MEMBER)
+    assert LATE_CITY in record and ERASED_PHONE not in record
     node.cli("download", f"members/{LATE_MEMBER}", "--out", "late.pdf")
     assert pathlib.Path("late.pdf").read_text().strip() == LATE_SCAN
 
     # A manager must confirm what may have been ended since the backup.
-    assert call(node, PLAIN_READS[0], facts["keys"]["valid"])[0] == 401 and fetch(node.api + PUBLISHED)[0] == 404
+    assert call(node, PLAIN_READS[0], facts["keys"]["valid"])[0] == 403 and fetch(node.api + PUBLISHED)[0] == 404
     node.cli("service-account", "confirm", "Shop")
     assert call(node, "/v1/published", node.api_key(), SWITCH)[0] == 200
     assert contains(read_published(node), facts["published"])

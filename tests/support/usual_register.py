@@ -19,14 +19,15 @@ import time
 from harness import ENV, FOLDER, Node, cache_passphrase_keys, print_last_lines
 from releases.register import open_register, wait_until_readable
 
-RELEASE = "62f6275"
+RELEASE = "6761c5f"
 
 
 def start_usual_register() -> Node:
     """Starts a new copy.  The clock then shows 17 March 2025, and the working directory has the register's workbook,
-    its source club_2.jot, and its exports."""
+    its source club_2.jot, and its exports.  The log of reads is empty."""
     cache_passphrase_keys()
     node, _ = open_register(RELEASE, "register", pathlib.Path(tempfile.mkdtemp(dir=FOLDER), "register"))
+    shutil.rmtree(node.home / "reads")
     return wait_until_readable(node.start("--alone"))
 
 
