@@ -25,6 +25,8 @@ With --whole, it does not shrink the stories.
 With --two-worlds, it checks that hidden values change no answer.
 )";
 
+constexpr std::uint64_t kLivesForShare = 10;  // of which one may end at a limit
+
 std::optional<std::uint64_t> parse_number(std::string_view text) {
     std::uint64_t number = 0;
     const auto [end, error] = std::from_chars(text.begin(), text.end(), number);
@@ -35,10 +37,12 @@ bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks, bool comp
     const auto run = compares ? lives::run_two_worlds : lives::run_life;
     std::map<std::string, std::vector<std::uint64_t>> failures;  // seeds by kind
     std::map<std::string, std::int64_t> applied;
+    std::vector<std::uint64_t> limited;
     std::uint64_t passed = 0;
     for (auto seed = first; seed - first < count; ++seed) {
         const auto outcome = run({seed});
         for (const auto& [kind, steps] : outcome.applied) applied[kind] += steps;
+        if (outcome.has_reached_limit) limited.push_back(seed);
         if (!outcome.failure) {
             ++passed;
             continue;
@@ -52,10 +56,16 @@ bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks, bool comp
     fmt::print("Steps that took effect:\n");
     for (const auto& [kind, steps] : applied) fmt::print("{:8} {}\n", steps, kind);
     fmt::print("{} of {} lives passed.\n", passed, count);
+    if (!limited.empty())
+        fmt::print("{} of them ended with a refusal at a stated limit (seeds {}).\n",
+                   limited.size(), fmt::join(limited, " "));
+    // A limit that most lives reach would leave nothing to test.
+    const bool has_tested = count < kLivesForShare || limited.size() <= count / kLivesForShare;
+    if (!has_tested) fmt::print("That is more than one in {}.\n", kLivesForShare);
     for (const auto& [kind, seeds] : failures)
         fmt::print("{:8} {} (seeds {})\n", seeds.size(), kind, fmt::join(seeds, " "));
     // The node reports the warnings of its read model to GoogleTest.
-    return failures.empty() && !testing::Test::HasFailure();
+    return failures.empty() && has_tested && !testing::Test::HasFailure();
 }
 
 }  // namespace

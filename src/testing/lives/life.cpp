@@ -60,6 +60,8 @@ Outcome catch_failure(const Register& declared, const std::function<void(Outcome
     } catch (const BrokenPromise& broken) {
         outcome.failure = {broken.kind, broken.what()};
     } catch (const std::exception& error) {
+        outcome.has_reached_limit = is_refusal_at_limit(error);
+        if (outcome.has_reached_limit) return outcome;
         outcome.failure = {fmt::format("an error ({:.16}...)", error.what()), error.what()};
     }
     return outcome;
@@ -106,7 +108,12 @@ Outcome run_two_worlds(const Plan& plan) {
         World second{.model = {declared},
                      .story = repeated.story,
                      .product = Product{second.model.declared, twins.make_disguise(second.model)}};
-        live(second, repeated);
+        try {
+            live(second, repeated);
+        } catch (const std::exception& error) {
+            if (!is_refusal_at_limit(error)) throw;
+            throw BrokenPromise{"only one world reaches a limit", error.what()};
+        }
         if (repeated.story != outcome.story)
             throw BrokenPromise{"a hidden value changes a refusal", repeated.tell()};
         outcome.applied["compare two answers"] = compare_worlds(first, second, twins.hidden());

@@ -27,6 +27,7 @@ struct Failure {
 
 struct Outcome {
     std::optional<Failure> failure;
+    bool has_reached_limit = false;  // a refusal at a limit of docs/LIMITS.md has ended the life
     std::string source;
     std::vector<std::string> features;
     std::vector<std::string> story;

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <stdexcept>
+#include <string_view>
 #include <utility>
 
 #include "client/client.hpp"
@@ -86,6 +87,13 @@ void require_accepted(const Refusal& refusal) {
 std::vector<std::string> list_staff(const std::string& organisation) {
     if (organisation == "beta") return {"dave", "erin"};
     return {"alice", "bob", "carol"};
+}
+
+bool is_refusal_at_limit(const std::exception& error) {
+    const std::string_view text = error.what();
+    return dynamic_cast<const client::RefusedError*>(&error) != nullptr &&
+           text.contains("does not fit into a transaction of 64 KiB") &&
+           text.contains("move some columns to another table");
 }
 
 design::Member describe_member(const Column& column) {
@@ -219,9 +227,22 @@ void Product::publish_views() const {
     }
 }
 
-void Product::edit(design::Edit change) const {
-    change.collection = "items";
-    admin().change_register("life", {std::move(change)});
+void Product::register_source(const std::string& source) const {
+    const auto height = request_height();
+    try {
+        admin().register_source(source);
+    } catch (const client::RefusedError& error) {
+        if (request_height() == height) throw;
+        throw std::runtime_error{
+            fmt::format("A refused version has left blocks: {}", error.what())};
+    }
+}
+
+void Product::edit(design::Edit change) const { edit_together({std::move(change)}); }
+
+void Product::edit_together(std::vector<design::Edit> changes) const {
+    for (auto& change : changes) change.collection = "items";
+    register_source(design::edit_source(request_source(), changes));
 }
 
 void Product::change_default(const Column& column, const std::string& value) const {
@@ -229,7 +250,7 @@ void Product::change_default(const Column& column, const std::string& value) con
     const auto old = " default " + write_literal(column.type, column.default_value);
     source.replace(source.find(old, source.find(' ' + column.name + ':')), old.size(),
                    " default " + write_literal(column.type, value));
-    admin().register_source(design::edit_source(source, {}));
+    register_source(design::edit_source(source, {}));
 }
 
 std::string Product::begin_conversion(const Column& next) const {

@@ -2,6 +2,7 @@
 // Does to a real node what the users of the register do.  readings.hpp has what they see.
 #pragma once
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <optional>
 #include <string>
@@ -60,9 +61,11 @@ class Product {
     /// Switches the published views on that are off.
     void publish_views() const;
 
-    // These register the next version, and throw if that is refused.
+    // These register the next version, and throw if that is refused.  A refusal that has changed
+    // the ledger is no refusal at a limit.
 
     void edit(design::Edit change) const;
+    void edit_together(std::vector<design::Edit> changes) const;
     /// The designer cannot do this, so it edits the source as a developer would.
     void change_default(const Column& column, const std::string& value) const;
     /// Returns the name of the new member.  `next` still has the old one.
@@ -78,11 +81,16 @@ class Product {
     [[nodiscard]] std::string write_reason(const Act& act) const;
     [[nodiscard]] base::Json make_scan(const std::string& key) const;
     void create_tools() const;
+    void register_source(const std::string& source) const;
 
     const Register& declared_;
     Disguise disguise_;
     test_node::TestNode node_;
 };
+
+/// Returns true if the product has refused a register, because an action or the source is larger
+/// than docs/LIMITS.md allows, and has said what helps.
+bool is_refusal_at_limit(const std::exception& error);
 
 /// Returns what a user enters in the designer for such a column.
 design::Member describe_member(const Column& column);

@@ -17,7 +17,6 @@ void declare_published_views(const World& world) {
     const auto name = [&](const char* id) { return world.model.declared.column(id).name; };
     const design::Edit shown{
         .verb = design::Edit::Verb::add_view,
-        .collection = "items",
         .value = "shown",
         .conditions = {{name("district"), "eq", {"passed"}}},
         .view = {.sort = name("price"),
@@ -25,7 +24,7 @@ void declare_published_views(const World& world) {
     auto declared = shown;
     declared.value = "declared";
     declared.conditions.front().relation = "ne";
-    world.product.admin().change_register("life", {shown, declared});
+    world.product.edit_together({shown, declared});
 }
 
 /// Empty pages would be equal in both worlds too.
