@@ -10,9 +10,12 @@ option(JOT_TESTS "build the tests" ON)
 option(JOT_FUZZ "build the fuzz targets; use the preset `fuzz`" OFF)
 option(JOT_BENCH "build the benchmarks; needs libbenchmark-dev" OFF)
 
+set(cpu_time ${PROJECT_SOURCE_DIR}/cmake/cpu_time)
+set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "'${cpu_time}' '${CMAKE_BINARY_DIR}/build_times.txt' -")
+set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1)  # huge pages save clang 6 % of its time
 find_program(CCACHE ccache)
 if(CCACHE)  # all checkouts share one cache, even for precompiled headers
-    set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1
         CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
 endif()
 
@@ -70,7 +73,6 @@ target_compile_definitions(jot_version INTERFACE JOT_VERSION="${PROJECT_VERSION}
 if(JOT_TESTS)
     find_package(GTest REQUIRED)
     enable_testing()
-    include(GoogleTest)
 endif()
 
 include(cmake/modules.cmake)
@@ -87,4 +89,7 @@ if(JOT_FUZZ)
 endif()
 if(JOT_BENCH)
     add_subdirectory(bench)
+endif()
+if(JOT_JOIN_MODULES)
+    jot_balance_units()
 endif()

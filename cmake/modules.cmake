@@ -1,4 +1,4 @@
-# jot_module() declares a library of src/, jot_test() a test program.
+# jot_module() declares a library of src/.
 
 # The standard headers that most files include, compiled once.  Every file still includes what it uses:
 # the presets `fuzz` and `tidy` build without this.
@@ -32,28 +32,13 @@ if(JOT_PCH)
     endif()
     target_compile_options(jot_hot_pch PRIVATE ${hot})
 endif()
-if(JOT_TESTS)
-    jot_pch_target(jot_test_pch)
-    target_link_libraries(jot_test_pch PRIVATE GTest::gtest_main GTest::gmock)
-    target_precompile_headers(jot_test_pch PRIVATE ${standard_headers} <gtest/gtest.h> <gmock/gmock.h>)
-    target_compile_options(jot_test_pch PRIVATE -O0)
+
+option(JOT_JOIN_MODULES "compile the modules as a few large units" OFF)
+if(JOT_JOIN_MODULES)
+    include(cmake/joined_modules.cmake)
 endif()
-
-# Compiles a target that only serves the tests.  Optimising its own code would take longer than running it.
-function(jot_compile_for_tests target)
-    target_link_libraries(${target} PRIVATE GTest::gmock)
-    target_precompile_headers(${target} REUSE_FROM jot_test_pch)
-    target_compile_options(${target} PRIVATE -O0)
-    set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
-endfunction()
-
-# The compiler spends most of its time on templates of the standard library, again in each translation unit.  So the
-# preset `demo` makes one unit of all pure modules, and one of the others.  g++, or a unit for each module, takes
-# longer.  Such a unit needs up to 1.5 GB, and a macro affects its later files.
-option(JOT_JOIN_MODULES "compile the modules as two libraries" OFF)
-find_program(MOLD mold)
-if(JOT_JOIN_MODULES AND MOLD)  # each of the many test programs links these large units, for which ld needs seconds
-    add_link_options(-fuse-ld=mold -Wl,--gc-sections)
+if(JOT_TESTS)
+    include(cmake/tests.cmake)
 endif()
 
 # Tests, fuzz targets and benchmarks read their files with this library.
@@ -61,48 +46,22 @@ add_library(source_tree STATIC EXCLUDE_FROM_ALL tests/source_tree.cpp)
 target_include_directories(source_tree PUBLIC ${PROJECT_SOURCE_DIR})
 target_compile_definitions(source_tree PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 
-# jot_test(NAME LABEL SOURCES file… USES module… LINKS library…)
-function(jot_test name label)
-    cmake_parse_arguments(TEST "" "" "SOURCES;USES;LINKS" ${ARGN})
-    add_executable(${name} ${TEST_SOURCES})
-    target_link_libraries(${name} PRIVATE ${TEST_USES} ${TEST_LINKS} source_tree GTest::gtest_main)
-    jot_compile_for_tests(${name})
-    gtest_discover_tests(${name} TEST_PREFIX ${name}/ PROPERTIES LABELS ${label} DISCOVERY_MODE PRE_TEST)
-endfunction()
-
-# Adds a module to the library jot_pure or jot_impure.  The name of the module becomes an alias of that library.
-function(jot_join_module name is_pure sources links)
-    if(NOT TARGET jot_pure)
-        add_library(jot_pure STATIC)
-        add_library(jot_impure STATIC)
-        target_link_libraries(jot_impure PUBLIC jot_pure)
-    endif()
-    set(library jot_impure)
-    if(is_pure)
-        set(library jot_pure)
-    endif()
-    target_include_directories(${library} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-    target_sources(${library} PRIVATE ${sources})
-    target_link_libraries(${library} PRIVATE ${links} fmt::fmt)
-    add_library(${name} ALIAS ${library})
-endfunction()
-
-# jot_module(NAME [PURE] [HOT] [TESTING] USES module… LINKS library… TESTS_USE module…)
-# The library is the *.cpp below NAME, its test program NAME_test the *_test.cpp there.  USES lists the modules
-# whose headers it may include; scripts/tidy.py checks that.  TESTS_USE adds modules for the tests alone.
+# jot_module(NAME [PURE] [HOT] [TESTING] USES module… LINKS library… TESTS_USE module… TESTS_LINK library…)
+# The library is the *.cpp below NAME, and the test NAME_test the *_test.cpp there.  USES lists the modules whose
+# headers it may include; scripts/tidy.py checks that.  TESTS_USE and TESTS_LINK are for the tests alone.
 # HOT modules validate, hash and sign.  Only they are optimised fully: that takes twice the time.
 # TESTING modules are not part of the program jotchain.
 function(jot_module name)
-    cmake_parse_arguments(MODULE "PURE;HOT;TESTING" "" "USES;LINKS;TESTS_USE" ${ARGN})
+    cmake_parse_arguments(MODULE "PURE;HOT;TESTING" "" "USES;LINKS;TESTS_USE;TESTS_LINK" ${ARGN})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/*.cpp)
     set(tests ${sources})
     list(FILTER sources EXCLUDE REGEX "_test\\.cpp$")
     list(FILTER tests INCLUDE REGEX "_test\\.cpp$")
     if(tests AND JOT_TESTS)
-        jot_test(${name}_test unit SOURCES ${tests} USES ${name} ${MODULE_TESTS_USE})
+        jot_test(${name}_test SOURCES ${tests} USES ${name} ${MODULE_TESTS_USE} LINKS ${MODULE_TESTS_LINK})
     endif()
-    if(JOT_JOIN_MODULES AND NOT MODULE_TESTING)
-        jot_join_module(${name} ${MODULE_PURE} "${sources}" "${MODULE_LINKS}")
+    if(JOT_JOIN_MODULES)
+        jot_join_module(${name} ${MODULE_PURE} ${MODULE_TESTING} "${sources}" "${MODULE_LINKS}")
         return()
     endif()
     add_library(${name} STATIC ${sources})

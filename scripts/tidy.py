@@ -62,7 +62,7 @@ GENERAL_NAMES = set(
     "remarks replaces root serial sha256 start state subject time to unit url vote votes wallet whole withdraw year "
     "yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
-KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE"}
+KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE", "TESTS_LINK"}
 
 
 def words_after(words, keyword):

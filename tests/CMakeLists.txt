@@ -3,35 +3,35 @@ set(python /usr/bin/python3)
 
 # jot_check(NAME COMMAND…): a test that needs no GoogleTest and no running node.
 function(jot_check name)
-    add_test(NAME ${name} COMMAND ${ARGN})
-    set_tests_properties(${name} PROPERTIES LABELS unit TIMEOUT 3600)
+    jot_add_test(${name} unit ${ARGN})
 endfunction()
 
 # Rules for the sources and documents themselves.
 jot_check(tidy ${root}/scripts/tidy.py ${root})
 jot_check(tidy_catches ${root}/scripts/tidy.py --self-test)
-jot_check(format ${root}/scripts/format --check)
 jot_check(version_copies ${root}/scripts/version.py --check)
 jot_check(security_tables ${root}/scripts/security_tables.py --check)
 jot_check(reference_pages ${root}/scripts/reference_pages.py $<TARGET_FILE:jotchain> --check)
 jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${root})
 jot_check(grammar_keywords ${python} -B ${root}/tests/modules/grammar_keywords.py)
-jot_check(lint_catches ${python} -B ${root}/tests/modules/lint_catches.py)
-set_tests_properties(lint_catches PROPERTIES LABELS lint)  # it needs clang-tidy
 jot_check(translations ${python} -B ${root}/tests/modules/translations.py)
 jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
+jot_check(test_selection env JOT_BUILD=${CMAKE_BINARY_DIR} ${python} -B -m pytest --noconftest
+    ${root}/tests/modules/test_selection_test.py)
+jot_add_test(format lint ${root}/scripts/format --check)
+jot_add_test(lint_catches lint ${python} -B ${root}/tests/modules/lint_catches.py)
 
 # The logic of the web application and of the library for JavaScript, without a browser.
 jot_check(web_test ${root}/web/test/run)
 jot_check(client_js_vectors node --test ${root}/clients/js/test/vectors.js ${root}/clients/js/test/notary_vectors.js)
 
 # Tests that concern several modules.
-jot_test(torrent_libtorrent_test unit SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
-jot_test(oisc_programs_test unit SOURCES oisc/programs_test.cpp USES lang oisc)
-jot_test(swarm_contract_test unit SOURCES modules/swarm_contract_test.cpp USES swarm wire)
-jot_test(register_versions_test unit SOURCES modules/register_versions_test.cpp USES registers workbench LINKS fmt::fmt)
-jot_test(json_schema_suite_test unit SOURCES modules/json_schema_suite_test.cpp USES contract)
-jot_test(released_sources_test unit SOURCES modules/released_sources_test.cpp modules/current_forms_test.cpp
+jot_test(torrent_libtorrent_test SOURCES modules/torrent_libtorrent_test.cpp USES base LINKS PkgConfig::libtorrent)
+jot_test(oisc_programs_test SOURCES oisc/programs_test.cpp USES lang oisc)
+jot_test(swarm_contract_test SOURCES modules/swarm_contract_test.cpp USES swarm wire)
+jot_test(register_versions_test SOURCES modules/register_versions_test.cpp USES registers workbench LINKS fmt::fmt)
+jot_test(json_schema_suite_test SOURCES modules/json_schema_suite_test.cpp USES contract)
+jot_test(released_sources_test SOURCES modules/released_sources_test.cpp modules/current_forms_test.cpp
     USES api workbench)
 
 add_executable(compiler_keeps_stores modules/compiler_keeps_stores.cpp)  # optimised as the program is
@@ -97,9 +97,14 @@ jot_check(sim_attacks jotchain-sim --attack all --seeds ${seeds})
 jot_check(sim_attacks_version_1 jotchain-sim --attack all --seeds 13 --protocol-version 1)
 math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
 set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
-    sim_scenarios_version_1 sim_short sim_attacks random_lives two_worlds
+    sim_scenarios_version_1 sim_short sim_attacks sim_attacks_version_1 random_lives two_worlds
     PROPERTIES LABELS simulation TIMEOUT ${seconds})
-set_tests_properties(sim_attacks_version_1 PROPERTIES LABELS long)
+# The parts of `scripts/test --long`
+set_property(TEST simulated_networks_first simulated_networks_second second_client_simulated
+    APPEND PROPERTY LABELS networks)
+set_property(TEST sim_scenarios sim_scenarios_version_1 APPEND PROPERTY LABELS scenarios)
+set_property(TEST sim_attacks APPEND PROPERTY LABELS attacks)
+set_property(TEST random_lives two_worlds APPEND PROPERTY LABELS lives)
 
 # Programs that the scripts below start.
 add_executable(jotchain_seeding_peer support/programs/seeding_peer.cpp)
@@ -129,11 +134,11 @@ foreach(label functional foreign browser network released package long)
         endif()
         if(name MATCHES "^(.+)_test$")
             set(name ${CMAKE_MATCH_1})
-            add_test(NAME ${name} COMMAND env JOT_PROGRAM=${program} ${python} -m pytest ${root}/tests/${script})
+            jot_add_test(${name} ${label} env JOT_PROGRAM=${program} ${python} -m pytest ${root}/tests/${script})
         else()
-            add_test(NAME ${name} COMMAND ${python} ${root}/tests/${script} ${program})
+            jot_add_test(${name} ${label} ${python} ${root}/tests/${script} ${program})
         endif()
-        set_tests_properties(${name} PROPERTIES LABELS ${label} COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77
+        set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77
             ENVIRONMENT PYTHONPATH=${root}/tests/support)
         if(JOT_LONG_TESTS)
             set_tests_properties(${name} PROPERTIES TIMEOUT 3600)
@@ -152,23 +157,23 @@ endforeach()
 file(GLOB specs CONFIGURE_DEPENDS playwright/*.spec.js)
 foreach(spec ${specs})
     get_filename_component(name ${spec} NAME_WE)
-    add_test(NAME ${name} COMMAND env JOT_PROGRAM=$<TARGET_FILE:jotchain> ${root}/tests/playwright/run
+    jot_add_test(${name} browser env JOT_PROGRAM=$<TARGET_FILE:jotchain> ${root}/tests/playwright/run
         playwright/${name}.spec.js --forbid-only --output ${CMAKE_BINARY_DIR}/playwright/${name})
-    set_tests_properties(${name} PROPERTIES LABELS browser COST 100 TIMEOUT 1800 PROCESSORS 3)
+    set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT 1800 PROCESSORS 3)
 endforeach()
-add_test(NAME bulk_work_long COMMAND env JOT_PROGRAM=$<TARGET_FILE:jotchain> JOT_BULK_ROWS=10000 PAGE_WAIT_SECONDS=1200
-    ${root}/tests/playwright/run playwright/bulk_work.spec.js -g "all rows"
-    --output ${CMAKE_BINARY_DIR}/playwright/bulk_work_long)
-set_tests_properties(bulk_work_long PROPERTIES LABELS long TIMEOUT 7200 PROCESSORS 3)
+if(JOT_LONG_TESTS)
+    jot_add_test(bulk_work_long more_cases env JOT_PROGRAM=$<TARGET_FILE:jotchain> JOT_BULK_ROWS=10000
+        PAGE_WAIT_SECONDS=1200 ${root}/tests/playwright/run playwright/bulk_work.spec.js -g "all rows"
+        --output ${CMAKE_BINARY_DIR}/playwright/bulk_work_long)
+    set_tests_properties(bulk_work_long PROPERTIES TIMEOUT 7200 PROCESSORS 3)
+endif()
 
 # The package, the archive and the image contain the program of build/release, on which the other tests run too.
-add_test(NAME package_built COMMAND bash -c [[built=$(scripts/package) && scripts/image "$(tail -n 1 <<<"$built")"]]
-    WORKING_DIRECTORY ${root})
-set_tests_properties(package_built PROPERTIES LABELS package FIXTURES_SETUP package COST 2000 TIMEOUT 3600)
+jot_add_test(package_built package bash -c [[built=$(scripts/package) && scripts/image "$(tail -n 1 <<<"$built")"]])
+set_tests_properties(package_built PROPERTIES WORKING_DIRECTORY ${root} FIXTURES_SETUP package COST 2000)
 
 # Each attack of scripts/pentest, without measurements.
-add_test(NAME pentest_brief COMMAND ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)
-set_tests_properties(pentest_brief PROPERTIES LABELS functional TIMEOUT 1800)
+jot_add_test(pentest_brief functional ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)
 
 # Long tests start first, so that the run does not end with a few tests that only wait.
 set_tests_properties(sim_attacks sim_scenarios sim_scenarios_version_1 simulated_networks_first simulated_networks_second

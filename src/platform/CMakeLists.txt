@@ -1,6 +1,7 @@
 jot_module(os USES base LINKS OpenSSL::Crypto Threads::Threads)
 jot_module(store USES base disk engine api os)
-jot_module(swarm USES base wire os LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads)
+jot_module(swarm USES base wire os LINKS PkgConfig::libtorrent OpenSSL::SSL Threads::Threads
+    TESTS_LINK PkgConfig::libtorrent)
 jot_module(miner HOT USES base LINKS Threads::Threads)
 jot_module(wallet USES base jose text os TESTS_USE ledger LINKS OpenSSL::Crypto)
 jot_module(log USES base os)
@@ -15,9 +16,6 @@ set(asio_macros ${libtorrent_CFLAGS_OTHER})
 list(FILTER asio_macros INCLUDE REGEX "^-DBOOST_ASIO_")
 jot_find_library(http_library http)
 target_compile_options(${http_library} PRIVATE ${asio_macros})
-if(JOT_TESTS)
-    target_link_libraries(swarm_test PRIVATE PkgConfig::libtorrent)
-endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # Boost frees the frames of its coroutines with the operator delete that belongs to their new.  If
     # g++ 12 inlines only one of them, it no longer sees the pair.

@@ -20,10 +20,8 @@ jot_module(design
     TESTS_USE workbench test_node)
 jot_module(certificates
     USES base jose text archive contract registers lang ledger api store client os
-    TESTS_USE chain testnet test_node)
+    TESTS_USE chain testnet test_node
+    TESTS_LINK PkgConfig::zlib)
 jot_module(notary USES base jose text ledger chain api wallet log client os LINKS Threads::Threads)
 
 jot_embed(certificates FILES ${PROJECT_BINARY_DIR}/web/check.html AFTER web)
-if(JOT_TESTS)
-    target_link_libraries(certificates_test PRIVATE PkgConfig::zlib)
-endif()

@@ -62,7 +62,7 @@ std::string test_signed_lot(const std::string& steps) {
 
 }  // namespace
 
-TEST(History, an_erasure_names_present_former_and_removed_members_also_of_a_deleted_record) {
+TEST(KeptHistory, an_erasure_names_present_former_and_removed_members_also_of_a_deleted_record) {
     EXPECT_THAT(run_audited(R"(
 collection lots owned, keep history 10 years {
     key id: int; buyer: private(owner) string(1..9) was client, patron; note?: private(owner) int;
@@ -88,7 +88,7 @@ test "erase" {
                 ElementsAre("lots/1 of alpha: buyer fax client patron", "lots/1 of alpha: note"));
 }
 
-TEST(History, an_erasure_reaches_the_predecessors_of_a_column) {
+TEST(KeptHistory, an_erasure_reaches_the_predecessors_of_a_column) {
     const auto earlier = base::parse_json(R"({"collections":{"lots":{
         "members":["mobile"],"was":{"mobile":["phone"]}}}})");
     const auto contract =
@@ -109,7 +109,7 @@ test "erase" {
                 ElementsAre("hall", "mobile", "room", "place", "phone"));
 }
 
-TEST(History, an_erasure_for_any_owner_names_the_owner_and_keeps_its_condition) {
+TEST(KeptHistory, an_erasure_for_any_owner_names_the_owner_and_keeps_its_condition) {
     EXPECT_THAT(run_audited(R"(
 collection lots owned, keep history {
     key id: int; buyer: private string(1..9);
@@ -125,7 +125,7 @@ test "erase" {
                 ElementsAre("lots/1 of alpha: buyer", "lots/1 of alpha: buyer"));
 }
 
-TEST(History, more_names_than_a_schema_can_list_stay_erasable) {
+TEST(KeptHistory, more_names_than_a_schema_can_list_stay_erasable) {
     std::string removed = "old0";
     for (int i = 1; i < 70; ++i) removed += fmt::format(", old{}", i);
     EXPECT_THAT(run_audited("collection lots keep history { key id: int; removed " + removed +
@@ -138,7 +138,7 @@ test "erase" {
                 ElementsAre("lots/1 of : old69"));
 }
 
-TEST(History, a_key_cannot_stand_in_for_the_caller) {
+TEST(KeptHistory, a_key_cannot_stand_in_for_the_caller) {
     run_audited(R"(
 collection lots owned, keep history {
     key organisation: string(1..9); key time: int; note: private int;

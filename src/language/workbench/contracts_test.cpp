@@ -42,7 +42,7 @@ contract::Function handwritten(const lang::CompiledAction& action) {
 
 }  // namespace
 
-TEST(Contracts, pass_their_own_tests) {
+TEST(BuiltInContracts, pass_their_own_tests) {
     for (const auto& name : kFiles) {
         const auto source = source_tree::read("contracts/" + name + ".jot");
         const auto contract = compile_built_in(name);
@@ -55,7 +55,7 @@ TEST(Contracts, pass_their_own_tests) {
     }
 }
 
-TEST(Contracts, have_tests_for_every_instruction) {
+TEST(BuiltInContracts, have_tests_for_every_instruction) {
     for (const auto& name : kFiles) {
         const auto contract = compile_built_in(name);
         const auto coverage = compute_coverage(contract, measure(contract, run_tests(contract)));
@@ -104,7 +104,7 @@ TEST(Coverage, lists_the_lines_that_no_test_executes) {
     EXPECT_EQ(coverage.at(1).missed.front().number, 11);
 }
 
-TEST(Contracts, need_exactly_the_gas_that_they_report) {
+TEST(BuiltInContracts, need_exactly_the_gas_that_they_report) {
     int calls = 0;
     for (const auto& name : kFiles) {
         const auto contract = compile_built_in(name);
@@ -135,7 +135,7 @@ TEST(Contracts, need_exactly_the_gas_that_they_report) {
     EXPECT_GT(calls, 10);
 }
 
-TEST(Contracts, need_at_most_three_times_the_instructions_of_handwritten_programs) {
+TEST(BuiltInContracts, need_at_most_three_times_the_instructions_of_handwritten_programs) {
     const std::map<std::string, std::vector<std::string>> cases{
         {"campus",
          {R"({"action":"register_student","student":{"department":"CS","id":"S1","name":[]}})",

@@ -20,7 +20,7 @@ using testing::ThrowsMessage;
 
 namespace {
 
-class Transactions : public testing::Test {
+class SentTransactions : public testing::Test {
   protected:
     static constexpr const char* kCreate =
         R"([{"action":"create_people","record":{"id":"P1","name":"Zoë","section":"rowing"}}])";
@@ -35,7 +35,7 @@ class Transactions : public testing::Test {
 
 }  // namespace
 
-TEST_F(Transactions, become_final_and_put_only_digests_of_private_values_into_the_ledger) {
+TEST_F(SentTransactions, become_final_and_put_only_digests_of_private_values_into_the_ledger) {
     EXPECT_EQ(decide_outcome(clerk.submit(kCreate)), Outcome::final);
     const auto stored = clerk.node.get("/v1/state/people/P1");
     EXPECT_EQ(text_of(stored, "section"), "rowing");
@@ -43,7 +43,7 @@ TEST_F(Transactions, become_final_and_put_only_digests_of_private_values_into_th
     EXPECT_THAT(clerk.export_table("people"), HasSubstr("Zoë"));
 }
 
-TEST_F(Transactions, use_no_number_if_the_schema_a_role_or_the_contract_refuses_them) {
+TEST_F(SentTransactions, use_no_number_if_the_schema_a_role_or_the_contract_refuses_them) {
     EXPECT_THAT([&] { clerk.submit(R"([{"action":"create_people","record":{"nmae":"Zoë"}}])"); },
                 ThrowsMessage<RefusedError>(HasSubstr("nmae")));
     EXPECT_THAT([&] { node.user("carol").submit(kCreate); },
@@ -53,13 +53,13 @@ TEST_F(Transactions, use_no_number_if_the_schema_a_role_or_the_contract_refuses_
     EXPECT_EQ(count_transactions(), 1);
 }
 
-TEST_F(Transactions, apply_once_if_the_answer_is_lost) {
+TEST_F(SentTransactions, apply_once_if_the_answer_is_lost) {
     node.lose(Loss::answer, "POST", "/v1/tokens");
     EXPECT_EQ(decide_outcome(clerk.submit(kCreate)), Outcome::final);
     EXPECT_EQ(count_transactions(), 1);
 }
 
-TEST_F(Transactions, are_not_signed_again_while_their_outcome_is_unknown) {
+TEST_F(SentTransactions, are_not_signed_again_while_their_outcome_is_unknown) {
     const auto is_unconfirmed = ThrowsMessage<RefusedError>(HasSubstr("may have applied"));
     node.lose(Loss::request, "POST", "/v1/tokens");
     EXPECT_THAT([&] { clerk.submit(kCreate); }, is_unconfirmed);
@@ -71,7 +71,7 @@ TEST_F(Transactions, are_not_signed_again_while_their_outcome_is_unknown) {
     EXPECT_EQ(count_transactions(), 1);
 }
 
-TEST_F(Transactions, expire_if_they_are_submitted_late) {
+TEST_F(SentTransactions, expire_if_they_are_submitted_late) {
     const auto token = sign_transaction(clerk.key, clerk.node, *base::parse_json(kCreate)->array());
     node.clock().sleep_for(std::chrono::days{2});
     EXPECT_THAT([&] { submit_token(clerk.node, token); },

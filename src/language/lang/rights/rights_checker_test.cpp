@@ -40,7 +40,7 @@ void expect_rights_errors(const RightsCases& cases, const std::string& further =
 
 }  // namespace
 
-TEST(PartialRights, that_cannot_be_enforced_are_errors_that_say_why) {
+TEST(RightsChecker, that_cannot_be_enforced_are_errors_that_say_why) {
     expect_rights_errors({
         {"read n by r;", "`n` is public, so no right can hide it | every wallet can get"},
         {"read nme by r;", "did you mean `name`?"},
@@ -76,7 +76,7 @@ TEST(PartialRights, that_cannot_be_enforced_are_errors_that_say_why) {
                     testing::HasSubstr("needs protocol version 3"));
 }
 
-TEST(PartialRights, have_limits) {
+TEST(RightsChecker, have_limits) {
     std::string rights;
     for (int i = 0; i < 64; ++i) rights += "read by r" + std::to_string(i) + ';';
     expect_rights_errors(
@@ -85,7 +85,7 @@ TEST(PartialRights, have_limits) {
          {"read by s, t;" + rights.substr(rights.find(';') + 1), "more than 64 roles"}});
 }
 
-TEST(PartialRights, never_include_an_undeclared_erase) {
+TEST(RightsChecker, never_include_an_undeclared_erase) {
     expect_rights_errors({{"update n by r;", "nobody may erase"},
                           {"update n by r; update, delete by s if n == 1;", "nobody may erase"},
                           {"update by r if n == 1; read by r if n == 1;", "nobody may erase"},
@@ -94,7 +94,7 @@ TEST(PartialRights, never_include_an_undeclared_erase) {
                          "");
 }
 
-TEST(PartialRights, let_no_role_give_itself_a_row) {
+TEST(RightsChecker, let_no_role_give_itself_a_row) {
     const std::string refused = "the role `r` could give itself rows";
     expect_rights_errors({
         {"read by r if who == caller; update by r;", refused},
@@ -118,7 +118,7 @@ TEST(PartialRights, let_no_role_give_itself_a_row) {
     });
 }
 
-TEST(PartialRights, do_not_bind_written_actions_and_the_compiler_says_so) {
+TEST(RightsChecker, do_not_bind_written_actions_and_the_compiler_says_so) {
     const auto count_warnings = [](const char* rights, const std::string& statement) {
         const auto contract =
             compile(write_rights_source(rights) + "action a(k: ref things) {" + statement + '}');
@@ -134,7 +134,7 @@ TEST(PartialRights, do_not_bind_written_actions_and_the_compiler_says_so) {
     EXPECT_EQ(count_warnings("update by clerk;", "things[k].n = 1;"), 0);
 }
 
-TEST(PartialRights, are_described_formatted_and_documented) {
+TEST(RightsChecker, are_described_formatted_and_documented) {
     const std::string source = R"(contract c;
 // All things.
 collection things {

@@ -1,0 +1,97 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Finds the tests that changed files can affect.
+
+A change of the program can affect any test with nodes.  Of those, it gets the stories of the first tier."""
+import functools
+import re
+import subprocess
+from collections.abc import Callable, Iterable
+from pathlib import Path
+
+from .ctest import FIRST_TIER, Test
+
+# The tests for the files of a kind, besides those that use the file by its name.  A word is a name, a pattern for
+# names, or a label.
+KINDS = {
+    r"(src|programs|tests)/.*[.][ch]pp|web/src/.*": "tidy",
+    r".*_test[.]cpp|tests/.*[.](py|toml)": "security_tables",
+    r"(src/(?!testing/)|programs/jotchain/)(?!.*_(test|fixture)[.]).*": "first reference_pages released_interface",
+    r"src/(foundation|protocol|language)/(?!.*_(test|fixture)[.]).*": "vectors template_.* contract_gas_.*",
+    r"src/testing/sim/.*|programs/sim/.*": "sim_short",
+    r"(.*/)?CMakeLists[.]txt|CMakePresets[.]json|.*[.]cmake|cmake/.*|contracts/.*|programs/jotc/.*": "unit first",
+    r"tests/(keys|contracts|oisc)/.*|tests/[^/]*[.][ch]pp|tests/support/[^/]*[.]hpp": "unit",
+    r"tests/vectors/.*|tests/second_client/.*": ".*vectors difficulty_oracle",
+    r"tests/released/[0-9a-f]+/.*": "released_.*",
+    r"web/.*(?<![.]md)": "web_test translations page_bundle page_shows",
+    r"clients/js/.*(?<![.]md)": "client_js client_js_vectors client_js_types released_interface web_test",
+    r"clients/python/.*(?<![.]md)": "client_python client_python_vectors released_interface",
+    r".*[.]md": "document_links reference_pages",
+}
+INCLUDE = re.compile(r'^#include "(\w+)/', re.MULTILINE)
+
+
+def _list_files(*arguments: str) -> list[str]:
+    return [path for path in subprocess.check_output(["git", *arguments], text=True).split("\0") if path]
+
+
+def find_changed_files(commit: str) -> list[str]:
+    """Returns the files that differ from the commit, including new and deleted ones."""
+    return sorted({*_list_files("diff", "-z", "--name-only", "--no-renames", commit, "--"),
+                   *_list_files("ls-files", "-z", "--others", "--exclude-standard")})
+
+
+def _close(start: Iterable[str], find_users: Callable[[str], Iterable[str]]) -> set[str]:
+    found, waiting = set(start), list(start)
+    while waiting:
+        users = set(find_users(waiting.pop())) - found
+        found |= users
+        waiting += users
+    return found
+
+
+@functools.cache
+def _read_includes() -> dict[str, set[str]]:
+    """Returns the modules that each C++ file includes."""
+    files = [*Path("src").rglob("*.[ch]pp"), *Path("tests").glob("*/*_test.cpp")]
+    return {str(file): set(INCLUDE.findall(file.read_text())) for file in files}
+
+
+def _find_unit_tests(path: str) -> set[str]:
+    """Returns the files with the unit tests of its module, and of all that depend on it."""
+    def module_of(file: str) -> str:
+        return file.split("/")[2]
+
+    if not re.fullmatch(r"src/\w+/\w+/.*(?<!_test[.]cpp)", path):
+        return set()
+    includes = _read_includes()
+    tests = {file for file in includes if file.endswith("_test.cpp")}
+    modules = _close([module_of(path)], lambda used: (
+        module_of(file) for file in includes.keys() - tests if used in includes[file]))
+    return {file for file in tests if includes[file] & modules}
+
+
+@functools.cache
+def _read_scripts() -> dict[str, str]:
+    files = [file for folder in ("tests", "scripts") for pattern in ("*.py", "*.js", "*_test.cpp")
+             for file in Path(folder).rglob(pattern) if "node_modules" not in file.parts]
+    return {str(file): file.read_text() for file in files if file != Path("tests/modules/test_selection_test.py")}
+
+
+def _find_users(path: str) -> list[str]:
+    """Returns the scripts that import the file, or have its name at the end of a string."""
+    file = Path(path)
+    patterns = [rf"""["/]{re.escape(file.name if file.suffix else path)}\""""]
+    if file.suffix == ".py" and not path.startswith("clients/"):
+        patterns.append(rf"^\s*(from [\w.]*\b{file.stem} |from \w+ import {file.stem}$|import {file.stem}\b)")
+    if file.suffix == ".c":
+        patterns.append(f'"{file.stem}"')
+    used = re.compile("|".join(patterns), re.MULTILINE)
+    return [script for script, text in _read_scripts().items() if file.stem in text and used.search(text)]
+
+
+def find_affected_tests(paths: list[str], tests: list[Test]) -> list[Test]:
+    files = _close(paths, _find_users).union(*map(_find_unit_tests, paths))
+    words = {word for pattern, text in KINDS.items() if any(re.fullmatch(pattern, path) for path in paths)
+             for word in text.split()}
+    return [test for test in tests if test.labels & words & FIRST_TIER or any(map(test.names_file, files))
+            or any(re.fullmatch(word, test.name) for word in words)]

@@ -1,0 +1,77 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The command line."""
+import argparse
+import subprocess
+import sys
+
+from .changed_tier import run_changed
+from .long_parts import PARTS
+from .run import MachineError, Run
+from .tiers import SHARES, find_share, run_first_tier, run_second_tier
+
+FACTOR_MAX = 9999
+
+
+def _parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(
+        "scripts/test", allow_abbrev=False,
+        description="Installs missing packages, builds, and runs the tests. Without an option, it runs the first tier "
+        "on the program of scripts/demo: the unit tests, the vectors and a few whole stories. The last lines show "
+        "where the time has gone, and count the results.",
+        epilog="JOT_FUZZ_SECONDS sets another time for fuzzing.")
+    choice = parser.add_mutually_exclusive_group()
+    choice.add_argument("--quick", action="store_true", help="leave out the stories")
+    choice.add_argument("--changed", nargs="?", const="HEAD", metavar="COMMIT",
+                        help="run the linters and the tests for the files that differ from this commit (default: HEAD)")
+    choice.add_argument("--all", action="store_true",
+                        help="do what CI does: add the linters, the second tier, and the share of the last commit")
+    choice.add_argument("--long", nargs="?", const=10, type=int, metavar="FACTOR",
+                        help="run what needs another system or a long build, and simulate and fuzz FACTOR times as "
+                        "much (default: 10)")
+    parser.add_argument("--share", type=int, choices=range(1, SHARES + 1),
+                        help="run only this share of the rotating tests, or with --all take this one")
+    parser.add_argument("--part", action="append", choices=PARTS, metavar="PART",
+                        help=f"with --long, run only this part; can be repeated: {', '.join(PARTS)}")
+    options = parser.parse_args()
+    if options.long is not None and not 1 <= options.long <= FACTOR_MAX:
+        parser.error(f"FACTOR must be from 1 to {FACTOR_MAX}.")
+    if options.part and not options.long:
+        parser.error("--part needs --long.")
+    if options.share and (options.quick or options.changed or options.long):
+        parser.error("--share stands alone, or with --all.")
+    if options.changed is not None and subprocess.run(
+            ["git", "rev-parse", "--verify", "--end-of-options", f"{options.changed}^{{commit}}"],
+            capture_output=True).returncode:
+        parser.error(f"Git knows no commit '{options.changed}' here. --changed needs a clone, and takes no files.")
+    return options
+
+
+def _run(run: Run, options: argparse.Namespace) -> tuple[str, int | None]:
+    """Returns the command, and its budget in minutes."""
+    if options.changed:
+        run_changed(run, options.changed)
+        return "scripts/test --changed, for one file", 5
+    if options.long:
+        for name in options.part or PARTS:
+            PARTS[name](run, options.long)
+        return "a part of scripts/test --long", 60 if len(options.part or PARTS) == 1 else None
+    if options.share and not options.all:
+        run_second_tier(run, options.share, has_all=False)
+        return "a share", None
+    run_first_tier(run, has_stories=not options.quick)
+    if not options.all:
+        return "scripts/test, after scripts/demo", 10
+    run_second_tier(run, options.share or find_share())
+    return "scripts/test --all", 60
+
+
+def main() -> int:
+    options, run = _parse_options(), Run()
+    try:
+        run.report(*_run(run, options))
+    except MachineError:
+        print("The tests cannot go on. The lines above say why.", file=sys.stderr)
+        return 3
+    except KeyboardInterrupt:
+        return 130
+    return 1 if run.results.failures else 0

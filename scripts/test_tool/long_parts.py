@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The parts of `scripts/test --long`: what needs another system or a long build, and further cases of other tests."""
+import os
+import sys
+from collections.abc import Callable
+from pathlib import Path
+
+from .run import Run
+from .tiers import configure_release, run_fuzz_tests, select
+
+Part = Callable[[Run, int], None]  # takes the factor
+
+
+def with_label(label: str, target: str = "second_tier") -> Part:
+    def run_part(run: Run, factor: int) -> None:
+        build = configure_release(run, factor)
+        run.build(build, target)
+        run.test(f"tests with the label {label}", build, select(build, label))
+    return run_part
+
+
+def build_releases(run: Run, _: int) -> None:
+    """The packages stay in a cache, so an interrupted run goes on with the next one."""
+    for release in sorted(path.parent.name for path in Path("tests/released").glob("*/interface.txt")):
+        run.check(f"package of release {release}", "env", "PYTHONPATH=tests/support", sys.executable, "-Bc",
+                  f"from releases.packages import build_old_package; build_old_package('{release}')")
+
+
+def compile_alone(*folders: str) -> Part:
+    def run_part(run: Run, _: int) -> None:
+        run.install("--tests")
+        build = run.configure("dev", "-DJOT_BENCH=ON")
+        run.check("each file alone", "cmake", "--build", build, "--target", *(f"{folder}all" for folder in folders))
+    return run_part
+
+
+def fuzz_and_analyze(run: Run, factor: int) -> None:
+    run_fuzz_tests(run, 60 * factor, [])
+    run.check("analyzer", "scripts/lint", "--only=analyzer")
+
+
+def test_arm64(run: Run, _: int) -> None:
+    if os.uname().machine == "x86_64":
+        run.check("arm64", "scripts/arm64")
+
+
+PARTS: dict[str, Part] = {
+    "unit-tests": with_label("unit", "all"),
+    "more-cases": with_label("more_cases"),
+    "lives": with_label("lives"),
+    "networks": with_label("networks"),
+    "scenarios": with_label("scenarios"),
+    "attacks": with_label("attacks"),
+    "old-packages": build_releases,
+    "systems": with_label("long"),
+    "fuzzing": fuzz_and_analyze,
+    "alone-1": compile_alone("src/foundation/", "src/protocol/", "src/language/", "src/core/"),
+    "alone-2": compile_alone("src/platform/", "src/services/", "src/tasks/"),
+    "alone-3": compile_alone(""),
+    "arm64": test_arm64,
+}

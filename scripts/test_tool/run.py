@@ -1,0 +1,137 @@
+# SPDX-License-Identifier: Apache-2.0
+"""One run of scripts/test: its stages, and the report at its end."""
+import dataclasses
+import os
+import re
+import shutil
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+from .ctest import Results, match_names, read_seconds
+
+LOGS = Path("build/test")
+CORES = len(os.sched_getaffinity(0))
+TESTS_AT_ONCE = 10  # most tests with nodes wait for blocks
+LARGEST = 8
+
+
+class MachineError(Exception):
+    """Packages could not be installed, or the build has failed."""
+
+
+@dataclasses.dataclass
+class Stage:
+    name: str
+    seconds: float
+    processor_seconds: float
+
+
+def write_minutes(seconds: float) -> str:
+    return "{:3}:{:02}".format(*divmod(round(seconds), 60))
+
+
+def name_unit(source: str) -> str:
+    joined = re.search(r"(\w+)[.]dir/Unity/unity_(\w+)_cxx", source)
+    return f"{joined[1]} {joined[2]}".removesuffix(" 0") if joined else source.removeprefix(f"{Path.cwd()}/")
+
+
+def name_processor() -> str:
+    found = re.search(r"^model name\s*: (.*)", Path("/proc/cpuinfo").read_text(), re.MULTILINE)
+    return found[1] if found else os.uname().machine
+
+
+class Run:
+    def __init__(self) -> None:
+        self.results = Results()
+        self.notes: list[str] = []  # for the end of the report
+        self._begun = float(os.environ["JOT_TEST_BEGUN"])
+        self._stages: list[Stage] = []
+        self._budgets: list[str] = []
+        self._unit_seconds: dict[str, float] = {}
+        self._test_seconds: dict[str, float] = {}
+        shutil.rmtree(LOGS, ignore_errors=True)
+        LOGS.mkdir(parents=True)
+
+    def _run_stage(self, name: str, *command: object, log: Path | None = None) -> bool:
+        print(f"== {name} ({time.time() - self._begun:.0f} s)")
+        begun = time.monotonic()
+        with open(log, "wb") if log else open(sys.stdout.fileno(), "wb", closefd=False) as output:
+            process = subprocess.Popen([*map(str, command)], stdin=subprocess.DEVNULL, stdout=output, stderr=output)
+            _, process.returncode, usage = os.wait4(process.pid, 0)
+        self._stages.append(Stage(name, time.monotonic() - begun, usage.ru_utime + usage.ru_stime))
+        return process.returncode == 0
+
+    def check(self, name: str, *command: object) -> bool:
+        """Runs a command that counts as one test.  Another thread may call this beside the tests."""
+        log = LOGS / f"{name.replace(' ', '_')}.txt"
+        has_passed = self._run_stage(name, *command, log=log)
+        self.results.add(name, has_passed, log.read_text(errors="replace"))
+        if not has_passed:
+            print(log.read_text(errors="replace"))
+        return has_passed
+
+    def install(self, option: str) -> None:
+        if not self._run_stage(f"packages for {option.removeprefix('--')}", "scripts/setup", option):
+            raise MachineError
+
+    def configure(self, preset: str, *options: str) -> Path:
+        if subprocess.run(["cmake", "--preset", preset, *options], stdout=subprocess.DEVNULL).returncode:
+            raise MachineError
+        return Path("build", preset)
+
+    def build(self, build: Path, *targets: str) -> None:
+        if not self._run_stage(f"build of {build.name}", "cmake", "--build", build, "-j", CORES, "--target", *targets):
+            raise MachineError
+        self.note_units(build)
+
+    def note_units(self, build: Path) -> None:
+        self._unit_seconds |= {f"{build.name}: {name_unit(source)}": seconds
+                               for source, seconds in read_seconds(build / "build_times.txt").items()}
+
+    def test(self, name: str, build: Path, tests: list[str]) -> dict[str, float]:
+        """Returns the processor time of each test."""
+        times, cases, junit = build / "test_times.txt", build / "cases", (LOGS / f"{build.name}.xml").absolute()
+        times.unlink(missing_ok=True)
+        shutil.rmtree(cases, ignore_errors=True)
+        failed = self.results.counts["failed"]
+        has_passed = self._run_stage(name, "ctest", "--test-dir", build, "-R", match_names(tests), "-j", TESTS_AT_ONCE,
+                                     "--no-tests=error", "--output-on-failure", "--output-junit", junit,
+                                     "--test-output-truncation", "head")
+        if junit.exists():
+            self.results.add_report(junit, cases)
+        if not has_passed and self.results.counts["failed"] == failed:
+            self.results.add(name, False, "ctest has failed, but names no test.")
+        seconds = read_seconds(times)
+        self._test_seconds |= {f"{build.name}: {test}": used for test, used in seconds.items()}
+        return seconds
+
+    def note_budget(self, what: str, seconds: float, minutes: float) -> None:
+        verdict = "  OVER THE BUDGET" if seconds > 60 * minutes else ""
+        self._budgets.append(f"{write_minutes(seconds)} of {write_minutes(60 * minutes)}  {what}{verdict}")
+
+    def report(self, command: str, budget_minutes: float | None) -> None:
+        seconds, counts = time.time() - self._begun, self.results.counts
+        for name, output in self.results.failures.items():  # again, because a long log is often cut in the middle
+            print(f"--- {name}", *(line[:400] for line in output.splitlines()[-24:]), sep="\n")
+        for what, times in ("units of the build", self._unit_seconds), ("tests", self._test_seconds):
+            lines = [f"{write_minutes(times[name])}  {name}" for name in sorted(times, key=times.__getitem__)[::-1]]
+            file = LOGS / f"times_of_{what.split()[0]}.txt"
+            file.write_text("".join(f"{line}\n" for line in lines))
+            if lines:
+                print(f"== The {what} with the most processor time (minutes; {file} has all)", *lines[:LARGEST],
+                      sep="\n")
+        print(f"== The stages, on {CORES} cores of {name_processor()} (minutes, and minutes of processor time)")
+        for stage in self._stages:
+            print(f"{write_minutes(stage.seconds)} {write_minutes(stage.processor_seconds)}  {stage.name}")
+        print(f"{write_minutes(seconds)} {write_minutes(sum(one.processor_seconds for one in self._stages))}  in all")
+        if budget_minutes:
+            self.note_budget(command, seconds, budget_minutes)
+        if self._budgets:
+            print("== The budgets, for two cores of a Xeon at 2.0 GHz (minutes)", *self._budgets, sep="\n")
+        for note in self.notes:
+            print(note)
+        if counts["skipped"]:
+            print(f"{counts['skipped']} skipped, because something that they need is missing")
+        print(f"{counts['passed']} passed, {counts['failed']} failed")

@@ -1,0 +1,81 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The first tier, and the second with its rotating share.  tests/tiers.cmake says which tests they have."""
+import concurrent.futures
+import os
+import subprocess
+import textwrap
+from pathlib import Path
+
+from .ctest import FIRST_TIER, list_tests
+from .run import Run
+
+SHARES = 4  # as in tests/tiers.cmake
+# The fuzz tests of a share use the same modules, so that it builds few.  The last share has those that are not named.
+FUZZ_SHARES = [("assembler", "compiler", "image"), ("ods", "sheet", "statement", "xlsx"), ("http",)]
+# Minutes of processor time for the tests.  Caches do not change these, so each run shows whether they hold.
+FIRST_BUDGET, SECOND_BUDGET, SHARE_BUDGET = 7, 40, 15
+NICE = "nice", "-n", "19"  # for work that gets the processor time which the tests leave
+
+
+def find_share() -> int:
+    """Returns the share of the last commit.  Successive commits have successive shares."""
+    counted = subprocess.run(["git", "rev-list", "--count", "HEAD"], capture_output=True, text=True)
+    return int(counted.stdout or 0) % SHARES + 1
+
+
+def list_fuzz_tests(share: int) -> list[str]:
+    present = {path.name.removesuffix("_fuzz.cpp") for path in Path("tests/fuzz").glob("*_fuzz.cpp")}
+    return sorted([*FUZZ_SHARES, present.difference(*FUZZ_SHARES)][share - 1])
+
+
+def select(build: Path, *labels: str) -> list[str]:
+    return [test.name for test in list_tests(build) if test.labels.intersection(labels)]
+
+
+def configure_demo(run: Run) -> Path:
+    run.install("--first-tier")
+    return run.configure("demo", "-DJOT_TESTS=ON")
+
+
+def configure_release(run: Run, factor: int | None = None) -> Path:
+    """With a factor, the tests have the further cases of --long."""
+    run.install("--tests")
+    return run.configure("release", "-DJOT_TESTS=ON", "-DJOT_BENCH=ON", f"-DJOT_LONG_TESTS={'ON' if factor else 'OFF'}",
+                         f"-DJOT_SEED_FACTOR={factor or 1}")
+
+
+def run_first_tier(run: Run, has_stories: bool = True) -> None:
+    build = configure_demo(run)
+    run.build(build, "first_tier")
+    seconds = run.test("first tier", build, select(build, *(FIRST_TIER if has_stories else ["unit"])))
+    run.note_budget("processor time of the tests of the first tier", sum(seconds.values()), FIRST_BUDGET)
+
+
+def run_fuzz_tests(run: Run, seconds: int, names: list[str]) -> None:
+    run.check("fuzzing", "scripts/fuzz", os.environ.get("JOT_FUZZ_SECONDS", seconds), *names)
+    run.note_units(Path("build/fuzz"))
+
+
+def run_second_tier(run: Run, share: int, has_all: bool = True) -> None:
+    """Without `has_all`, it runs only the share."""
+    os.environ.setdefault("JOT_FUZZ_SEED", "1")  # as for simulations, so that a failure can be repeated
+    build, fuzzed = configure_release(run), list_fuzz_tests(share)
+    always, rotating = select(build, "second") if has_all else [], select(build, f"share_{share}")
+    run.build(build, "second_tier")
+
+    def work_beside_the_tests() -> bool:
+        if has_all:
+            run.check("fast linters", "scripts/lint", "--fast")
+            run.check("linters for C++", *NICE, "scripts/lint", "--only=includes", "--only=clang-tidy")
+        return run.check("build for fuzzing", *NICE, "scripts/fuzz", "--build", *fuzzed)
+
+    with concurrent.futures.ThreadPoolExecutor() as threads:
+        can_fuzz = threads.submit(work_beside_the_tests)
+        seconds = run.test("second tier", build, always + rotating)
+    if can_fuzz.result():
+        run_fuzz_tests(run, 40, fuzzed)
+    for what, names, budget in ("the second tier", always, SECOND_BUDGET), (f"share {share}", rotating, SHARE_BUDGET):
+        if names:
+            run.note_budget(f"processor time of the tests of {what}", sum(seconds.get(one, 0) for one in names), budget)
+    run.notes += [f"== Share {share} of {SHARES} has run. `scripts/test --share {share}` repeats it.",
+                  *textwrap.wrap(" ".join(sorted(rotating)), 120), "Fuzz tests: " + " ".join(fuzzed)]
