@@ -52,7 +52,7 @@ page.open_wallet(node.home / "wallet.jwe", ENV["JOTCHAIN_PASSPHRASE"])
 for text in ("may be lost", "Revoked wallets", "Certificates", "Withdrawals", "Erasures"):
     page.see(text)
 page.check_accessibility("after_restore")
-page.click("Skip numbers")
+page.click("Skip numbers", "Receipts")
 page.fill("Continue at", "3")
 page.fill("Reason", "Lost in the restore")
 page.click("Skip numbers of Receipts")
