@@ -33,6 +33,10 @@ add_library(jot_impure STATIC)
 target_link_libraries(jot_impure PUBLIC jot_pure)
 add_library(jot_testing STATIC EXCLUDE_FROM_ALL)
 target_link_libraries(jot_testing PUBLIC jot_impure)
+# Any module can begin a unit.  With these headers, the preset `dev` shows that each file compiles alone.
+list(TRANSFORM standard_headers REPLACE "<(.*)>" "-include\\1" OUTPUT_VARIABLE include_options)
+target_compile_options(jot_pure PRIVATE ${include_options})
+target_compile_options(jot_impure PRIVATE ${include_options})
 
 find_program(MOLD mold)
 if(MOLD)  # ld needs seconds for these large units
