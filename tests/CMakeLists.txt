@@ -99,12 +99,6 @@ math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
 set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
     sim_scenarios_version_1 sim_short sim_attacks sim_attacks_version_1 random_lives two_worlds
     PROPERTIES LABELS simulation TIMEOUT ${seconds})
-# The parts of `scripts/test --long`
-set_property(TEST simulated_networks_first simulated_networks_second second_client_simulated
-    APPEND PROPERTY LABELS networks)
-set_property(TEST sim_scenarios sim_scenarios_version_1 APPEND PROPERTY LABELS scenarios)
-set_property(TEST sim_attacks APPEND PROPERTY LABELS attacks)
-set_property(TEST random_lives two_worlds APPEND PROPERTY LABELS lives)
 
 # Programs that the scripts below start.
 add_executable(jotchain_seeding_peer support/programs/seeding_peer.cpp)
@@ -176,13 +170,13 @@ set_tests_properties(package_built PROPERTIES WORKING_DIRECTORY ${root} FIXTURES
 jot_add_test(pentest_brief functional ${python} ${root}/tests/pentest/brief.py $<TARGET_FILE:jotchain>)
 
 # Long tests start first, so that the run does not end with a few tests that only wait.
-set_tests_properties(sim_attacks sim_scenarios sim_scenarios_version_1 simulated_networks_first simulated_networks_second
-    office_wide_register
+set_tests_properties(sim_attacks sim_attacks_version_1 sim_scenarios sim_scenarios_version_1 simulated_networks_first
+    simulated_networks_second random_lives two_worlds office_wide_register
     office_organisations office_members office_certificates office_tabs office_register office_designer
     second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
     status_problems package_mixed package_upgrades package_installs source_installs
-    archive_other_releases server_releases bad_days_lone PROPERTIES COST 1000)
+    archive_other_releases server_releases bad_days_lone released_files PROPERTIES COST 1000)
 set_tests_properties(pentest_brief second_client_simulated lint_catches PROPERTIES COST 100)
 # These run whole demos.  Miners give way to other programs, so beside nine tests a demo could miss its deadlines.
 set_tests_properties(readme_commands PROPERTIES PROCESSORS 7 COST 2000)

@@ -6,14 +6,43 @@
 set(first_tier three_peers import_export backup_files released_files page_shows)
 
 # These run in the second tier again, because they show that the compiler of the release gives the same results.
-set(both_tiers vectors compiler_keeps_stores released_files)
+set(both_tiers vectors compiler_keeps_stores)
 
 # CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, or of a standard in
-# docs/AUDITING.md, cannot be here.  Keep the shares about equal; `scripts/test --share N` prints the times.
-set(share_1 sim_scenarios_version_1)
-set(share_2 second_client_random)
-set(share_3 sim_attacks_version_1)
-set(share_4 trial_timber)
+# docs/AUDITING.md, cannot be here.  The first two shares have fewer, because their fuzz tests take longer to build.
+set(share_1
+    # Simulations, and the second client
+    simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios sim_scenarios_version_1
+    sim_attacks_version_1 second_client_files second_client_random
+    # The manual
+    readme_commands docs_proof docs_verify organisation_life replicate_tutorial trial_timber)
+set(share_2
+    # Packages and servers
+    package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server)
+set(share_3
+    # The web application
+    bulk_work column_menus daily_work grid_editing grid_entries office_closed office_corrections office_designer
+    office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
+    office_sign_on office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again
+    own_organisation page_verify private_columns rights_page sharing sign_on_registrar three_organisations
+    trial_training who_has_read writing_rights
+    # Single sign-on
+    client_js_sign_on sign_on_providers sign_on_tokens
+    # Commands and queries
+    cli_closed cli_completion contract_dev lists_changing register_queries register_types)
+set(share_4
+    # Earlier releases; the first tier runs released_files on the other program
+    format0_migrated format0_refused format0_unusual old_names released_files released_held_keys released_libraries
+    released_restic released_sign_on released_switch released_trails
+    # Libraries, keys and proofs
+    client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install
+    library_types notarise_files notary_vectors outsiders_varied proof_eras proof_offline verify_file wallet_formats
+    wallet_saved
+    # Failures and load
+    backups_upkeep bad_days_lone finality_pinned_again load_measured node_killed replicate_connection storage_restart
+    sync_downloads_once webhook_outages
+    # Tools
+    lint_catches)
 
 # These try more cases if JOT_LONG_TESTS is set.
 set(more_cases bad_days_lone bad_days_short libraries_install plain_api snapshot_join statement_falsified store_killed

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from .run import Run
-from .tiers import configure_release, run_fuzz_tests, select
+from .tiers import SHARES, configure_release, run_fuzz_tests, select
 
 Part = Callable[[Run, int], None]  # takes the factor
 
@@ -17,6 +17,12 @@ def with_label(label: str, target: str = "second_tier") -> Part:
         run.build(build, target)
         run.test(f"tests with the label {label}", build, select(build, label))
     return run_part
+
+
+def run_shares(run: Run, _: int) -> None:
+    build = configure_release(run)
+    run.build(build, "second_tier")
+    run.test("all shares", build, select(build, *(f"share_{share + 1}" for share in range(SHARES))))
 
 
 def build_releases(run: Run, _: int) -> None:
@@ -46,11 +52,9 @@ def test_arm64(run: Run, _: int) -> None:
 
 PARTS: dict[str, Part] = {
     "unit-tests": with_label("unit", "all"),
+    "shares": run_shares,
     "more-cases": with_label("more_cases"),
-    "lives": with_label("lives"),
-    "networks": with_label("networks"),
-    "scenarios": with_label("scenarios"),
-    "attacks": with_label("attacks"),
+    "simulations": with_label("simulation"),
     "old-packages": build_releases,
     "systems": with_label("long"),
     "fuzzing": fuzz_and_analyze,

@@ -11,9 +11,9 @@ from .run import Run
 
 SHARES = 4  # as in tests/tiers.cmake
 # The fuzz tests of a share use the same modules, so that it builds few.  The last share has those that are not named.
-FUZZ_SHARES = [("assembler", "compiler", "image"), ("ods", "sheet", "statement", "xlsx"), ("http",)]
-# Minutes of processor time for the tests.  Caches do not change these, so each run shows whether they hold.
-FIRST_BUDGET, SECOND_BUDGET, SHARE_BUDGET = 7, 40, 15
+FUZZ_SHARES = [("assembler", "compiler", "image"), ("http", "statement"), ("ods", "sheet", "xlsx")]
+# Minutes of processor time for the tests, on a slow machine.  Caches do not change these times.
+FIRST_BUDGET, SECOND_BUDGET, SHARE_BUDGET = 10, 46, 16
 NICE = "nice", "-n", "19"  # for work that gets the processor time which the tests leave
 
 

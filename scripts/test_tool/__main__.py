@@ -1,8 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The command line."""
+"""The command line of scripts/test."""
 import argparse
+import os
+import signal
 import subprocess
 import sys
+from pathlib import Path
 
 from .changed_tier import run_changed
 from .long_parts import PARTS
@@ -66,12 +69,15 @@ def _run(run: Run, options: argparse.Namespace) -> tuple[str, int | None]:
 
 
 def main() -> int:
+    signal.signal(signal.SIGINT, signal.SIG_DFL)  # so that no thread begins a further stage
+    os.chdir(Path(__file__).parents[2])
     options, run = _parse_options(), Run()
     try:
         run.report(*_run(run, options))
     except MachineError:
         print("The tests cannot go on. The lines above say why.", file=sys.stderr)
         return 3
-    except KeyboardInterrupt:
-        return 130
     return 1 if run.results.failures else 0
+
+
+sys.exit(main())
