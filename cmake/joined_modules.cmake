@@ -13,14 +13,14 @@ set(optimised_modules base jose oisc contract ledger)
 include(ProcessorCount)
 ProcessorCount(cores)
 cmake_host_system_information(RESULT mebibytes QUERY TOTAL_PHYSICAL_MEMORY)
-math(EXPR jobs "${mebibytes} / 1200")  # for one compiler
+math(EXPR jobs "${mebibytes} / 1200 - 1")  # a compiler needs that much, and the commands have their own
 if(cores LESS jobs)
     set(jobs ${cores})
 endif()
 if(jobs LESS 1)
     set(jobs 1)
 endif()
-set(JOT_JOBS ${jobs} CACHE STRING "how many compilers run at once in the preset `demo`")
+set(JOT_JOBS ${jobs} CACHE STRING "how many units of the modules the preset `demo` compiles at once")
 math(EXPR wanted_units "(5 + ${JOT_JOBS}) / ${JOT_JOBS} * ${JOT_JOBS}")
 set_property(GLOBAL PROPERTY JOB_POOLS compilers=${JOT_JOBS})
 set(CMAKE_JOB_POOL_COMPILE compilers)
@@ -105,6 +105,8 @@ function(jot_balance_units)
     math(EXPR unit_bytes "${total} / ${wanted_units}")
     jot_form_units(pure jot_pure ${unit_bytes})
     jot_form_units(impure jot_impure ${unit_bytes})
-    math(EXPR units "${pure} + ${impure} + 2")  # with jot_optimised and jot_commands
+    # ninja would begin the commands last, and leave the other cores idle meanwhile.
+    set_property(TARGET jot_commands PROPERTY JOB_POOL_COMPILE)
+    math(EXPR units "${pure} + ${impure} + 1")  # with jot_optimised
     file(WRITE ${CMAKE_BINARY_DIR}/units.txt "${units} ${JOT_JOBS}\n")
 endfunction()
