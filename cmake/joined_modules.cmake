@@ -1,6 +1,6 @@
 # The compiler spends most of its time on templates of the standard library, again in each translation unit.  So the
-# preset `demo` joins the modules into a few libraries, and compiles each of them as a few units.  g++, or a unit for
-# each module, takes longer.  A macro affects the later files of its unit.
+# preset `demo` joins the modules into a few libraries, and compiles each of them as a few units.  It uses clang,
+# because g++ takes longer.  A macro that one file defines is also defined in the later files of its unit.
 #
 #   jot_optimised   the modules below, in which the tests spend most of their time
 #   jot_pure        the other pure modules
@@ -9,11 +9,11 @@
 #   unit_tests      all unit tests, with a unit for each layer
 set(optimised_modules base jose oisc contract ledger)
 
-# Each compiler gets the same number of units.  With fewer than six in all, an edit would compile for minutes.
+# Each parallel job gets the same number of units.  With fewer than six in all, an edit would compile for minutes.
 include(ProcessorCount)
 ProcessorCount(cores)
 cmake_host_system_information(RESULT mebibytes QUERY TOTAL_PHYSICAL_MEMORY)
-math(EXPR jobs "${mebibytes} / 1200 - 1")  # a compiler needs that much, and the commands have their own
+math(EXPR jobs "${mebibytes} / 1200 - 1")  # each job needs that much, and jot_commands has one of its own
 if(cores LESS jobs)
     set(jobs ${cores})
 endif()
@@ -33,7 +33,7 @@ add_library(jot_impure STATIC)
 target_link_libraries(jot_impure PUBLIC jot_pure)
 add_library(jot_testing STATIC EXCLUDE_FROM_ALL)
 target_link_libraries(jot_testing PUBLIC jot_impure)
-# Any module can begin a unit.  With these headers, the preset `dev` shows that each file compiles alone.
+# Any module can begin a unit, so a unit needs the headers with which the preset `dev` compiles each file alone.
 list(TRANSFORM standard_headers REPLACE "<(.*)>" "-include\\1" OUTPUT_VARIABLE include_options)
 target_compile_options(jot_pure PRIVATE ${include_options})
 target_compile_options(jot_impure PRIVATE ${include_options})
@@ -73,7 +73,8 @@ function(jot_count_bytes variable)
     set(${variable} ${sum} PARENT_SCOPE)
 endfunction()
 
-# Divides a library between its modules into units of about this size, and sets the variable to their number.
+# Divides a library at the borders of its modules into units of about this size, and sets the variable to their
+# number.
 function(jot_form_units variable library unit_bytes)
     get_target_property(sources ${library} SOURCES)
     jot_count_bytes(total ${sources})
@@ -97,7 +98,7 @@ function(jot_form_units variable library unit_bytes)
     set(${variable} ${count} PARENT_SCOPE)
 endfunction()
 
-# Call this after all modules are declared.  It tells scripts/demo how many units and compilers there are.
+# Call this after all modules are declared.  It tells scripts/demo how many units and jobs there are.
 function(jot_balance_units)
     file(GLOB_RECURSE sources src/*.cpp programs/*.cpp)
     list(FILTER sources EXCLUDE REGEX "_test\\.cpp$")
@@ -105,7 +106,7 @@ function(jot_balance_units)
     math(EXPR unit_bytes "${total} / ${wanted_units}")
     jot_form_units(pure jot_pure ${unit_bytes})
     jot_form_units(impure jot_impure ${unit_bytes})
-    # ninja would begin the commands last, and leave the other cores idle meanwhile.
+    # ninja would begin this unit last, and leave the other cores idle meanwhile.
     set_property(TARGET jot_commands PROPERTY JOB_POOL_COMPILE)
     math(EXPR units "${pure} + ${impure} + 1")  # with jot_optimised
     file(WRITE ${CMAKE_BINARY_DIR}/units.txt "${units} ${JOT_JOBS}\n")

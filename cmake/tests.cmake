@@ -33,7 +33,7 @@ if(JOT_JOIN_MODULES)
 endif()
 
 # jot_test(NAME SOURCES file… USES module… LINKS library…) adds a test that runs the cases of these files in one
-# process.  They are the program NAME, or with joined modules a part of the program unit_tests.
+# process.  The files become the program NAME, or with joined modules a part of the program unit_tests.
 function(jot_test name)
     cmake_parse_arguments(TEST "" "" "SOURCES;USES;LINKS" ${ARGN})
     if(JOT_JOIN_MODULES)

@@ -1,15 +1,17 @@
 # Gives each test the label of its tier (docs/DEVELOPING.md).  Tests with the label `unit` are in the first tier, and
-# only `scripts/test --long` runs those with `long`.  Any other test is in the second tier, unless this file names it.
+# only `scripts/test --long` runs those with `long`.  The tests that are in no tier or share below are in the
+# second tier.
 
 # These run on the program of scripts/demo, without root, and with only the packages of `scripts/setup --first-tier`.
 # Name no test of playwright/ here, so that the first tier does not download Playwright.
-set(first_tier three_peers import_export backup_files released_files page_shows)
+set(first_tier three_peers import_export backup_files released_files page_shows client_python_vectors notary_vectors)
 
 # These run in the second tier again, because they show that the compiler of the release gives the same results.
 set(both_tiers vectors compiler_keeps_stores)
 
 # CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, or of a standard in
-# docs/AUDITING.md, cannot be here.  The first two shares have fewer, because their fuzz tests take longer to build.
+# docs/AUDITING.md, cannot be here.  The first two shares have fewer tests, because their fuzz tests take longer to
+# build.
 set(share_1
     # Simulations, and the second client
     simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios sim_scenarios_version_1
@@ -31,12 +33,12 @@ set(share_3
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types)
 set(share_4
-    # Earlier releases; the first tier runs released_files on the other program
+    # Earlier releases; the first tier runs released_files too, on the build of clang
     format0_migrated format0_refused format0_unusual old_names released_files released_held_keys released_libraries
     released_restic released_sign_on released_switch released_trails
     # Libraries, keys and proofs
     client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install
-    library_types notarise_files notary_vectors outsiders_varied proof_eras proof_offline verify_file wallet_formats
+    library_types notarise_files outsiders_varied proof_eras proof_offline verify_file wallet_formats
     wallet_saved
     # Failures and load
     backups_upkeep bad_days_lone finality_pinned_again load_measured node_killed replicate_connection storage_restart

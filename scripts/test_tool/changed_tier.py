@@ -6,28 +6,25 @@ from pathlib import Path
 
 from lint_tool.linters import LINTERS
 
-from .changes import find_affected_tests, find_changed_files
+from .changes import find_affected_tests
 from .ctest import FIRST_TIER, Test, list_tests
 from .run import Run
 from .tiers import configure_demo
 
-LATER_TESTS_MAX = 6  # of the second tier; more would not fit into the budget
+SECOND_TIER_MAX = 6  # more tests would not fit into the budget
 
 
 def choose_tests(affected: list[Test], paths: list[str]) -> list[Test]:
-    """The tests of the packages and of --long need another build.  Of many other ones, it takes the changed ones."""
+    """Leaves out the tests of the packages and of --long, which need another build.  If too many tests of the second
+    tier are affected, only those run whose own file has changed."""
     first = [test for test in affected if test.labels & FIRST_TIER]
-    later = [test for test in affected if not test.labels & {*FIRST_TIER, "package", "long"}]
-    if len(later) > LATER_TESTS_MAX:
-        later = [test for test in later if any(map(test.names_file, paths))]
-    return first + later
+    second = [test for test in affected if not test.labels & {*FIRST_TIER, "package", "long"}]
+    if len(second) > SECOND_TIER_MAX:
+        second = [test for test in second if any(map(test.runs_file, paths))]
+    return first + second
 
 
-def run_changed(run: Run, commit: str) -> None:
-    paths = find_changed_files(commit)
-    if not paths:
-        run.notes.append(f"No file differs from {commit}. To test the last commit, run: scripts/test --changed HEAD~")
-        return
+def run_changed(run: Run, paths: list[str]) -> None:
     build = configure_demo(run)
     affected = find_affected_tests(paths, list_tests(build))
     chosen = choose_tests(affected, paths)

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds the tests that changed files can affect.
 
-A change of the program can affect any test with nodes.  Of those, it gets the stories of the first tier."""
+A change of the program can affect any test with nodes, so the first tier stands in for these."""
 import functools
 import re
 import subprocess
@@ -10,9 +10,9 @@ from pathlib import Path
 
 from .ctest import FIRST_TIER, Test
 
-# The tests for the files of a kind, besides those that use the file by its name.  A word is a name, a pattern for
-# names, or a label.
-KINDS = {
+# The tests for paths that match a pattern, besides those that use the file by its name.  Each word of a value is a
+# pattern for the names of tests, or one of the labels `unit` and `first`.
+TESTS_BY_PATH = {
     r"(src|programs|tests)/.*[.][ch]pp|web/src/.*": "tidy",
     r".*_test[.]cpp|tests/.*[.](py|toml)": "security_tables",
     r"(src/(?!testing/)|programs/jotchain/)(?!.*_(test|fixture)[.]).*": "first reference_pages released_interface",
@@ -40,7 +40,8 @@ def find_changed_files(commit: str) -> list[str]:
                    *_list_files("ls-files", "-z", "--others", "--exclude-standard")})
 
 
-def _close(start: Iterable[str], find_users: Callable[[str], Iterable[str]]) -> set[str]:
+def _add_users(start: Iterable[str], find_users: Callable[[str], Iterable[str]]) -> set[str]:
+    """Returns `start` with all that uses it, also indirectly."""
     found, waiting = set(start), list(start)
     while waiting:
         users = set(find_users(waiting.pop())) - found
@@ -65,7 +66,7 @@ def _find_unit_tests(path: str) -> set[str]:
         return set()
     includes = _read_includes()
     tests = {file for file in includes if file.endswith("_test.cpp")}
-    modules = _close([module_of(path)], lambda used: (
+    modules = _add_users([module_of(path)], lambda used: (
         module_of(file) for file in includes.keys() - tests if used in includes[file]))
     return {file for file in tests if includes[file] & modules}
 
@@ -90,8 +91,8 @@ def _find_users(path: str) -> list[str]:
 
 
 def find_affected_tests(paths: list[str], tests: list[Test]) -> list[Test]:
-    files = _close(paths, _find_users).union(*map(_find_unit_tests, paths))
-    words = {word for pattern, text in KINDS.items() if any(re.fullmatch(pattern, path) for path in paths)
+    files = _add_users(paths, _find_users).union(*map(_find_unit_tests, paths))
+    words = {word for pattern, text in TESTS_BY_PATH.items() if any(re.fullmatch(pattern, path) for path in paths)
              for word in text.split()}
-    return [test for test in tests if test.labels & words & FIRST_TIER or any(map(test.names_file, files))
+    return [test for test in tests if test.labels & words & FIRST_TIER or any(map(test.runs_file, files))
             or any(re.fullmatch(word, test.name) for word in words)]

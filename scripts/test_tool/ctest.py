@@ -13,18 +13,18 @@ FIRST_TIER = {"unit", "first"}
 @dataclasses.dataclass(frozen=True)
 class Test:
     name: str
-    command: list[str]
+    command: list[str]  # without cmake/cpu_time and its two arguments
     labels: set[str]
 
-    def names_file(self, path: str) -> bool:
-        """`path` begins at the root.  A command has either more of it, or its last folders."""
+    def runs_file(self, path: str) -> bool:
+        """`path` is relative to the root.  A command has the absolute path of a file, or only its end."""
         return any("/" in word and (word.endswith(f"/{path}") or f"/{path}".endswith(f"/{word}"))
-                   for word in self.command[3:])
+                   for word in self.command)
 
 
 def list_tests(build: Path) -> list[Test]:
     listed = subprocess.check_output(["ctest", "--test-dir", build, "--show-only=json-v1"])
-    return [Test(test["name"], test["command"],
+    return [Test(test["name"], test["command"][3:],
                  next(set(one["value"]) for one in test["properties"] if one["name"] == "LABELS"))
             for test in json.loads(listed)["tests"]]
 
@@ -52,7 +52,7 @@ class Results:
             self.failures[name] = output
 
     def add_report(self, junit: Path, cases: Path) -> None:
-        """A test with GoogleTest that passes counts with all its cases."""
+        """If a test with GoogleTest has passed, each of its cases counts."""
         for test in ElementTree.parse(junit).iter("testcase"):
             name, skipped = test.attrib["name"], test.find("skipped")
             listed = cases / f"{name}.json"

@@ -11,7 +11,7 @@ from .tiers import SHARES, configure_release, run_fuzz_tests, select
 Part = Callable[[Run, int], None]  # takes the factor
 
 
-def with_label(label: str, target: str = "second_tier") -> Part:
+def test_label(label: str, target: str = "second_tier") -> Part:
     def run_part(run: Run, factor: int) -> None:
         build = configure_release(run, factor)
         run.build(build, target)
@@ -51,12 +51,12 @@ def test_arm64(run: Run, _: int) -> None:
 
 
 PARTS: dict[str, Part] = {
-    "unit-tests": with_label("unit", "all"),
+    "unit-tests": test_label("unit", "all"),
     "shares": run_shares,
-    "more-cases": with_label("more_cases"),
-    "simulations": with_label("simulation"),
+    "more-cases": test_label("more_cases"),
+    "simulations": test_label("simulation"),
     "old-packages": build_releases,
-    "systems": with_label("long"),
+    "systems": test_label("long"),
     "fuzzing": fuzz_and_analyze,
     "alone-1": compile_alone("src/foundation/", "src/protocol/", "src/language/", "src/core/"),
     "alone-2": compile_alone("src/platform/", "src/services/", "src/tasks/"),

@@ -3,6 +3,7 @@
 import dataclasses
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -14,10 +15,11 @@ from .ctest import Results, match_names, read_seconds
 LOGS = Path("build/test")
 CORES = len(os.sched_getaffinity(0))
 TESTS_AT_ONCE = 10  # most tests with nodes wait for blocks
-LARGEST = 8
+TIMES_SHOWN = 8
+LINES_OF_FAILURE = 40
 
 
-class MachineError(Exception):
+class BuildError(Exception):
     """Packages could not be installed, or the build has failed."""
 
 
@@ -28,7 +30,7 @@ class Stage:
     processor_seconds: float
 
 
-def write_minutes(seconds: float) -> str:
+def format_minutes(seconds: float) -> str:
     return "{:3}:{:02}".format(*divmod(round(seconds), 60))
 
 
@@ -47,6 +49,7 @@ class Run:
         self.results = Results()
         self.notes: list[str] = []  # for the end of the report
         self._begun = float(os.environ["JOT_TEST_BEGUN"])
+        self._commands: dict[str, str] = {}  # that repeat a test or a check
         self._stages: list[Stage] = []
         self._budgets: list[str] = []
         self._unit_seconds: dict[str, float] = {}
@@ -68,22 +71,21 @@ class Run:
         log = LOGS / f"{name.replace(' ', '_')}.txt"
         has_passed = self._run_stage(name, *command, log=log)
         self.results.add(name, has_passed, log.read_text(errors="replace"))
-        if not has_passed:
-            print(log.read_text(errors="replace"))
+        self._commands[name] = f"{shlex.join(map(str, command))}  # {log} has the output"
         return has_passed
 
     def install(self, option: str) -> None:
         if not self._run_stage(f"packages for {option.removeprefix('--')}", "scripts/setup", option):
-            raise MachineError
+            raise BuildError
 
     def configure(self, preset: str, *options: str) -> Path:
         if subprocess.run(["cmake", "--preset", preset, *options], stdout=subprocess.DEVNULL).returncode:
-            raise MachineError
+            raise BuildError
         return Path("build", preset)
 
     def build(self, build: Path, *targets: str) -> None:
         if not self._run_stage(f"build of {build.name}", "cmake", "--build", build, "-j", CORES, "--target", *targets):
-            raise MachineError
+            raise BuildError
         self.note_units(build)
 
     def note_units(self, build: Path) -> None:
@@ -103,35 +105,39 @@ class Run:
             self.results.add_report(junit, cases)
         if not has_passed and self.results.counts["failed"] == failed:
             self.results.add(name, False, "ctest has failed, but names no test.")
+        self._commands |= {test: f"ctest --test-dir {build} --output-on-failure -R '^{test}$'" for test in tests}
         seconds = read_seconds(times)
         self._test_seconds |= {f"{build.name}: {test}": used for test, used in seconds.items()}
         return seconds
 
     def note_budget(self, what: str, seconds: float, minutes: float) -> None:
         verdict = "  OVER THE BUDGET" if seconds > 60 * minutes else ""
-        self._budgets.append(f"{write_minutes(seconds)} of {write_minutes(60 * minutes)}  {what}{verdict}")
+        self._budgets.append(f"{format_minutes(seconds)} of {format_minutes(60 * minutes)}  {what}{verdict}")
 
     def report(self, command: str, budget_minutes: float | None) -> None:
         seconds, counts = time.time() - self._begun, self.results.counts
         for name, output in self.results.failures.items():  # again, because a long log is often cut in the middle
-            print(f"--- {name}", *(line[:400] for line in output.splitlines()[-24:]), sep="\n")
-        for what, times in ("units of the build", self._unit_seconds), ("tests", self._test_seconds):
-            lines = [f"{write_minutes(times[name])}  {name}" for name in sorted(times, key=times.__getitem__)[::-1]]
-            file = LOGS / f"times_of_{what.split()[0]}.txt"
+            lines = [line[:400] for line in output.splitlines() if not line.startswith('{"')]  # no log of a node
+            print(f"--- {name}", *lines[-LINES_OF_FAILURE:], sep="\n")
+        for what, times in ("units, in their last compilation,", self._unit_seconds), ("tests", self._test_seconds):
+            lines = [f"{format_minutes(times[name])}  {name}" for name in sorted(times, key=times.__getitem__)[::-1]]
+            file = LOGS / f"times_of_{what.partition(',')[0]}.txt"
             file.write_text("".join(f"{line}\n" for line in lines))
             if lines:
-                print(f"== The {what} with the most processor time (minutes; {file} has all)", *lines[:LARGEST],
+                print(f"== The {what} with the most processor time (minutes; {file} has all)", *lines[:TIMES_SHOWN],
                       sep="\n")
         print(f"== The stages, on {CORES} cores of {name_processor()} (minutes, and minutes of processor time)")
         for stage in self._stages:
-            print(f"{write_minutes(stage.seconds)} {write_minutes(stage.processor_seconds)}  {stage.name}")
-        print(f"{write_minutes(seconds)} {write_minutes(sum(one.processor_seconds for one in self._stages))}  in all")
+            print(f"{format_minutes(stage.seconds)} {format_minutes(stage.processor_seconds)}  {stage.name}")
+        print(f"{format_minutes(seconds)} {format_minutes(sum(one.processor_seconds for one in self._stages))}  in all")
         if budget_minutes:
             self.note_budget(command, seconds, budget_minutes)
         if self._budgets:
             print("== The budgets, for two cores of a Xeon at 2.0 GHz (minutes)", *self._budgets, sep="\n")
         for note in self.notes:
             print(note)
+        for name in self.results.failures:
+            print(f"FAILED: {name}. To repeat it: {self._commands.get(name, 'scripts/test')}")
         if counts["skipped"]:
             print(f"{counts['skipped']} skipped, because something that they need is missing")
         print(f"{counts['passed']} passed, {counts['failed']} failed")

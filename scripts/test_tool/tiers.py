@@ -10,7 +10,7 @@ from .ctest import FIRST_TIER, list_tests
 from .run import Run
 
 SHARES = 4  # as in tests/tiers.cmake
-# The fuzz tests of a share use the same modules, so that it builds few.  The last share has those that are not named.
+# The fuzz tests of a share use the same modules, so that few must be built.  The last share has all others.
 FUZZ_SHARES = [("assembler", "compiler", "image"), ("http", "statement"), ("ods", "sheet", "xlsx")]
 # Minutes of processor time for the tests, on a slow machine.  Caches do not change these times.
 FIRST_BUDGET, SECOND_BUDGET, SHARE_BUDGET = 10, 46, 16
@@ -44,10 +44,10 @@ def configure_release(run: Run, factor: int | None = None) -> Path:
                          f"-DJOT_SEED_FACTOR={factor or 1}")
 
 
-def run_first_tier(run: Run, has_stories: bool = True) -> None:
+def run_first_tier(run: Run, has_nodes: bool = True) -> None:
     build = configure_demo(run)
     run.build(build, "first_tier")
-    seconds = run.test("first tier", build, select(build, *(FIRST_TIER if has_stories else ["unit"])))
+    seconds = run.test("first tier", build, select(build, *(FIRST_TIER if has_nodes else ["unit"])))
     run.note_budget("processor time of the tests of the first tier", sum(seconds.values()), FIRST_BUDGET)
 
 
@@ -56,15 +56,16 @@ def run_fuzz_tests(run: Run, seconds: int, names: list[str]) -> None:
     run.note_units(Path("build/fuzz"))
 
 
-def run_second_tier(run: Run, share: int, has_all: bool = True) -> None:
-    """Without `has_all`, it runs only the share."""
+def run_second_tier(run: Run, share: int, has_fixed_tests: bool = True) -> None:
+    """The fixed tests and the linters run for each commit."""
     os.environ.setdefault("JOT_FUZZ_SEED", "1")  # as for simulations, so that a failure can be repeated
     build, fuzzed = configure_release(run), list_fuzz_tests(share)
-    always, rotating = select(build, "second") if has_all else [], select(build, f"share_{share}")
+    always = select(build, "second") if has_fixed_tests else []
+    rotating = select(build, f"share_{share}")
     run.build(build, "second_tier")
 
     def work_beside_the_tests() -> bool:
-        if has_all:
+        if has_fixed_tests:
             run.check("fast linters", "scripts/lint", "--fast")
             run.check("linters for C++", *NICE, "scripts/lint", "--only=includes", "--only=clang-tidy")
         return run.check("build for fuzzing", *NICE, "scripts/fuzz", "--build", *fuzzed)

@@ -46,7 +46,7 @@ def test_the_tests_of_threats_run_each_time():
               if "node_modules" not in path.parts and re.search(r"^ *# Threat: ", path.read_text(), re.MULTILINE)]
     assert len(tagged) > 100
     scripts = [path.replace("pentest/attacks", "pentest/brief") for path in tagged]
-    assert [path for path in scripts if not any(test.names_file(path) for test in EACH_TIME)] == []
+    assert [path for path in scripts if not any(test.runs_file(path) for test in EACH_TIME)] == []
 
 
 def test_the_tests_of_the_standards_run_each_time():
@@ -57,7 +57,7 @@ def test_the_tests_of_the_standards_run_each_time():
     assert named - {test.name for test in EACH_TIME} == set()
 
 
-def test_a_source_affects_the_modules_above_it_and_the_stories():
+def test_a_source_affects_the_modules_above_it_and_the_first_tier():
     chosen = choose("src/tasks/tables/import.cpp")
     assert {"tables_test", "design_test", "lives_test", "import_export", "tidy"} <= chosen
     assert chosen.isdisjoint({"ledger_test", "vectors", "web_test"})
