@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "lang/compiler.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "tests/source_tree.hpp"
 #include "workbench/session.hpp"
 
@@ -12,8 +12,7 @@ TEST(CurrentForm, is_the_same_in_the_description_and_in_generated_code) {
     const auto vectors =
         base::parse_json(source_tree::read("tests/modules/current_forms.json")).value();
     const auto contract = lang::compile(*vectors.find("source")->string()).value();
-    const auto description =
-        registers::CollectionDescription::parse(*contract.collections.find("things"));
+    const auto description = registers::Table::parse(*contract.collections.find("things"));
     const auto functions = workbench::make_functions(contract);
     workbench::Session session{contract, functions};
     ASSERT_FALSE(vectors.find("cases")->array()->empty());

@@ -9,8 +9,8 @@
 #include <algorithm>
 #include <map>
 
-#include "registers/collection_description.hpp"
 #include "registers/differences/offline_registry.hpp"
+#include "registers/table.hpp"
 #include "workbench/calls.hpp"
 
 namespace register_versions {
@@ -65,7 +65,7 @@ class Series {
     int check_records() {
         const Json& entry = *contract_.collections.find("items");
         const auto schema = contract::Schema::parse(*entry.find("schema")).value();
-        const auto description = registers::CollectionDescription::parse(entry);
+        const auto description = registers::Table::parse(entry);
         int old = 0;
         for (const auto& [key, record] : model_) {
             const auto stored = base::parse_json(records_.get({"items", key}).value()).value();

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "base/loose_json.hpp"
-#include "registers/columns.hpp"
 #include "registers/labels.hpp"
 #include "registers/schema.hpp"
 
@@ -31,6 +30,7 @@ ActionDescription::ActionDescription(Json contract, std::string action)
         collection_.clear();
     else
         verb_ = loose::text_or_empty(described, "verb");
+    table_ = std::make_shared<const Table>(Table::parse(collection_entry()));
 }
 
 const Json& ActionDescription::entry(const std::string& collection) const {
@@ -87,7 +87,7 @@ FieldDescription ActionDescription::describe_field(const std::string& path) cons
     if (field.default_value.is_null())
         field.default_value = loose::part_or_null(described, {"defaults", member});
     field.former_names = loose::list_texts(loose::part_or_null(described, {"was", member}));
-    for (auto& name : Columns{described}.earlier_names(member))
+    for (auto& name : table_->list_predecessors(member))
         field.former_names.push_back(std::move(name));
     add_labels(collection_ + '.' + member, field);
     return field;

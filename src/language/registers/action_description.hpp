@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -51,7 +52,8 @@ class ActionDescription {
     [[nodiscard]] bool needs_own_key() const;
 
     [[nodiscard]] FieldDescription describe_field(const std::string& path) const;
-    /// Returns what the contract says about `collection()`, for CollectionDescription, or null.
+    [[nodiscard]] const Table& table() const { return *table_; }
+    /// Returns what the contract says about `collection()`, or null.
     [[nodiscard]] const base::Json& collection_entry() const { return entry(collection_); }
 
     /// Returns the name of a generated action of the contract, or an empty text.
@@ -63,6 +65,7 @@ class ActionDescription {
     void add_labels(const std::string& subject, FieldDescription& field) const;
 
     std::shared_ptr<const base::Json> contract_ = std::make_shared<const base::Json>();
+    std::shared_ptr<const Table> table_ = std::make_shared<const Table>();
     std::string action_;
     std::string verb_;
     std::string collection_;

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "contract/disclosure.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/schema.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -103,7 +103,7 @@ class LibraryTypeWriter {
     explicit LibraryTypeWriter(const TypeSyntax& syntax) : syntax_{syntax}, text_{syntax.start} {}
 
     void add_collection(const std::string& name, const Json& entry) {
-        if (CollectionDescription::parse(entry).is_hidden) return;
+        if (Table::parse(entry).is_hidden) return;
         is_in_action_ = false;
         const Json* schema = entry.find("schema");
         const auto type =

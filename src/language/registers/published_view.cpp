@@ -7,8 +7,8 @@
 
 #include "base/loose_json.hpp"
 #include "lang/rights/published_columns.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/derived/evaluator.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -29,8 +29,8 @@ std::optional<PublishedView> parse_published_view(const Json& item, const Json& 
     if (view.columns.empty() || view.columns.size() > lang::kPublishedColumnsMax ||
         where == nullptr || where->size() > lang::kPublishedConditionsMax)
         return std::nullopt;
-    const auto table = CollectionDescription::parse(
-        loose::part_or_null(contract, {"collections", view.collection}));
+    const auto table =
+        Table::parse(loose::part_or_null(contract, {"collections", view.collection}));
     const DerivedColumns formulas{contract};
     // Returns null if a published view cannot use the column.
     const auto use = [&](const std::string& name,

@@ -8,7 +8,7 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 

@@ -74,10 +74,8 @@ Replay::Replay(const Scope& scope, const RowLimit& limit, std::function<Json(Jso
       rules_{scope.declaration, scope.imitates_format_1},
       rows_{limit} {
     if (!reshape_)
-        reshape_ = [renaming = registers::CollectionDescription{
-                        .former_names = scope.description.former_names}](Json value) {
-            return renaming.current_form(std::move(value));
-        };
+        reshape_ = [renaming = registers::Table{.former_names = scope.description.former_names}](
+                       Json value) { return renaming.current_form(std::move(value)); };
 }
 
 void Replay::put_newest() {
@@ -184,8 +182,8 @@ void Replay::note_erasure(const Entry& entry) {
 }
 
 FinalRows Replay::finish() && {
-    const registers::CollectionDescription completing{.removed = scope_.description.removed,
-                                                      .defaults = scope_.description.defaults};
+    const registers::Table completing{.removed = scope_.description.removed,
+                                      .defaults = scope_.description.defaults};
     put_newest();
     FinalRows rows{rows_.make_sibling(), rows_.make_sibling()};
     while (!rows_.empty()) {

@@ -16,7 +16,7 @@ namespace {
 
 void describe(Scope& scope, const Subject& subject, const std::string& name, const Json& contract) {
     scope.declaration = loose::part_or_null(contract, {"collections", name});
-    scope.description = registers::CollectionDescription::parse(scope.declaration);
+    scope.description = registers::Table::parse(scope.declaration);
     if (scope.description.is_owned) scope.owner = subject.owner;
     scope.may_show_foreign = subject.format > 1;
     for (const auto& [member, schema] :

@@ -9,7 +9,7 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "statements/entry.hpp"
 #include "statements/fates.hpp"
 #include "statements/subject.hpp"
@@ -23,7 +23,7 @@ struct Scope {
     base::Time at;
     std::optional<std::string> owner = {};  // only in an owned collection
     base::Json declaration = {};            // the description as JSON; null if there is none
-    registers::CollectionDescription description = {};
+    registers::Table description = {};
     std::map<std::string, std::string> labels = {};  // by their subjects
     std::vector<Retention> retentions = {};
     Versions versions = {};

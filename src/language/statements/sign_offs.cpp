@@ -38,7 +38,7 @@ SignOffRules::SignOffRules(const Json& declaration, bool is_format_1)
     : initial_{loose::list_texts(declaration, "initial")}, is_format_1_{is_format_1} {
     for (const Json& one : loose::items_or_none(loose::member_or_null(declaration, "signs")))
         if (const auto* name = loose::member_or_null(one, "name").string()) names_.insert(*name);
-    auto description = registers::CollectionDescription::parse(declaration);
+    auto description = registers::Table::parse(declaration);
     renaming_.former_names = std::move(description.former_names);
     renaming_.removed = std::move(description.removed);
     completing_.defaults = std::move(description.defaults);

@@ -10,7 +10,7 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "statements/entry.hpp"
 
 namespace statements {
@@ -50,8 +50,8 @@ class SignOffRules {
 
     std::set<std::string> names_;
     std::vector<std::string> initial_;
-    registers::CollectionDescription renaming_;
-    registers::CollectionDescription completing_;
+    registers::Table renaming_;
+    registers::Table completing_;
     bool is_format_1_;
 };
 

@@ -8,8 +8,8 @@
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "lang/types.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/reader_sources.hpp"
+#include "registers/table.hpp"
 
 namespace workbench {
 
@@ -35,8 +35,8 @@ void add_readers(const lang::Contract& contract, const contract::RecordView& rec
         auto id = read_text_at(action, argument);
         if (const auto key = read_text_at(action, key_path);
             id.empty() && contract::is_record_key(key)) {
-            const auto description = registers::CollectionDescription::parse(
-                loose::member_or_null(contract.collections, collection));
+            const auto description =
+                registers::Table::parse(loose::member_or_null(contract.collections, collection));
             id = loose::text_or_empty(
                 description.current_form(registers::read_record(records, {collection, key})),
                 member);
@@ -80,7 +80,7 @@ std::optional<Value> Session::read(const contract::RecordKey& key) const {
     if (!text || collection == nullptr) return std::nullopt;
     auto record = base::parse_json(*text).value();
     if (const auto* entry = contract_->collections.find(key.collection))
-        record = registers::CollectionDescription::parse(*entry).current_form(std::move(record));
+        record = registers::Table::parse(*entry).current_form(std::move(record));
     return Value::of_json(values.reveal(record), collection->type);
 }
 

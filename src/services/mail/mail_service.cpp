@@ -17,8 +17,8 @@
 #include "mail/password.hpp"
 #include "os/whole_file.hpp"
 #include "private_data/snapshot.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/labels.hpp"
+#include "registers/table.hpp"
 
 namespace mail {
 

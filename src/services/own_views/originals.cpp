@@ -10,8 +10,7 @@
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "ledger/private_values/digests.hpp"
-#include "registers/collection_description.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 
 namespace own_views {
 
@@ -49,9 +48,8 @@ class OriginalSearch {
         caller_.wallet = view.owner;
         auto entries = registers::list_collection_entries(queries.block().state);
         const Json& own = entries[view.collection];
-        const auto described = registers::CollectionDescription::parse(own);
-        const auto member =
-            described.current_name(registers::Columns{own}.present_name(filter.member));
+        const auto described = registers::Table::parse(own);
+        const auto member = described.find_column(filter.member);
         is_stored_ = !described.is_declared || described.types.contains(member);
         if (is_stored_) {
             choices_ = described.type_of(member).choices;
@@ -60,8 +58,7 @@ class OriginalSearch {
         }
         // A derived column can show a value of any other column.
         for (const auto& [name, entry] : entries) {
-            auto& place = places_.emplace_back(
-                Place{name, registers::CollectionDescription::parse(entry), {}});
+            auto& place = places_.emplace_back(Place{name, registers::Table::parse(entry), {}});
             for (const auto& [path, type] : place.description.types)
                 if (type.is_private && type.choices.empty()) place.members.push_back(path);
         }
@@ -85,7 +82,7 @@ class OriginalSearch {
   private:
     struct Place {
         std::string collection;
-        registers::CollectionDescription description;
+        registers::Table description;
         std::vector<std::string> members;
     };
 

@@ -16,7 +16,7 @@ namespace postgres {
 
 namespace {
 
-using registers::CollectionDescription;
+using registers::Table;
 using TypeKind = lang::Type::Kind;
 
 registers::MemberType describe_source_type(const lang::Type& type) {
@@ -32,9 +32,8 @@ registers::MemberType describe_source_type(const lang::Type& type) {
             .is_private = is_private};
 }
 
-CollectionDescription describe_source_collection(const lang::Type& type) {
-    CollectionDescription description{.has_private = type.has_private,
-                                      .has_objects = type.is(TypeKind::record)};
+Table describe_source_collection(const lang::Type& type) {
+    Table description{.has_private = type.has_private, .has_objects = type.is(TypeKind::record)};
     for (const auto& field :
          description.has_objects ? *type.fields : std::vector<lang::Field>{{"value", type}}) {
         description.members.push_back(field.name);
@@ -99,7 +98,7 @@ std::string typed_sql(const std::string& json, registers::MemberType type) {
 }
 
 /// Returns an expression for a member of the record in its current form.
-std::string member_sql(const CollectionDescription& description, const std::string& member) {
+std::string member_sql(const Table& description, const std::string& member) {
     if (!description.has_objects) return "parsed.document";
     std::vector<std::string> sources;
     for (const auto& name : description.stored_names(member))
@@ -111,8 +110,7 @@ std::string member_sql(const CollectionDescription& description, const std::stri
 }
 
 /// In the view with private values, a private file has its secret in place of the digest.
-std::string column_sql(const CollectionDescription& description, const std::string& member,
-                       ViewKind kind) {
+std::string column_sql(const Table& description, const std::string& member, ViewKind kind) {
     const auto json = member_sql(description, member);
     auto sql = typed_sql(json, description.type_of(member));
     const auto& secret = description.type_of(member + '.' + contract::kFileSecretMember);
@@ -128,7 +126,7 @@ struct ViewColumn {
     std::string sql;
 };
 
-std::vector<ViewColumn> view_columns(const CollectionDescription& description, ViewKind kind) {
+std::vector<ViewColumn> view_columns(const Table& description, ViewKind kind) {
     std::vector<ViewColumn> columns{{"key", "r.key"}};
     auto members = description.members;
     if (!description.is_declared) std::ranges::sort(members);
@@ -174,8 +172,7 @@ CollectionTypes find_collection_types(const chain::ValidBlock& tip) {
     const auto functions = registered_functions(tip.state);
     CollectionTypes types;
     for (const auto& [name, entry] : registers::list_collection_entries(tip.state))
-        if (auto described = CollectionDescription::parse(entry);
-            described.is_hidden || !described.members.empty())
+        if (auto described = Table::parse(entry); described.is_hidden || !described.members.empty())
             types.emplace(name, std::move(described));
     for (const auto& function : functions) {
         const auto& names = *function.find("collections")->array();
@@ -196,8 +193,8 @@ CollectionTypes find_collection_types(const chain::ValidBlock& tip) {
     return types;
 }
 
-void update_view(Connection& database, const std::string& collection,
-                 const CollectionDescription& description, ViewKind kind) {
+void update_view(Connection& database, const std::string& collection, const Table& description,
+                 ViewKind kind) {
     constexpr const char* kInvalidTableDefinition = "42P16";
     const bool is_private = kind == ViewKind::with_private;
     if (is_private && !description.has_private) return;

@@ -16,8 +16,8 @@
 #include "read_model/filters.hpp"
 #include "read_model/sqlite.hpp"
 #include "read_model/terms.hpp"
-#include "registers/derived/listed_columns.hpp"
 #include "registers/labels.hpp"
+#include "registers/table.hpp"
 
 namespace published {
 
@@ -35,8 +35,7 @@ class ExtractMaker {
         : view_{publication.view},
           queries_{queries},
           today_{lang::read_utc_offset(*publication.contract).day_of(node.now)},
-          listed_{
-              registers::ListedColumns::find(queries.block().state, view_.collection).description},
+          listed_{registers::Table::find_listed(queries.block().state, view_.collection)},
           reader_{node, view_, queries, std::move(reads)} {
         const auto prefix = view_.collection + '.';
         for (const auto& label : registers::list_labels(*publication.contract, prefix))
@@ -144,7 +143,7 @@ class ExtractMaker {
     const registers::PublishedView& view_;
     api::Queries& queries_;
     std::int64_t today_;
-    registers::CollectionDescription listed_;  // with the derived columns
+    registers::Table listed_;  // with the derived columns
     api::PrivateReader reader_;
     std::vector<read_model::Filter> derived_filters_;
     std::map<std::string, std::string> choice_words_;  // of the labels, by COLUMN=CHOICE

@@ -16,7 +16,7 @@
 #include "api/records/queries.hpp"
 #include "base/json.hpp"
 #include "published/publication.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace published {
 
@@ -32,8 +32,8 @@ struct Row {
 };
 
 struct Extract {
-    registers::CollectionDescription columns = {};  // only `members` and their kinds
-    std::vector<Row> rows = {};                     // sorted by their first value, and so on
+    registers::Table columns = {};  // only `members` and their kinds
+    std::vector<Row> rows = {};     // sorted by their first value, and so on
 };
 
 /// The error is a sentence for a manager.

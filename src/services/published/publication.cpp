@@ -11,7 +11,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "os/whole_file.hpp"
 #include "private_data/acceptances.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 
 namespace published {
 

@@ -13,8 +13,7 @@
 #include "read_log/day_files.hpp"
 #include "read_log/log_search.hpp"
 #include "read_log/log_writer.hpp"
-#include "registers/collection_description.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 
 namespace read_log {
 
@@ -50,11 +49,9 @@ ReadQuery take_read_query(api::ListParameters& parameters) {
 
 /// People and columns get the names that they have now.
 Json describe_read(const Read& read, const Json& entry, const ledger::State& state) {
-    const auto description = registers::CollectionDescription::parse(entry);
-    const registers::Columns history{entry};
+    const auto description = registers::Table::parse(entry);
     std::set<std::string> columns;
-    for (const auto& name : read.columns)
-        columns.insert(description.current_name(history.present_name(name)));
+    for (const auto& name : read.columns) columns.insert(description.find_column(name));
     auto item = Json::object({{"columns", Json::Array(columns.begin(), columns.end())},
                               {"last_time", read.last_time.seconds},
                               {"time", read.time.seconds},

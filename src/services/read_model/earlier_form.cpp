@@ -8,7 +8,7 @@
 #include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -55,7 +55,7 @@ EarlierForm::EarlierForm(const Collection& collection, const std::string& name,
     const auto entries =
         read_entries_since(database, ledger::contract_key(owner->contract), name, at);
     if (entries.empty()) return;
-    then_ = registers::CollectionDescription::parse(entries.back());
+    then_ = registers::Table::parse(entries.back());
     auto members = then_.members;
     std::ranges::stable_partition(members, [&](const std::string& member) {
         return loose::part_or_null(entries.back(), {"replaced", member}).is_null();

@@ -6,7 +6,7 @@
 #include "base/json.hpp"
 #include "ledger/state.hpp"
 #include "read_model/selection.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -28,8 +28,8 @@ class EarlierForm {
     [[nodiscard]] base::Json show(const base::Json& stored) const;
 
   private:
-    const registers::CollectionDescription& now_;
-    registers::CollectionDescription then_;
+    const registers::Table& now_;
+    registers::Table then_;
     /// By the present member.  During a conversion there are two, and the newer one comes first.
     std::multimap<std::string, std::string> old_members_;
 };

@@ -86,14 +86,12 @@ bool Filter::accepts(std::string_view sort_key) const {
     });
 }
 
-bool Filter::passes(const base::Json& record,
-                    const registers::CollectionDescription& description) const {
+bool Filter::passes(const base::Json& record, const registers::Table& description) const {
     return std::ranges::any_of(sort_keys_of(index, {}, record, description),
                                [this](const std::string& sort_key) { return accepts(sort_key); });
 }
 
-std::string name_reference_index(const registers::CollectionDescription& description,
-                                 const std::string& path) {
+std::string name_reference_index(const registers::Table& description, const std::string& path) {
     // A member that is one text needs no second index.
     const bool is_one_text =
         description.type_of(path).is(registers::kTextType) && !path.contains('.');
@@ -105,7 +103,7 @@ Filter make_plain_filter(const api::RecordQuery::Filter& wanted, const registers
 }
 
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
-                                 const registers::CollectionDescription& description) {
+                                 const registers::Table& description) {
     std::vector<Filter> filters;
     for (const auto& wanted : query.filters) {
         Filter filter{wanted.member, wanted.member, {{"", kAfterSortKeys}}};

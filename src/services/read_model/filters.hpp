@@ -21,13 +21,11 @@ struct Filter {
     void widen(const SortKeyRanges& more);
     [[nodiscard]] bool accepts(std::string_view sort_key) const;
     /// Requires: the record is in its current form.
-    [[nodiscard]] bool passes(const base::Json& record,
-                              const registers::CollectionDescription& description) const;
+    [[nodiscard]] bool passes(const base::Json& record, const registers::Table& description) const;
 };
 
 /// Returns the name of the row of `members` whose sort keys are the keys at this path.
-std::string name_reference_index(const registers::CollectionDescription& description,
-                                 const std::string& path);
+std::string name_reference_index(const registers::Table& description, const std::string& path);
 
 /// Returns a filter that accepts all forms of a text, and so depends on no record.
 Filter make_plain_filter(const api::RecordQuery::Filter& wanted, const registers::ValueType* kind);
@@ -35,6 +33,6 @@ Filter make_plain_filter(const api::RecordQuery::Filter& wanted, const registers
 /// Joins the filters of one member, such as the two ends of a range.  A filter accepts all forms of
 /// a text, unless they are the keys of different records.
 std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
-                                 const registers::CollectionDescription& description);
+                                 const registers::Table& description);
 
 }  // namespace read_model

@@ -70,7 +70,7 @@ void OutdatedWriter::find_since(Collection& collection) {
         return;
     collection.since = INT64_MAX;
     do {
-        const auto earlier = registers::CollectionDescription::parse(
+        const auto earlier = registers::Table::parse(
             registers::find_collection_entry(parse_members(row.view(1)), collection.name));
         if (!std::ranges::includes(earlier.computed, collection.formulas)) return;
         collection.since = row.integer(0);

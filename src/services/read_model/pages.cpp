@@ -20,7 +20,7 @@
 #include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -222,8 +222,7 @@ class PageReader {
 /// Whether a condition would have to compare a value of an earlier type that the present one cannot
 /// read.  Leaving its record out would make the list wrong.
 bool has_incomparable_value(const base::Json& record, const RecordQuery& query,
-                            const EarlierForm& form,
-                            const registers::CollectionDescription& description) {
+                            const EarlierForm& form, const registers::Table& description) {
     return std::ranges::any_of(query.filters, [&](const RecordQuery::Filter& filter) {
         const auto* value = record.find(filter.member);
         if (!form.is_converted(filter.member) || filter.op == api::FilterOperator::empty ||

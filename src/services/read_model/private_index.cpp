@@ -27,8 +27,8 @@ struct PrivateLoader {
     PrivateCollection& records;
     std::string organisation;  // of this node
     Members members = read_members(database, collection);
-    api::ColumnNames columns{read_collection_entry(database, collection)};
-    const registers::CollectionDescription& description = columns.description;
+    api::TableRights columns{read_collection_entry(database, collection)};
+    const registers::Table& description = columns.description;
     std::int64_t first = collection * kRecordsPerCollection;
     /// Most records have the same facts, so a scan finds them in the processor's cache.
     std::map<api::RecordFacts, std::shared_ptr<const api::RecordFacts>> known_facts = {};

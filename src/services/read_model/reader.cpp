@@ -20,7 +20,7 @@
 #include "read_model/terms.hpp"
 #include "read_model/totals.hpp"
 #include "read_model/trails.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -78,11 +78,10 @@ Result Reader::read_linked(const api::RecordQuery& query,
     std::optional<DerivedCells> derived;
     if (const auto entry = read_collection_entry(database_, collection.id);
         query.today && entry.find("derived") != nullptr) {
-        auto listed = registers::ListedColumns::parse(entry);
-        collection.description = std::move(listed.description);
+        collection.description = registers::Table::parse_listed(entry);
         collection.derived = &derived.emplace(
             tables, query, registers::find_owning_contract(block_.state, query.collection),
-            listed.derived);
+            collection.description.derived);
     }
     try {
         return read(collection);

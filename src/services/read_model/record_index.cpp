@@ -19,7 +19,7 @@ bool may_be_indexed(const std::string& member) {
 }
 
 /// Without these parts, a description changes neither the words nor the sort keys of a record.
-bool shapes_terms(const registers::CollectionDescription& description) {
+bool shapes_terms(const registers::Table& description) {
     return description.is_declared || !description.former_names.empty() ||
            !description.removed.empty() || !description.defaults.empty() ||
            std::ranges::any_of(description.types, [](const auto& member) {
@@ -28,7 +28,7 @@ bool shapes_terms(const registers::CollectionDescription& description) {
 }
 
 std::string find_record_words(const std::string& key, base::Json record,
-                              const registers::CollectionDescription& description) {
+                              const registers::Table& description) {
     if (description.is_declared) record.erase("revision");  // or a search for 1 would find all
     std::string words;
     append_words(key, words);
@@ -63,8 +63,8 @@ base::Json read_collection_entry(Database& database, std::int64_t collection) {
     return std::move(*entry);
 }
 
-registers::CollectionDescription read_description(Database& database, std::int64_t collection) {
-    return registers::CollectionDescription::parse(read_collection_entry(database, collection));
+registers::Table read_description(Database& database, std::int64_t collection) {
+    return registers::Table::parse(read_collection_entry(database, collection));
 }
 
 void RecordIndex::update(std::int64_t record, const std::string& key,
@@ -139,8 +139,7 @@ void RecordIndex::add_sorting(std::int64_t collection, const std::string& name) 
 void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
     auto& collection = find_collection(id);
     const auto& after = collection.description;
-    const auto before =
-        std::exchange(collection.description, registers::CollectionDescription::parse(entry));
+    const auto before = std::exchange(collection.description, registers::Table::parse(entry));
     database_.run("UPDATE collections SET description = ? WHERE id = ?",
                   {base::write_json(entry), id});
     if (before == after || (!shapes_terms(before) && !shapes_terms(after))) return;

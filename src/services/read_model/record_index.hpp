@@ -22,7 +22,7 @@ Members read_members(Database& database, std::int64_t collection);
 bool is_full(const Members& members);
 /// Returns what the newest contract says about the collection, or null.
 base::Json read_collection_entry(Database& database, std::int64_t collection);
-registers::CollectionDescription read_description(Database& database, std::int64_t collection);
+registers::Table read_description(Database& database, std::int64_t collection);
 
 /// Writes what follows from the current records: counts, members, sort keys and words.
 class RecordIndex {
@@ -53,7 +53,7 @@ class RecordIndex {
     struct Collection {
         std::int64_t id = 0;
         Members members;
-        registers::CollectionDescription description;
+        registers::Table description;
     };
     void write_update(std::int64_t record, const Update& update);
     void write_words(std::int64_t record, const std::string& before, const std::string& after);

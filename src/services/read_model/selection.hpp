@@ -38,7 +38,7 @@ struct Collection {
     bool reads_own = false;
     std::function<bool(const ledger::ValueId&)> may_read = {};
     Members members = read_members(database, id);
-    registers::CollectionDescription description = read_description(database, id);
+    registers::Table description = read_description(database, id);
     DerivedCells* derived = nullptr;  // if it is set, `description` includes these columns
     /// Returns further matches of a search, if it is set.
     std::function<RecordIds(const text::SearchTerm&, bool is_whole)> find_by_titles = {};

@@ -28,8 +28,7 @@ std::int64_t count_keys_below(Database& database, std::int64_t member, const std
 
 }  // namespace
 
-bool has_record_keys(const registers::CollectionDescription& description,
-                     const std::string& member) {
+bool has_record_keys(const registers::Table& description, const std::string& member) {
     if (is_key(member) || is_items(member)) return false;
     const auto& type = description.type_of(member);
     return type.kind->make_sort_key != nullptr ||

@@ -20,8 +20,7 @@
 namespace read_model {
 
 /// Whether the rows of this member have the keys of their records.
-bool has_record_keys(const registers::CollectionDescription& description,
-                     const std::string& member);
+bool has_record_keys(const registers::Table& description, const std::string& member);
 
 class SortKeyWriter {
   public:

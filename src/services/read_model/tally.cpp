@@ -84,7 +84,7 @@ TotalsRefusal refuse_grouping(const api::Grouping& group) {
 
 }  // namespace
 
-std::vector<std::string> list_amounts(const registers::CollectionDescription& description) {
+std::vector<std::string> list_amounts(const registers::Table& description) {
     auto members = description.members;
     std::erase_if(members, [&](const std::string& name) {
         return !is_number(description.type_of(name)) || name == registers::kRevisionArgument ||
@@ -113,8 +113,7 @@ void Tally::Sum::add(const Sum& other) {
     max = std::max(max, other.max);
 }
 
-Tally::Tally(const api::TotalsQuery& query, const registers::CollectionDescription& description)
-    : query_{query} {
+Tally::Tally(const api::TotalsQuery& query, const registers::Table& description) : query_{query} {
     if (query.of.size() > api::kTotalledMembersMax)
         throw TotalsRefusal{fmt::format("The totals have {} members; the limit is {}.",
                                         query.of.size(), api::kTotalledMembersMax)};

@@ -12,13 +12,13 @@
 #include <vector>
 
 #include "api/records/totals_query.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "text/time_zones.hpp"
 
 namespace read_model {
 
 /// Returns the members that are numbers, apart from the key and the revision.
-std::vector<std::string> list_amounts(const registers::CollectionDescription& description);
+std::vector<std::string> list_amounts(const registers::Table& description);
 /// Returns the decimals of the mean of a member.
 int count_mean_decimals(const registers::MemberType& type);
 
@@ -34,7 +34,7 @@ class Tally {
     using SortKey = std::optional<std::string_view>;
 
     /// The query must outlive it.  Its member `records` is not used.
-    Tally(const api::TotalsQuery& query, const registers::CollectionDescription& description);
+    Tally(const api::TotalsQuery& query, const registers::Table& description);
 
     /// Counts records with this value of the member that is grouped by, and returns the number of
     /// their group.  Without groups, the value is not used.  `example` identifies one of them.

@@ -124,8 +124,7 @@ bool is_key(std::string_view member) { return member.empty() || member == kColla
 bool is_items(std::string_view member) { return member.starts_with(kItemsPrefix); }
 
 std::vector<std::string> sort_keys_of(const std::string& member, const std::string& key,
-                                      const Json& record,
-                                      const registers::CollectionDescription& description) {
+                                      const Json& record, const registers::Table& description) {
     if (is_key(member)) return {member.empty() ? key : sort_key_of_text(key)};
     if (!is_items(member))
         return {sort_key_of(record.find(member), description.type_of(member).kind)};
@@ -154,7 +153,7 @@ SortKeyRange sort_keys_like(const std::string& sort_key) {
     return {sort_key.substr(0, 1), std::string(1, static_cast<char>(sort_key.front() + 1))};
 }
 
-Json parse_members(std::string_view text, const registers::CollectionDescription& description) {
+Json parse_members(std::string_view text, const registers::Table& description) {
     auto value = base::parse_json(text);
     if (!value) throw DamagedFile{"a record is not JSON"};
     return value->members() ? description.current_form(std::move(*value))

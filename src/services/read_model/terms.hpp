@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -42,7 +42,7 @@ inline constexpr std::string_view kItemsPrefix = "(items)";
 /// is exactly one.
 std::vector<std::string> sort_keys_of(const std::string& member, const std::string& key,
                                       const base::Json& record,
-                                      const registers::CollectionDescription& description);
+                                      const registers::Table& description);
 
 struct SortKeyRange {
     std::string first;
@@ -60,7 +60,6 @@ SortKeyRange sort_keys_like(const std::string& sort_key);
 
 /// Parses a record from the file, and returns its current form.  One that is not an object becomes
 /// `{"value":RECORD}`.  Throws DamagedFile.
-base::Json parse_members(std::string_view text,
-                         const registers::CollectionDescription& description = {});
+base::Json parse_members(std::string_view text, const registers::Table& description = {});
 
 }  // namespace read_model

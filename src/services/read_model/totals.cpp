@@ -16,7 +16,7 @@
 #include "read_model/schema.hpp"
 #include "read_model/tally.hpp"
 #include "read_model/terms.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -52,12 +52,12 @@ class PrivateColumn {
 class MissingCells {
   public:
     MissingCells(const Collection& collection, const std::string& member,
-                 const registers::Columns& columns, const EmptiedTest& is_emptied)
+                 const EmptiedTest& is_emptied)
         : collection_{collection},
           is_emptied_{is_emptied},
           member_{member},
-          replaced_{columns.find_replaced(member)},
-          earlier_names_{columns.earlier_names(member)} {
+          replaced_{collection.description.find_replaced(member)},
+          earlier_names_{collection.description.list_predecessors(member)} {
         if (collection.description.computed.contains(member))
             outdated_ = collection.list_outdated();
     }
@@ -115,9 +115,7 @@ class TotalsReader {
                 derived_[member] = collection.derived->compute_column(member, selected_);
         reads_records_ = derived_.empty() && selected_ && selected_->size() <= kParsedRecordsMax &&
                          std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
-        const registers::Columns columns{read_collection_entry(database_, collection.id)};
-        for (const auto& member : query.of)
-            missing_.emplace_back(collection, member, columns, is_emptied);
+        for (const auto& member : query.of) missing_.emplace_back(collection, member, is_emptied);
         for (const auto& member : members) {
             if (!collection.members.contains(member) || derived_.contains(member)) continue;
             if (!reads_records_) member_ids_[member] = collection.sorted_member(member);

@@ -100,7 +100,7 @@ void Writer::follow_contracts(const ledger::State& state) {
     for (const auto& [name, entry] : entries) {
         const auto id = find_or_add_collection(name).id;
         const bool was_hidden = read_description(database_, id).is_hidden;
-        auto description = registers::CollectionDescription::parse(entry);
+        auto description = registers::Table::parse(entry);
         const bool is_hidden = description.is_hidden;
         if (is_hidden ? database_.find_integer("SELECT 1 FROM records WHERE collection = ?", {id})
                             .has_value()

@@ -6,7 +6,7 @@
 
 #include "base/loose_json.hpp"
 #include "ledger/organisations/staff_actions.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace service_accounts {
 
@@ -18,7 +18,7 @@ std::set<std::string> list_reading_roles(const ledger::Organisation& organisatio
                                          const ledger::State& state) {
     std::set<std::string> roles;
     for (const auto& [name, entry] : registers::list_collection_entries(state))
-        if (registers::CollectionDescription::parse(entry).has_private &&
+        if (registers::Table::parse(entry).has_private &&
             ledger::may_give(organisation, "reads_" + name, state))
             roles.insert("reads_" + name);
     return roles;

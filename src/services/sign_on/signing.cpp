@@ -13,7 +13,7 @@
 #include "ledger/organisations/organisation.hpp"
 #include "os/random.hpp"
 #include "registers/action_description.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace sign_on {
 

@@ -15,7 +15,7 @@
 #include "contract/formats.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace certificates {
 
@@ -74,7 +74,7 @@ bool has_file_key(const Json& stored) {
 DeclaredCertificate::DeclaredCertificate(Json contract, std::string collection)
     : contract_{std::move(contract)}, collection_{std::move(collection)} {
     for (const auto& [name, described] : loose::members_or_none(contract_, "collections"))
-        descriptions_[name] = registers::CollectionDescription::parse(described);
+        descriptions_[name] = registers::Table::parse(described);
 }
 
 std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const Node& node) {
@@ -91,9 +91,8 @@ std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const Node& no
     return all;
 }
 
-const registers::CollectionDescription& DeclaredCertificate::describe(
-    const std::string& collection) const {
-    static const registers::CollectionDescription kUnknown;
+const registers::Table& DeclaredCertificate::describe(const std::string& collection) const {
+    static const registers::Table kUnknown;
     const auto found = descriptions_.find(collection);
     return found == descriptions_.end() ? kUnknown : found->second;
 }

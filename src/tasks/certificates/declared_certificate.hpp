@@ -12,7 +12,7 @@
 #include "client/node.hpp"
 #include "client/records.hpp"
 #include "ledger/state.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace certificates {
 
@@ -57,13 +57,12 @@ class DeclaredCertificate {
     [[nodiscard]] base::Json current_form(const std::string& collection, base::Json stored) const;
 
   private:
-    [[nodiscard]] const registers::CollectionDescription& describe(
-        const std::string& collection) const;
+    [[nodiscard]] const registers::Table& describe(const std::string& collection) const;
     [[nodiscard]] const base::Json& declared(std::string_view member) const;
 
     base::Json contract_;
     std::string collection_;
-    std::map<std::string, registers::CollectionDescription> descriptions_;
+    std::map<std::string, registers::Table> descriptions_;
 };
 
 }  // namespace certificates

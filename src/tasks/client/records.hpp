@@ -71,7 +71,7 @@ inline constexpr const char* kWhereForms =
 std::vector<RecordSelection::Condition> parse_where_options(
     const std::vector<std::string>& options);
 
-/// Returns what the contract of a collection says about it, for registers::CollectionDescription,
+/// Returns what the contract of a collection says about it, for registers::Table,
 /// or null.
 base::Json request_collection_entry(const Node& node, const std::string& name);
 /// Returns a warning if some records were last written before a formula, or else "".

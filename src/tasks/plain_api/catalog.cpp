@@ -14,8 +14,8 @@
 #include "contract/disclosure.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "plain_api/refusal.hpp"
-#include "registers/derived/listed_columns.hpp"
 #include "registers/schema.hpp"
+#include "registers/table.hpp"
 
 namespace plain_api {
 
@@ -28,10 +28,9 @@ constexpr const char* kFunctionsCollection = "functions";
 
 std::optional<Table> describe_table(const ledger::State& state, const std::string& name) {
     auto owner = registers::find_owning_contract(state, name);
-    auto columns = registers::ListedColumns::parse(registers::find_collection_entry(owner, name));
-    if (columns.description.is_hidden || columns.description.members.empty()) return std::nullopt;
-    return Table{name, std::move(owner), std::move(columns.description),
-                 std::move(columns.derived)};
+    auto columns = registers::Table::parse_listed(registers::find_collection_entry(owner, name));
+    if (columns.is_hidden || columns.members.empty()) return std::nullopt;
+    return Table{name, std::move(owner), std::move(columns)};
 }
 
 /// Gives the columns in an earlier version of a generated action their present names.  Otherwise
@@ -41,8 +40,7 @@ Json follow_renames(Json earlier, const client::ArgumentFields& action) {
     auto params = loose::member_or_null(earlier, "params");
     auto record = registers::find_member_schema(params, kRecordArgument);
     if (record.members() == nullptr) return earlier;
-    const auto now =
-        registers::CollectionDescription::parse(action.description().collection_entry());
+    const auto& now = action.description().table();
     const Json& taken = registers::find_member_schema(action.schema().document(), kRecordArgument);
     auto columns = loose::member_or_null(record, "properties");
     for (const auto& [name, schema] : registers::list_member_schemas(record)) {
@@ -80,7 +78,8 @@ bool Table::has_column(const std::string& column) const {
 }
 
 bool Table::has_formula(const std::string& column) const {
-    return description.computed.contains(column) || std::ranges::count(derived, column) > 0;
+    return description.computed.contains(column) ||
+           std::ranges::count(description.derived, column) > 0;
 }
 
 std::vector<Table> list_tables(const ledger::State& state) {

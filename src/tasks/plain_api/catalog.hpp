@@ -7,7 +7,7 @@
 #include "base/json.hpp"
 #include "client/argument_fields.hpp"
 #include "ledger/state.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace plain_api {
 
@@ -15,8 +15,7 @@ namespace plain_api {
 struct Table {
     std::string name;
     base::Json contract;
-    registers::CollectionDescription description;  // with the derived columns
-    std::vector<std::string> derived;
+    registers::Table description;  // with the derived columns
 
     /// Returns the name of the generated action, or an empty text.
     [[nodiscard]] std::string name_action(const std::string& verb) const;

@@ -26,7 +26,7 @@ std::string name_cause(const std::string& reason) {
 
 /// Replaces the missing parts of one column by null, and notes their cause.
 struct ColumnFlattener {
-    const registers::CollectionDescription& description;
+    const registers::Table& description;
     bool may_be_erased = true;
     std::string cause = {};
 

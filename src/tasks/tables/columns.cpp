@@ -8,8 +8,7 @@
 #include <span>
 
 #include "client/files/file_arguments.hpp"
-#include "registers/columns.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 #include "registers/types/value_type.hpp"
 #include "tables/layout/sheet_header.hpp"
 #include "tables/registers/row_sealer.hpp"
@@ -56,7 +55,7 @@ bool includes_name_part(std::string_view name, std::string_view part) {
 
 bool names_derived_column(const registers::ActionDescription& action, const std::string& header) {
     if (!action.takes_record() || !action.collection_entry().find("derived")) return false;
-    const auto listed = registers::ListedColumns::parse(action.collection_entry());
+    const auto listed = registers::Table::parse_listed(action.collection_entry());
     return std::ranges::any_of(listed.derived, [&](const std::string& column) {
         auto names = action.describe_field(registers::kRecordArgument + ('.' + column)).labels;
         names.push_back(column);
@@ -162,8 +161,7 @@ ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
         return {};
     if (!is_export()) return meaning;
     // An export from the middle of a change of type has the old member beside the new one.
-    if (const auto present =
-            registers::Columns{fields_.description().collection_entry()}.present_name(name);
+    if (const auto& present = fields_.description().table().find_column(name);
         present != name && fields_.find(name) == nullptr &&
         std::ranges::count(header_, present) > 0)
         return {};

@@ -98,10 +98,10 @@ void collect_plain_values(const Json& stored, const Json& shown,
 DryRunner::DryRunner(Node node, std::string wallet, jose::Signer* signer, const RowSealer& sealer)
     : node_{std::move(node)}, signer_{signer}, wallet_{std::move(wallet)}, sealer_{sealer} {}
 
-const registers::CollectionDescription& DryRunner::describe(const std::string& collection) {
+const registers::Table& DryRunner::describe(const std::string& collection) {
     if (!descriptions_.contains(collection))
         descriptions_[collection] =
-            registers::CollectionDescription::parse(request_collection_entry(node_, collection));
+            registers::Table::parse(request_collection_entry(node_, collection));
     return descriptions_.at(collection);
 }
 

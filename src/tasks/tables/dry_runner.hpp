@@ -9,7 +9,7 @@
 #include "api/batch_limits.hpp"
 #include "client/node.hpp"
 #include "client/records.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "tables/registers/row_sealer.hpp"
 
 namespace tables {
@@ -44,7 +44,7 @@ class DryRunner {
     /// It is like that of `run_sealed`.
     std::vector<ActionEffect> run_groups(const std::vector<base::Json::Array>& groups);
     client::RecordReader& reader(const std::string& collection);
-    const registers::CollectionDescription& describe(const std::string& collection);
+    const registers::Table& describe(const std::string& collection);
 
   private:
     using PlainValues = std::map<std::string, base::Json>;  // by digest
@@ -61,7 +61,7 @@ class DryRunner {
     std::string wallet_;
     const RowSealer& sealer_;
     std::atomic<std::size_t> actions_max_ = api::kSeparateActionsMax;  // of a request
-    std::map<std::string, registers::CollectionDescription> descriptions_;
+    std::map<std::string, registers::Table> descriptions_;
     std::map<std::string, client::RecordReader> readers_;
 };
 

@@ -97,7 +97,7 @@ void refuse_deleted_record(RecordReader& reader, const std::string& key, ImportR
 
 }  // namespace
 
-void note_versions(const ListedRecord& record, const registers::CollectionDescription& description,
+void note_versions(const ListedRecord& record, const registers::Table& description,
                    ImportRow& row) {
     if (record.earlier.array() == nullptr) return;
     const auto add = [&row](std::int64_t height, const Json& whole) {

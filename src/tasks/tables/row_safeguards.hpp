@@ -9,8 +9,8 @@
 namespace tables {
 
 /// Keeps in a corrected row what `refuse_reverting_row` would otherwise have to request.
-void note_versions(const client::ListedRecord& record,
-                   const registers::CollectionDescription& description, ImportRow& row);
+void note_versions(const client::ListedRecord& record, const registers::Table& description,
+                   ImportRow& row);
 
 /// Makes the row faulty if an earlier version of its record has all values that the row changes.
 /// If it has only some, the row gets a warning.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A change of type gives a column a new member, such as `room_2` for `room`.  People know only the
-// column.  This file follows src/language/registers/columns.hpp.
+// column.  This file follows src/language/registers/table.hpp.
 import {isObject} from "jotchain/encoding";
 import {describeCollection, entriesOf, memberOf, textsOf} from "../state/descriptions";
 

@@ -23,7 +23,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
 
@@ -73,13 +73,12 @@ void check_registration(const ContractRegisterOptions& options,
 
 /// Returns the collections that exist, and to which this version gives a new or changed formula.
 std::vector<std::string> find_changed_formulas(const Node& node, const ComparedContract& contract) {
-    using registers::CollectionDescription;
+    using registers::Table;
     std::vector<std::string> names;
     for (const auto& [name, entry] : members_of(member_of(contract.draft.payload, "collections"))) {
-        const auto formulas = CollectionDescription::parse(entry).computed;
+        const auto formulas = Table::parse(entry).computed;
         const auto before = formulas.empty() ? Json{} : request_collection_entry(node, name);
-        if (!before.is_null() &&
-            !std::ranges::includes(CollectionDescription::parse(before).computed, formulas))
+        if (!before.is_null() && !std::ranges::includes(Table::parse(before).computed, formulas))
             names.push_back(name);
     }
     return names;

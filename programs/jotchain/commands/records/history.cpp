@@ -15,7 +15,7 @@
 #include "client/similar_keys.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 
 namespace programs {
 
@@ -53,13 +53,13 @@ void print_version_findings(const Json& version) {
 }
 
 /// `older` is null for the first version.
-void print_record_version(const Json& version, const Json& older, const registers::Columns& columns,
+void print_record_version(const Json& version, const Json& older, const registers::Table& table,
                           PartyNames& people) {
     constexpr std::int64_t kEndOfYear9999 = 253'402'300'799;
     auto joined = Json::object({{"changed", member_of(version, "changed")}});
     if (const Json* value = older.find("value")) joined.set("before", *value);
     if (const Json* value = version.find("value")) joined.set("after", *value);
-    joined = columns.join_change(std::move(joined));
+    joined = table.join_change(std::move(joined));
     RecordChange change{.changed = texts_of(joined, "changed")};
     if (const Json* value = joined.find("before")) change.before = *value;
     if (const Json* value = joined.find("after")) change.after = *value;
@@ -80,14 +80,15 @@ void show_history(const HistoryOptions& options) {
     RecordReader reader{common.node(), request_collection(common.node(), options.collection)};
     if (options.digests) reader.skip_private_values();
     PartyNames people{common.node()};
-    const registers::Columns columns{request_collection_entry(common.node(), options.collection)};
+    const auto table =
+        registers::Table::parse(request_collection_entry(common.node(), options.collection));
     Json newer;
     const auto key = resolve_key(common.node(), options.collection, options.key);
     const auto begins_at = reader.read_history(key, [&](Json version) {
         if (common.json)
             print_json(version);
         else if (!newer.is_null())
-            print_record_version(newer, version, columns, people);
+            print_record_version(newer, version, table, people);
         newer = std::move(version);
     });
     if (begins_at > 0)
@@ -98,7 +99,7 @@ void show_history(const HistoryOptions& options) {
         throw RefusedError{(begins_at > 0 ? "Since the snapshot, there has been no record "
                                           : "There has never been a record ") +
                            options.collection + '/' + options.key + '.'};
-    if (!common.json) print_record_version(newer, {}, columns, people);
+    if (!common.json) print_record_version(newer, {}, table, people);
     if (!reader.note().empty()) print_error("note: " + reader.note());
 }
 

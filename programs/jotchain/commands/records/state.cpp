@@ -10,7 +10,7 @@
 #include "contract/contract.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace programs {
 
@@ -70,7 +70,7 @@ void show_one_record(const Node& node, const StateOptions& options) {
         node.get("/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     if (options.digests || contract::is_protocol_collection(collection)) return print_json(stored);
     const auto entry = request_collection_entry(node, collection);
-    const auto record = registers::CollectionDescription::parse(entry).current_form(stored);
+    const auto record = registers::Table::parse(entry).current_form(stored);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
         if (has_digests(record))

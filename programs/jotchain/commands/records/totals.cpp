@@ -13,7 +13,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
 #include "read_model/tally.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace programs {
@@ -108,8 +108,7 @@ void show_totals(const TotalsOptions& options) {
     auto members = cli::split_list(options.of);
     if (members.empty()) {
         members = read_model::list_amounts(
-            registers::ListedColumns::parse(request_collection_entry(node, options.collection))
-                .description);
+            registers::Table::parse_listed(request_collection_entry(node, options.collection)));
         std::erase_if(members, [&](const std::string& name) {
             return !view.columns.empty() && std::ranges::count(view.columns, name) == 0;
         });

@@ -19,11 +19,11 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/lineage.hpp"
 #include "registers/rights.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
+#include "registers/table.hpp"
 #include "templates/adaptations.hpp"
 
 namespace api {

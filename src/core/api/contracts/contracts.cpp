@@ -6,7 +6,7 @@
 #include "api/json_response.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

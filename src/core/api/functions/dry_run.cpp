@@ -18,7 +18,7 @@
 #include "ledger/unsigned_tx.hpp"
 #include "private_data/snapshot.hpp"
 #include "private_data/submission.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

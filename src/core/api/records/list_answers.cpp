@@ -7,7 +7,7 @@
 #include "api/handler_checks.hpp"
 #include "api/records/lists.hpp"
 #include "ledger/organisations/held_keys.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

@@ -15,7 +15,7 @@
 #include "api/records/time_parameters.hpp"
 #include "base/nearest.hpp"
 #include "contract/formats.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -103,7 +103,7 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         list.set("as_of", std::move(*as_of));
     }
     const auto& query = request.query;
-    const auto [description, derived] = registers::ListedColumns::find(state, query.collection);
+    const auto description = registers::Table::find_listed(state, query.collection);
     if (auto mistake = complete_query(request, description, queries, view, reader))
         return bad_request(*mistake);
     auto page = queries.list_records(query);
@@ -118,7 +118,8 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         records.back().set("value", std::move(value));
         if (!results.is_null()) records.back().set("derived", std::move(results));
     }
-    if (!derived.empty()) list.set("today", contract::write_date(query.today.value()).value_or(""));
+    if (!description.derived.empty())
+        list.set("today", contract::write_date(query.today.value()).value_or(""));
     if (request.with_sign_offs || request.with_emptied) {
         const RecordFindings findings{queries, query.collection};
         for (Json& row : records) {
@@ -146,8 +147,7 @@ Outcome query_records(const NodeRequest& request, bool is_private) {
 Response answer_matching_keys(RecordRequest request, Queries& queries, const engine::View& view,
                               PrivateReader* reader) {
     const auto& state = queries.block().state;
-    const auto description =
-        registers::ListedColumns::find(state, request.query.collection).description;
+    const auto description = registers::Table::find_listed(state, request.query.collection);
     if (auto mistake = complete_query(request, description, queries, view, reader))
         return bad_request(*mistake);
     auto page = queries.list_keys(request.query);
@@ -258,11 +258,11 @@ Response answer_collections(Queries& queries, const engine::View& view) {
         if (found.count > 0 || collections.contains(found.name)) collections[found.name] = found;
     std::map<std::string, Json::Array> derived;
     for (const auto& [name, entry] : registers::list_collection_entries(queries.block().state)) {
-        const auto listed = registers::ListedColumns::parse(entry);
-        if (listed.description.is_hidden) collections.erase(name);
+        const auto listed = registers::Table::parse_listed(entry);
+        if (listed.is_hidden) collections.erase(name);
         for (const auto& column : listed.derived)
-            derived[name].push_back(Json::object(
-                {{"name", column}, {"private", listed.description.type_of(column).is_private}}));
+            derived[name].push_back(
+                Json::object({{"name", column}, {"private", listed.type_of(column).is_private}}));
     }
     Json::Array items;
     for (const auto& [name, collection] : collections) {

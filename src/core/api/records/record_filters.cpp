@@ -69,7 +69,7 @@ std::optional<std::string> find_value_mistake(const std::string& member,
 }
 
 std::string describe_unknown_member(const std::string& collection, const std::string& member,
-                                    const registers::CollectionDescription& description) {
+                                    const registers::Table& description) {
     if (const auto name = description.current_name(member); name != member)
         return fmt::format("The member `{}` of {} is now called `{}`.", member, collection, name);
     if (description.types.contains(member))
@@ -80,9 +80,9 @@ std::string describe_unknown_member(const std::string& collection, const std::st
                        suggest_one_of(member, description.members));
 }
 
-std::optional<std::string> find_filter_mistake(
-    const std::string& collection, const QueryFilter& filter,
-    const registers::CollectionDescription& description) {
+std::optional<std::string> find_filter_mistake(const std::string& collection,
+                                               const QueryFilter& filter,
+                                               const registers::Table& description) {
     using enum FilterOperator;
     const auto& [member, text, op, needs_value] = filter;
     const auto& type = description.type_of(member);
@@ -141,7 +141,7 @@ std::optional<std::vector<std::string>> list_filter_values(const QueryFilter& fi
 }
 
 std::optional<std::string> find_query_mistake(const RecordQuery& query,
-                                              const registers::CollectionDescription& description) {
+                                              const registers::Table& description) {
     if (description.members.empty()) return std::nullopt;
     for (const auto& filter : query.filters)
         if (description.is_declared || filter.op != FilterOperator::eq)
@@ -151,9 +151,9 @@ std::optional<std::string> find_query_mistake(const RecordQuery& query,
     return find_member_mistake(query.collection, query.sort, description);
 }
 
-std::optional<std::string> find_member_mistake(
-    const std::string& collection, const std::string& member,
-    const registers::CollectionDescription& description) {
+std::optional<std::string> find_member_mistake(const std::string& collection,
+                                               const std::string& member,
+                                               const registers::Table& description) {
     if (!description.is_declared || std::ranges::count(description.members, member) > 0)
         return std::nullopt;
     return describe_unknown_member(collection, member, description);

@@ -8,7 +8,7 @@
 
 #include "api/records/list_parameters.hpp"
 #include "api/records/queries.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -20,12 +20,12 @@ std::optional<std::vector<std::string>> list_filter_values(const RecordQuery::Fi
 /// Says why a filter or the order does not fit the collection.  `where` and `sort` are checked only
 /// for a declared collection, because the records of others can have any member and type.
 std::optional<std::string> find_query_mistake(const RecordQuery& query,
-                                              const registers::CollectionDescription& description);
+                                              const registers::Table& description);
 
 /// Says why no record of a declared collection has this member.
 std::optional<std::string> find_member_mistake(const std::string& collection,
                                                const std::string& member,
-                                               const registers::CollectionDescription& description);
+                                               const registers::Table& description);
 
 /// Turns the `where` of a view or a right into filters.  Returns nullopt if a condition is invalid,
 /// or if there are more than 64.  Requires: there is a caller if a condition names it.

@@ -27,12 +27,11 @@ std::string find_mistake_in(const std::string& parameters_text, const Json& entr
                             .filters = take_filters(parameters),
                             .sort = parameters.take("sort").value_or("")};
     if (const auto refusal = parameters.refuse()) return refusal->body;
-    return find_query_mistake(query, registers::CollectionDescription::parse(entry)).value_or("");
+    return find_query_mistake(query, registers::Table::parse(entry)).value_or("");
 }
 
 TEST(CurrentForm, renames_drops_and_adds_members) {
-    const auto description =
-        registers::CollectionDescription::parse(base::parse_json(kFeesEntry).value());
+    const auto description = registers::Table::parse(base::parse_json(kFeesEntry).value());
     const auto current = [&](const char* text) {
         return base::write_json(description.current_form(base::parse_json(text).value()));
     };
@@ -88,14 +87,14 @@ TEST(ContractView, has_the_given_day_and_needs_its_caller) {
     EXPECT_FALSE(ContractView::find(contracts, "books", "Mine"));
 }
 
-TEST(CollectionDescription, ignores_parts_that_have_another_type) {
+TEST(Table, ignores_parts_that_have_another_type) {
     for (const char* text :
          {"null", "7", R"("x")", "[[]]", R"({"a":[1],"properties":3,"items":[]})"}) {
         const auto odd = base::parse_json(text).value();
         auto entry = Json::object();
         for (const char* name : {"schema", "members", "key", "was", "removed", "hidden"})
             entry.set(name, odd);
-        const auto description = registers::CollectionDescription::parse(entry);
+        const auto description = registers::Table::parse(entry);
         const auto record = Json::object({{"b", 1}});
         EXPECT_EQ(description.current_form(record), record) << text;
         EXPECT_FALSE(description.is_hidden);

@@ -12,7 +12,7 @@
 #include "contract/disclosure.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "statements/fates.hpp"
 
 namespace api {
@@ -73,9 +73,8 @@ std::vector<statements::Retention> read_retentions(Queries& queries,
 
 /// Returns, by present name, the last entry in which an action other than a correction has taken
 /// private values out of a member.  That is how a contract without the port ERASE erases.
-std::map<std::string, std::int64_t> find_clearings(
-    const std::vector<statements::Entry>& entries,
-    const registers::CollectionDescription& description) {
+std::map<std::string, std::int64_t> find_clearings(const std::vector<statements::Entry>& entries,
+                                                   const registers::Table& description) {
     std::map<std::string, std::int64_t> clearings;
     std::map<std::string, int> before;
     for (const auto& entry : entries) {
@@ -97,8 +96,7 @@ std::map<std::string, std::int64_t> find_clearings(
 class FateWriter {
   public:
     FateWriter(const std::vector<statements::Entry>& entries, bool is_complete,
-               std::vector<statements::Retention> retentions,
-               registers::CollectionDescription description)
+               std::vector<statements::Retention> retentions, registers::Table description)
         : fates_{std::move(retentions)},
           description_{std::move(description)},
           clearings_{find_clearings(entries, description_)} {
@@ -124,7 +122,7 @@ class FateWriter {
 
   private:
     statements::Fates fates_;
-    registers::CollectionDescription description_;
+    registers::Table description_;
     std::map<std::string, std::int64_t> clearings_;
 };
 
@@ -147,7 +145,7 @@ RecordFindings::RecordFindings(Queries& queries, std::string collection)
     : queries_{queries},
       collection_{std::move(collection)},
       declaration_{read_declaration(queries.block().state, collection_)},
-      description_{registers::CollectionDescription::parse(declaration_)},
+      description_{registers::Table::parse(declaration_)},
       rules_{declaration_} {}
 
 bool RecordFindings::claims_sign_off(const Json& item) const {

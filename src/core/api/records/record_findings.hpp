@@ -9,7 +9,7 @@
 
 #include "api/records/queries.hpp"
 #include "base/json.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "statements/sign_offs.hpp"
 
 namespace api {
@@ -33,7 +33,7 @@ class RecordFindings {
     Queries& queries_;
     std::string collection_;
     base::Json declaration_;
-    registers::CollectionDescription description_;
+    registers::Table description_;
     statements::SignOffRules rules_;
 };
 

@@ -89,9 +89,8 @@ void grant_rights(RecordQuery& query, const PrivateReader* reader) {
 }
 
 std::optional<std::string> complete_query(RecordRequest& request,
-                                          const registers::CollectionDescription& description,
-                                          Queries& queries, const engine::View& node,
-                                          PrivateReader* reader) {
+                                          const registers::Table& description, Queries& queries,
+                                          const engine::View& node, PrivateReader* reader) {
     auto& query = request.query;
     query.today = request.today.value_or(node.now.seconds / contract::kSecondsPerDay);
     if (request.view)

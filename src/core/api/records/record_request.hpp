@@ -11,8 +11,8 @@
 #include "api/records/private_values.hpp"
 #include "api/records/queries.hpp"
 #include "lang/utc_offset.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/period.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -40,9 +40,8 @@ void grant_rights(RecordQuery& query, const PrivateReader* reader);
 /// Gives the query its order, the conditions of its view, and the rights of `reader`, which may be
 /// null.  Returns what is wrong with it.
 std::optional<std::string> complete_query(RecordRequest& request,
-                                          const registers::CollectionDescription& description,
-                                          Queries& queries, const engine::View& node,
-                                          PrivateReader* reader);
+                                          const registers::Table& description, Queries& queries,
+                                          const engine::View& node, PrivateReader* reader);
 
 /// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
 Outcome query_collection(

@@ -8,8 +8,8 @@
 #include "api/records/list_parameters.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/state.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/period.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

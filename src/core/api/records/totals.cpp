@@ -15,7 +15,7 @@
 #include "api/rights/totals_sources.hpp"
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -79,7 +79,7 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
                        const engine::View& view, PrivateReader* reader) {
     const auto& state = queries.block().state;
     const auto& collection = request.query.collection;
-    const auto description = registers::ListedColumns::find(state, collection).description;
+    const auto description = registers::Table::find_listed(state, collection);
     if (auto mistake = complete_query(request, description, queries, view, reader))
         return bad_request(*mistake);
     auto named = query.of;

@@ -12,7 +12,7 @@
 #include "api/records/lists.hpp"
 #include "ledger/trails/entry.hpp"
 #include "ledger/trails/head.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

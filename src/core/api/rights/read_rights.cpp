@@ -13,7 +13,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -24,7 +24,7 @@ namespace {
 
 /// Returns nullopt if a condition is malformed, or is not about a stored column.
 std::optional<ReadRule> make_read_rule(const registers::ColumnRight& right,
-                                       const ColumnNames& columns,
+                                       const TableRights& columns,
                                        const std::optional<ledger::Wallet>& reader,
                                        std::int64_t today) {
     auto filters = read_conditions(right.where, today, reader);
@@ -34,7 +34,8 @@ std::optional<ReadRule> make_read_rule(const registers::ColumnRight& right,
         rule.covered.push_back(right.covers(member));
     for (auto& filter : rule.filters) {
         const auto column = columns.find_number(filter.member);
-        if (!column || columns.of(filter.member) != filter.member) return std::nullopt;
+        if (!column || columns.description.find_column(filter.member) != filter.member)
+            return std::nullopt;
         rule.tested.push_back(*column);
         filter.needs_value = false;  // `may_test` knows this, and faster
     }

@@ -78,7 +78,7 @@ class ReadRights {
     /// Whether the caller reads by `read` rights.  The following functions require this.
     [[nodiscard]] bool is_partial() const { return by_rules_.common || by_rules_.own; }
     [[nodiscard]] const std::vector<ReadRule>& rules() const { return rules_; }
-    [[nodiscard]] const ColumnNames& columns() const { return columns_.value(); }
+    [[nodiscard]] const TableRights& columns() const { return columns_.value(); }
     /// Says why the rules open no value of an organisation.
     [[nodiscard]] const std::optional<ReadObstacle>& own_obstacle() const { return own_obstacle_; }
     [[nodiscard]] bool node_may_read(const ledger::PrivateValue& value) const;
@@ -116,7 +116,7 @@ class ReadRights {
     bool is_preview_ = false;               // these two differ
     Reach by_role_;
     Reach by_rules_;
-    std::optional<ColumnNames> columns_;
+    std::optional<TableRights> columns_;
     std::vector<ReadRule> rules_;
     std::optional<ReadObstacle> own_obstacle_;
     std::optional<std::set<std::string>> published_derived_;

@@ -47,19 +47,18 @@ void visit_digests(const Json& value, const auto& visit) {
 }
 
 /// `stored` is the record as the ledger has it, and `present` its current form.
-bool is_erased_or_unconverted(const ColumnNames& columns, const std::string& member,
+bool is_erased_or_unconverted(const TableRights& columns, const std::string& member,
                               const Json& stored, const Json& present) {
     const auto is_stored = [&](const std::string& name) { return stored.find(name) != nullptr; };
     if (std::ranges::none_of(columns.description.stored_names(member), is_stored))
-        return std::ranges::any_of(columns.history.earlier_names(member), is_stored);
+        return std::ranges::any_of(columns.description.list_predecessors(member), is_stored);
     const auto* items = loose::member_or_null(present, member).array();
     return columns.description.type_of(member).is_private && items != nullptr && items->empty();
 }
 
 }  // namespace
 
-ColumnNames::ColumnNames(const Json& entry)
-    : description{registers::CollectionDescription::parse(entry)}, history{entry} {
+TableRights::TableRights(const Json& entry) : description{registers::Table::parse(entry)} {
     if (description.is_declared) reads = registers::Rights::parse(entry).reads;
     for (const auto& right : reads)
         for (const Json& condition : right.where)
@@ -67,17 +66,13 @@ ColumnNames::ColumnNames(const Json& entry)
                 in_conditions.insert(*column);
 }
 
-std::string ColumnNames::of(const std::string& stored) const {
-    return description.current_name(history.present_name(stored));
-}
-
-std::optional<std::size_t> ColumnNames::find_number(const std::string& stored) const {
-    const auto found = std::ranges::find(description.members, of(stored));
+std::optional<std::size_t> TableRights::find_number(const std::string& stored) const {
+    const auto found = std::ranges::find(description.members, description.find_column(stored));
     if (found == description.members.end()) return std::nullopt;
     return static_cast<std::size_t>(found - description.members.begin());
 }
 
-RecordOrigins::RecordOrigins(const ColumnNames& columns, const RecordEntries& writes) {
+RecordOrigins::RecordOrigins(const TableRights& columns, const RecordEntries& writes) {
     const auto& description = columns.description;
     facts_.cells.resize(description.members.size());
     // Anyone may have written the versions that are left out.
@@ -88,7 +83,7 @@ RecordOrigins::RecordOrigins(const ColumnNames& columns, const RecordEntries& wr
         stored = base::parse_json(entry.version.text.value()).value_or(Json::object());
         add_origins(columns, stored, entry.version.transaction);
         const auto before =
-            std::exchange(present_, description.current_form(columns.history.join(stored)));
+            std::exchange(present_, description.current_form(description.join(stored)));
         for (const auto column : columns.in_conditions)
             if (const auto& member = description.members[column];
                 !before.is_null() &&
@@ -100,7 +95,7 @@ RecordOrigins::RecordOrigins(const ColumnNames& columns, const RecordEntries& wr
             is_erased_or_unconverted(columns, description.members[column], stored, present_);
 }
 
-void RecordOrigins::add_origins(const ColumnNames& columns, const Json& record,
+void RecordOrigins::add_origins(const TableRights& columns, const Json& record,
                                 const std::string& transaction) {
     const auto writer = base::id_from_hex<base::EntryId>(transaction);
     for (const auto& member : loose::members_or_none(record))

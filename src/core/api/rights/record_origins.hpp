@@ -18,24 +18,19 @@
 #include "api/records/queries.hpp"
 #include "base/json.hpp"
 #include "ledger/private_values/digests.hpp"
-#include "registers/collection_description.hpp"
-#include "registers/columns.hpp"
 #include "registers/rights.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
-/// The columns of a collection, across renames and changes of type.  The number of a column is the
-/// place of its newest member in `description.members`.
-struct ColumnNames {
+/// A table with its `read` rights.  The number of a column is its place in `description.members`.
+struct TableRights {
     /// `entry` is a member of `collections` in a contract token.  Any JSON is accepted.
-    explicit ColumnNames(const base::Json& entry);
-    /// Returns the present name of the column that is or was stored under this name.
-    [[nodiscard]] std::string of(const std::string& stored) const;
+    explicit TableRights(const base::Json& entry);
     /// Returns nullopt if the column was removed.
     [[nodiscard]] std::optional<std::size_t> find_number(const std::string& stored) const;
 
-    registers::CollectionDescription description;
-    registers::Columns history;
+    registers::Table description;
     std::vector<registers::ColumnRight> reads;  // empty unless the collection is declared
     std::set<std::size_t> in_conditions;        // of any of these rights
 };
@@ -60,7 +55,7 @@ struct RecordFacts {
 class RecordOrigins {
   public:
     /// `writes` has no erasures.
-    RecordOrigins(const ColumnNames& columns, const RecordEntries& writes);
+    RecordOrigins(const TableRights& columns, const RecordEntries& writes);
 
     /// The current form of the record, or null if it does not exist.
     [[nodiscard]] const base::Json& present() const { return present_; }
@@ -76,7 +71,7 @@ class RecordOrigins {
         std::optional<std::size_t> column;        // nullopt if the digest has been in several
         std::vector<base::EntryId> writers = {};  // the transactions whose versions have it
     };
-    void add_origins(const ColumnNames& columns, const base::Json& record,
+    void add_origins(const TableRights& columns, const base::Json& record,
                      const std::string& transaction);
 
     base::Json present_;

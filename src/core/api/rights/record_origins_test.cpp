@@ -21,7 +21,7 @@ constexpr const char* kOriginsEntry = R"({"singular":"person","removed":["scan"]
 /// text is a deletion.  All versions are in one block, so the ledger keeps the value.
 std::string find_open_column(const std::vector<std::string>& texts,
                              const std::string& last_actions = "[]") {
-    const ColumnNames columns{base::parse_json(kOriginsEntry).value()};
+    const TableRights columns{base::parse_json(kOriginsEntry).value()};
     const std::string digest(contract::kDigestLength, 'A');
     RecordEntries writes;
     for (auto text : texts) {

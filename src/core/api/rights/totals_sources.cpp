@@ -6,7 +6,7 @@
 
 #include "api/records/private_values.hpp"
 #include "registers/derived/evaluator.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -33,10 +33,10 @@ TotalsSources::TotalsSources(const RecordQuery& records, const std::vector<std::
                              Queries& queries)
     : records_{records}, queries_{queries} {
     const auto& collection = records.collection;
-    const auto listed = registers::ListedColumns::find(queries.block().state, collection);
+    const auto listed = registers::Table::find_listed(queries.block().state, collection);
     for (const auto& member : members) {
-        if (!listed.description.type_of(member).is_private &&
-            (listed.description.is_declared || !has_private_member(queries, collection, member)))
+        if (!listed.type_of(member).is_private &&
+            (listed.is_declared || !has_private_member(queries, collection, member)))
             continue;
         sources_[member].push_back({{collection, {member}}, list_totalled(member)});
         if (std::ranges::count(listed.derived, member) > 0) add_inputs(member);

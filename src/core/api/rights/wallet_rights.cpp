@@ -24,16 +24,14 @@ using base::Json;
 
 namespace {
 
-bool has_private_part(const registers::CollectionDescription& description,
-                      const std::string& member) {
+bool has_private_part(const registers::Table& description, const std::string& member) {
     return std::ranges::any_of(description.types, [&](const auto& part) {
         return part.second.is_private &&
                (part.first == member || part.first.starts_with(member + '.'));
     });
 }
 
-Json describe_reading(const ReadRights& rights,
-                      const registers::CollectionDescription& description) {
+Json describe_reading(const ReadRights& rights, const registers::Table& description) {
     auto obstacle = rights.find_obstacle();
     auto item = Json::object({{"access", obstacle ? "none" : "all"}});
     if (rights.is_partial()) {
@@ -98,9 +96,9 @@ struct ContractRights {
                  .needs_own_key = described.find("own_key") != nullptr}};
     }
 
-    [[nodiscard]] Json::Array list_updates(
-        const std::string& collection, const registers::Rights& rights,
-        const registers::CollectionDescription& description) const {
+    [[nodiscard]] Json::Array list_updates(const std::string& collection,
+                                           const registers::Rights& rights,
+                                           const registers::Table& description) const {
         const auto function = read_function(actions.find_action(collection, "update"));
         const Json& writable = loose::part_or_null(
             function, {"params", "properties", registers::kRecordArgument, "properties"});
@@ -134,7 +132,7 @@ struct ContractRights {
     }
 
     [[nodiscard]] Json describe(const std::string& collection, const registers::Rights& rights,
-                                const registers::CollectionDescription& description) const {
+                                const registers::Table& description) const {
         Caller caller;
         caller.wallet = wallet.id;
         auto item = Json::object({{"contract", loose::text_or_empty(record, "name")},
@@ -169,7 +167,7 @@ Response answer_rights(const ledger::Wallet& wallet, Queries* queries, const eng
             const auto owner = ledger::find_collection_owner(state, member.name);
             if (!owner || owner->contract != loose::text_or_empty(record, "name")) continue;
             const auto entry = registers::find_collection_entry(record, member.name);
-            const auto description = registers::CollectionDescription::parse(entry);
+            const auto description = registers::Table::parse(entry);
             if (description.is_hidden) continue;
             const auto rights = registers::Rights::parse(entry);
             collections.set(member.name, held.describe(member.name, rights, description));

@@ -17,7 +17,7 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/witnesses.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

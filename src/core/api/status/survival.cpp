@@ -23,7 +23,7 @@
 #include "ledger/private_values/digests.hpp"
 #include "ledger/witnesses.hpp"
 #include "private_data/snapshot.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

@@ -13,7 +13,7 @@
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "contract/formats.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "lang/derived/derived_columns.hpp"
-#include "registers/columns.hpp"
 #include "registers/derived/operands.hpp"
 #include "registers/derived/plan.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 

@@ -10,7 +10,7 @@
 #include "base/loose_json.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "lang/derived/parse_term.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -23,7 +23,7 @@ using lang::TermType;
 namespace {
 
 std::vector<FormulaColumn> read_formula_columns(const Json& entry) {
-    const auto description = CollectionDescription::parse(entry);
+    const auto description = Table::parse(entry);
     std::vector<FormulaColumn> columns;
     for (const auto& name : description.members) {
         const auto& type = description.type_of(name);

@@ -12,7 +12,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -62,8 +62,8 @@ std::vector<std::string> CollectionHistory::find_hazards(const std::string& cont
     const auto origin = fmt::format("version {}{}", read_version(record),
                                     owner == contract ? "" : " of the contract " + owner);
     const Json* entry = loose::member_or_null(record, "collections").find(later.name);
-    const bool is_index = CollectionDescription::parse(later.entry).is_hidden;
-    const bool was_index = entry != nullptr && CollectionDescription::parse(*entry).is_hidden;
+    const bool is_index = Table::parse(later.entry).is_hidden;
+    const bool was_index = entry != nullptr && Table::parse(*entry).is_hidden;
     // Its keys contain the names of members, which are never used again.
     if (is_index && owner == contract && (entry == nullptr || was_index)) return {};
     if (entry == nullptr)

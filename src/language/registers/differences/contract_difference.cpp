@@ -12,7 +12,6 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/differences/audit_difference.hpp"
 #include "registers/differences/certificate_difference.hpp"
 #include "registers/differences/collection_history.hpp"
@@ -20,6 +19,7 @@
 #include "registers/differences/published_difference.hpp"
 #include "registers/differences/rights_difference.hpp"
 #include "registers/role_guards.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -181,7 +181,7 @@ class ContractComparison {
     [[nodiscard]] bool is_index(const std::string& name) const {
         const auto is_visible = [&](const Json& version) {
             const Json* entry = member_or_null(version, "collections").find(name);
-            return entry != nullptr && !CollectionDescription::parse(*entry).is_hidden;
+            return entry != nullptr && !Table::parse(*entry).is_hidden;
         };
         return name == name_ + "_index" && !is_visible(payload_) && !is_visible(earlier_) &&
                (member_or_null(payload_, "collections").find(name) ||

@@ -11,11 +11,11 @@
 #include "contract/disclosure.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/differences/limit_difference.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/reader_sources.hpp"
 #include "registers/schema.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -47,7 +47,7 @@ struct MemberSet {
     bool keeps_history = false;
 
     static MemberSet of_collection(const Json& entry) {
-        const auto description = CollectionDescription::parse(entry);
+        const auto description = Table::parse(entry);
         MemberSet set{list_schema_members(entry.find("schema")), description.is_for_owner,
                       entry.find("history") != nullptr};
         if (description.is_declared) set.members.erase("revision");

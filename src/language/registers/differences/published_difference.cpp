@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "base/loose_json.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/published_view.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -59,8 +59,8 @@ void announce_published_view(const PublishedView& view, ContractDifference& resu
 }
 
 /// Returns true if the column `to` reads the stored values of the column `from`, and no others.
-bool is_plain_rename(const CollectionDescription& before, const CollectionDescription& after,
-                     const std::string& from, const std::string& to) {
+bool is_plain_rename(const Table& before, const Table& after, const std::string& from,
+                     const std::string& to) {
     const bool was_used = std::ranges::count(before.members, to) > 0 ||
                           std::ranges::count(before.removed, to) > 0 ||
                           before.current_name(to) != to;
@@ -86,10 +86,8 @@ void rename_published_column(PublishedView& view, const std::string& from, const
 std::vector<PublishedView> list_renamed_views(const Json& before, const Json& after) {
     auto views = list_published_views(before);
     for (auto& view : views) {
-        const auto old =
-            CollectionDescription::parse(find_collection_entry(before, view.collection));
-        const auto now =
-            CollectionDescription::parse(find_collection_entry(after, view.collection));
+        const auto old = Table::parse(find_collection_entry(before, view.collection));
+        const auto now = Table::parse(find_collection_entry(after, view.collection));
         for (const auto& from : old.members)
             if (const auto to = now.current_name(from); is_plain_rename(old, now, from, to))
                 rename_published_column(view, from, to);

@@ -12,9 +12,9 @@
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/schema.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -43,9 +43,9 @@ struct StoredMember {
 };
 
 /// Adds the schemas to a description.  The entry must outlive this.
-struct RecordLayout : CollectionDescription {
+struct RecordLayout : Table {
     explicit RecordLayout(const Json& entry)
-        : CollectionDescription{parse(entry)}, schema{loose::member_or_null(entry, "schema")} {
+        : Table{parse(entry)}, schema{loose::member_or_null(entry, "schema")} {
         const auto unique = loose::list_texts(entry, "unique");
         for (const auto& [name, type] : list_member_schemas(schema)) {
             auto names = stored_names(name);

@@ -12,9 +12,8 @@
 
 #include "base/loose_json.hpp"
 #include "lang/rights/columns.hpp"
-#include "registers/collection_description.hpp"
-#include "registers/columns.hpp"
 #include "registers/rights.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
@@ -46,11 +45,8 @@ struct Grant {
 
 /// Gives each column the name that it has in the later version, so that a rename is no difference.
 Rights rename_rights(Rights rights, const Json& later) {
-    const auto description = CollectionDescription::parse(later);
-    const Columns columns{later};
-    const auto rename = [&](const std::string& name) {
-        return columns.present_name(description.current_name(name));
-    };
+    const auto description = Table::parse(later);
+    const auto rename = [&](const std::string& name) { return description.find_column(name); };
     const auto rename_in = [&](ColumnRight& right) {
         for (Json& comparison : right.where)
             if (comparison.find("member") != nullptr)

@@ -72,7 +72,8 @@ bool CellReader::has_changed(std::int64_t record) const {
 }
 
 bool CellReader::is_unconverted(const std::string& member) const {
-    return (form_ && form_->is_converted(member)) || !history_.find_replaced(member).empty();
+    return (form_ && form_->is_converted(member)) ||
+           !collection_.description.find_replaced(member).empty();
 }
 
 void CellReader::load_keys() {
@@ -177,8 +178,8 @@ std::optional<MarkedValue> CellReader::read_sort_key(std::int64_t record,
     if (auto value = restore_value(sort_key, type)) return MarkedValue{std::move(*value)};
     if (sort_key == kContainerSortKey && type.is_private && is_withheld)
         return MarkedValue{std::unexpected{Mark::withheld}};
-    if (sort_key == sort_key_of(nullptr) && history_.earlier_names(member).empty() &&
-        !is_unconverted(member))
+    if (sort_key == sort_key_of(nullptr) &&
+        collection_.description.list_predecessors(member).empty() && !is_unconverted(member))
         return MarkedValue{};
     return std::nullopt;
 }
@@ -187,7 +188,8 @@ MarkedValue CellReader::read_stored(std::int64_t record, const std::string& memb
     const Json& value = loose::part_or_null(load_row(record), {"value", member});
     if (const auto* digest = contract::digest_in(value)) return open_digest(record, *digest);
     if (value.is_null() &&
-        was_erased_under(database_, record, history_.earlier_names(member), request_.at))
+        was_erased_under(database_, record, collection_.description.list_predecessors(member),
+                         request_.at))
         return std::unexpected{Mark::erased};
     if (value.array() == nullptr || !value.array()->empty()) return value;
     count_look_up();

@@ -19,8 +19,8 @@
 #include "api/records/record_findings.hpp"
 #include "read_model/earlier_form.hpp"
 #include "read_model/selection.hpp"
-#include "registers/columns.hpp"
 #include "registers/derived/evaluator.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -91,7 +91,6 @@ class CellReader {
     Collection collection_;
     const api::PrivateReader* reader_;
     Database& database_ = collection_.database;
-    registers::Columns history_{read_collection_entry(database_, collection_.id)};
     std::optional<EarlierForm> form_;
     std::optional<api::RecordFindings> findings_;
     RecordIds changed_;  // after the height of the request

@@ -11,11 +11,11 @@
 #include "client/changes/node_records.hpp"
 #include "client/errors.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/offline_registry.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/lineage.hpp"
+#include "registers/table.hpp"
 
 namespace client {
 

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "base/loose_json.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace client {
 

@@ -11,7 +11,7 @@
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/records.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 #include "tables/exports/labelled_log.hpp"
 #include "tables/exports/list_report.hpp"
 #include "tables/exports/log_sheet.hpp"

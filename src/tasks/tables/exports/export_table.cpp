@@ -13,7 +13,7 @@
 #include "contract/formats.hpp"
 #include "read_model/tally.hpp"
 #include "read_model/terms.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace tables {
@@ -41,15 +41,13 @@ Json find_file_cell(const Json& file) {
 
 /// Returns the declared members that are one column even if no record has a value.  Files,
 /// sign-offs and other objects are not, and neither is a member that a change of type replaces.
-std::vector<std::string> list_plain_members(const registers::CollectionDescription& description,
-                                            const Json& entry) {
+std::vector<std::string> list_plain_members(const registers::Table& description) {
     if (!description.is_declared) return {};
-    const registers::Columns columns{entry};
     auto members = description.members;
     std::erase_if(members, [&](const std::string& member) {
         const auto& type = description.type_of(member);
         return type.is(registers::kObjectType) || type.is(registers::kAnyType) ||
-               columns.present_name(member) != member;
+               description.find_column(member) != member;
     });
     return members;
 }
@@ -62,8 +60,7 @@ std::vector<std::string> write_export_cells(const Json& row) {
 
 }  // namespace
 
-std::ptrdiff_t rank_column(const registers::CollectionDescription& description,
-                           const std::string& name) {
+std::ptrdiff_t rank_column(const registers::Table& description, const std::string& name) {
     if (name == "key") return 0;
     if (const auto& members = description.members; description.is_declared)
         return 1 + (std::ranges::find(members, name.substr(0, name.find('.'))) - members.begin());
@@ -283,10 +280,9 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
         sort_key = read_model::sort_key_of(value, description_.type_of(column).kind);
         return value && value->is_null() ? std::nullopt : read_model::Tally::SortKey{sort_key};
     };
-    const registers::Columns columns{entry_};
     const auto is_missing = [&](const Json& row, const std::string& column) {
         const auto key = key_of(row);
-        const auto old = columns.find_replaced(column);
+        const auto old = description_.find_replaced(column);
         if (description_.computed.contains(column) && outdated.contains(key)) return true;
         if (row.find(column) != nullptr) return is_misfit(row, column);
         return is_erased(row, column) || is_erased(row, old) || row.find(old) != nullptr;
@@ -347,7 +343,7 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
         for (const auto& member : collection_.members) wanted.push_back(member.name);
     else
         std::ranges::copy_if(
-            list_plain_members(description_, entry_), std::back_inserter(wanted),
+            list_plain_members(description_), std::back_inserter(wanted),
             [this](const std::string& member) { return !columns_.contains(member); });
     if (wanted.empty()) wanted.emplace_back("key");
     std::ranges::sort(wanted, {}, [this](const std::string& name) {

@@ -13,8 +13,7 @@
 #include "api/records/totals_query.hpp"
 #include "client/records.hpp"
 #include "csv/table.hpp"
-#include "registers/collection_description.hpp"
-#include "registers/derived/listed_columns.hpp"
+#include "registers/table.hpp"
 #include "sheets/xlsx_writer.hpp"
 #include "tables/exports/scratch_rows.hpp"
 #include "tables/private_file.hpp"
@@ -26,8 +25,7 @@ sheets::NumberColumn make_number_column(const registers::MemberType& type);
 
 /// Columns have the order of the source.  Without a declaration, those that identify a record come
 /// first, and those with ids of wallets last.
-std::ptrdiff_t rank_column(const registers::CollectionDescription& description,
-                           const std::string& name);
+std::ptrdiff_t rank_column(const registers::Table& description, const std::string& name);
 
 /// Returns the cell of a file or of a list of files, which has only names.  Returns nullopt for
 /// other values.
@@ -61,7 +59,7 @@ class ExportTable {
     explicit ExportTable(client::ListedCollection collection, base::Json entry = {})
         : collection_{std::move(collection)},
           entry_{std::move(entry)},
-          description_{registers::ListedColumns::parse(entry_).description} {}
+          description_{registers::Table::parse_listed(entry_)} {}
     void add(const client::ListedRecord& record);
     [[nodiscard]] bool has_erased_cells() const { return has_erased_cells_; }
     /// Notes that a cell counts as erased if it is empty.
@@ -88,9 +86,7 @@ class ExportTable {
     /// for an unknown column, and RefusedError for one that the user may not read.
     [[nodiscard]] std::vector<std::string> choose_columns(std::vector<std::string> wanted) const;
     [[nodiscard]] ExportSheet to_sheet(const std::vector<std::string>& columns) const;
-    [[nodiscard]] const registers::CollectionDescription& description() const {
-        return description_;
-    }
+    [[nodiscard]] const registers::Table& description() const { return description_; }
     [[nodiscard]] const base::Json& entry() const { return entry_; }
     [[nodiscard]] const client::ListedCollection& collection() const { return collection_; }
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
@@ -110,7 +106,7 @@ class ExportTable {
 
     client::ListedCollection collection_;
     base::Json entry_;
-    registers::CollectionDescription description_;
+    registers::Table description_;
     /// Objects whose members are the columns.  A private value that is not known is null.
     ScratchRows rows_;
     /// By key and column: whether a cell is erased, where its row does not show that rightly.

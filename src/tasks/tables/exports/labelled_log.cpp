@@ -64,8 +64,7 @@ std::string fill_blanks(std::string sentence, const std::vector<std::string>& va
 }
 
 /// Returns one side of a change as an object whose members have their present names.
-Json read_logged_side(const Json& change, const char* side,
-                      const registers::CollectionDescription& description) {
+Json read_logged_side(const Json& change, const char* side, const registers::Table& description) {
     const Json* record = change.find(side);
     if (record == nullptr) return Json::object();
     if (!has_own_members(*record)) return Json::object({{"value", *record}});
@@ -81,7 +80,7 @@ const Json& find_last_version(const Json& change) {
 
 /// Returns the present names of the members that the change lists, in the order of the source.
 std::vector<std::string> list_logged_members(const Json& change,
-                                             const registers::CollectionDescription& description) {
+                                             const registers::Table& description) {
     std::set<std::string> present;
     for (const auto& name :
          loose::list_texts(change, change.find("erased") != nullptr ? "erased" : "changed"))
@@ -96,8 +95,7 @@ std::vector<std::string> list_logged_members(const Json& change,
 
 /// Whether only a new version of the contract has renamed, added or removed the member.  Two values
 /// that the caller cannot read look the same, but may differ.
-bool is_changed_by_contract(const LogEntry::Member& member,
-                            const registers::CollectionDescription& description) {
+bool is_changed_by_contract(const LogEntry::Member& member, const registers::Table& description) {
     const auto& [name, before, after] = member;
     if (before == after) return !base::write_json(after).contains(R"({"...":)");
     if (std::ranges::count(description.removed, name) > 0) return after.is_null();

@@ -74,9 +74,9 @@ Json::Array make_log_rows(const Json& change, lang::UtcOffset zone, LogWording& 
 Json ColumnJoiner::join(const Json& change) {
     const auto name = client::text_of(change, "collection");
     if (contract::is_protocol_collection(name)) return change;
-    if (!columns_.contains(name))
-        columns_.emplace(name, client::request_collection_entry(node_, name));
-    return columns_.at(name).join_change(change);
+    if (!tables_.contains(name))
+        tables_[name] = registers::Table::parse(client::request_collection_entry(node_, name));
+    return tables_.at(name).join_change(change);
 }
 
 bool has_own_members(const Json& value) {

@@ -15,7 +15,7 @@
 #include "client/records.hpp"
 #include "read_model/tally.hpp"
 #include "registers/action_description.hpp"
-#include "registers/columns.hpp"
+#include "registers/table.hpp"
 #include "tables/exports/export_labels.hpp"
 #include "tables/exports/sign_off_columns.hpp"
 #include "tables/record_comparison.hpp"
@@ -38,7 +38,7 @@ const std::array<TotalsWords, 2> kTotalsWords{
       "Minimum", "Maximum", "nicht lesbar", "fehlend"}}};
 
 std::vector<std::string> complete_columns(std::vector<std::string> columns,
-                                          const registers::CollectionDescription& description,
+                                          const registers::Table& description,
                                           const std::optional<api::Grouping>& group) {
     const auto lacks = [&](const auto& name) { return std::ranges::count(columns, name) == 0; };
     if (group && lacks(group->member)) columns.insert(columns.begin(), group->member);
@@ -69,10 +69,10 @@ std::set<std::string> read_outdated_keys(const ExportTable& table, const ReportL
 /// A conversion skips an erased cell, so only the change log shows that it has had a value.
 void find_cells_erased_earlier(ExportTable& table, const ReportLayout& layout,
                                const client::Node& node) {
-    const registers::Columns columns{table.entry()};
     std::map<std::string, std::string> successors;
     for (const auto& member : layout.totals.of)
-        for (const auto& name : columns.earlier_names(member)) successors[name] = member;
+        for (const auto& name : table.description().list_predecessors(member))
+            successors[name] = member;
     if (successors.empty()) return;
     const auto has_value = [](const Json& change, const char* side, const std::string& name) {
         return !base::loose::items_or_none(base::loose::part_or_null(change, {side, name})).empty();
@@ -111,7 +111,7 @@ void find_emptied_cells(ExportTable& table, const ReportLayout& layout, const cl
 class TotalsSheet {
   public:
     TotalsSheet(std::string collection, const api::Totals& totals, const ReportLayout& layout,
-                const registers::CollectionDescription& description)
+                const registers::Table& description)
         : sheet_{std::move(collection), {}},
           rows_(totals.groups.size() + 2, Json::Array{}),
           layout_{layout},

@@ -14,8 +14,8 @@
 #include "client/client.hpp"
 #include "contract/formats.hpp"
 #include "registers/action_description.hpp"
-#include "registers/derived/listed_columns.hpp"
 #include "registers/labels.hpp"
+#include "registers/table.hpp"
 #include "tables/column_names.hpp"
 #include "tables/record_comparison.hpp"
 #include "text/spellings.hpp"
@@ -75,7 +75,7 @@ LabelledCollection::LabelledCollection(const Json& contracts, const std::string&
         entry_ = *entry;
         labels_ = registers::choose_labels(contract, name + '.', language);
     }
-    description_ = registers::ListedColumns::parse(entry_).description;
+    description_ = registers::Table::parse_listed(entry_);
 }
 
 std::string LabelledCollection::label(const std::string& path) const {

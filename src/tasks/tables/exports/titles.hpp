@@ -12,7 +12,7 @@
 #include "base/json.hpp"
 #include "client/node.hpp"
 #include "client/records.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace tables {
 
@@ -27,9 +27,7 @@ class LabelledCollection {
     LabelledCollection(const base::Json& contracts, const std::string& name,
                        const std::string& language);
 
-    [[nodiscard]] const registers::CollectionDescription& description() const {
-        return description_;
-    }
+    [[nodiscard]] const registers::Table& description() const { return description_; }
     /// A member without a label has its name in words.
     [[nodiscard]] std::string label(const std::string& path) const;
     [[nodiscard]] std::string label_choice(const std::string& path,
@@ -43,7 +41,7 @@ class LabelledCollection {
 
   private:
     base::Json entry_;
-    registers::CollectionDescription description_;
+    registers::Table description_;
     TextMap labels_;  // by the path of a member, and by PATH=CHOICE
 };
 

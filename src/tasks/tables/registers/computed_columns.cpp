@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
-#include "registers/collection_description.hpp"
 #include "registers/schema.hpp"
+#include "registers/table.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
@@ -19,7 +19,7 @@ std::vector<ComputedColumn> find_computed_columns(const ImportColumns& columns) 
     const auto& action = columns.fields().description();
     if (!action.takes_record()) return {};
     const Json& entry = action.collection_entry();
-    const auto collection = registers::CollectionDescription::parse(entry);
+    const auto collection = registers::Table::parse(entry);
     std::vector<ComputedColumn> found;
     for (const auto& member : collection.computed | std::views::keys) {
         const Json& schema =

@@ -23,7 +23,7 @@ struct NameUse {
 };
 using NameUses = std::map<std::string, NameUse>;
 
-std::vector<std::string> list_naming_members(const registers::CollectionDescription& described,
+std::vector<std::string> list_naming_members(const registers::Table& described,
                                              const std::string& title) {
     auto members = described.members;
     std::erase_if(members, [&](const std::string& member) {

@@ -41,7 +41,7 @@ ArgumentFields request_recompute_fields(const Node& node, const std::string& col
 }
 
 std::vector<OutdatedRecord> read_outdated_records(RecordReader& reader,
-                                                  const registers::CollectionDescription& about,
+                                                  const registers::Table& about,
                                                   const std::string& action,
                                                   const std::string& organisation) {
     std::vector<OutdatedRecord> records;

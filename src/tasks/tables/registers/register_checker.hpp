@@ -43,7 +43,7 @@ class RegisterChecker {
     client::ArgumentFields update_;  // those of `create` if the collection has no `update`
     std::set<std::string> readers_;
     std::set<std::string> paths_;  // of the fields that have a column
-    registers::CollectionDescription description_;
+    registers::Table description_;
     bool reads_ahead_;
 
     // Only `read_records` uses these two, in one thread at a time.

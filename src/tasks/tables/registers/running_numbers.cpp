@@ -5,7 +5,7 @@
 #include <map>
 
 #include "contract/contract.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 namespace tables {
 
@@ -15,8 +15,7 @@ RunningNumbers::RunningNumbers(const client::ArgumentFields& fields) {
     for (const auto& field : fields.fields())
         if (field.about.is_number && fields.description().takes_record()) field_ = &field;
     if (field_ == nullptr) return;
-    const auto collection =
-        registers::CollectionDescription::parse(fields.description().collection_entry());
+    const auto& collection = fields.description().table();
     has_ranges_ = collection.is_owned;
     prefix_ = collection.number_pattern.substr(0, collection.number_pattern.find('{'));
 }

@@ -12,7 +12,7 @@
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 #include "statements/running_number.hpp"
 
 namespace tables {
@@ -26,9 +26,9 @@ bool may_mean_other_record(const ImportRow* row) {
 }
 
 /// Groups the rows by the names of their ranges, which lang/registers/numbers.hpp describes.
-std::map<std::string, NumberedRows> group_by_range(
-    const std::string& name, const registers::CollectionDescription& collection,
-    const RowList& rows) {
+std::map<std::string, NumberedRows> group_by_range(const std::string& name,
+                                                   const registers::Table& collection,
+                                                   const RowList& rows) {
     const auto pattern = collection.number_pattern.empty() ? "{0}" : collection.number_pattern;
     std::map<std::string, NumberedRows> ranges;
     for (auto* row : rows) {
@@ -75,7 +75,7 @@ Remark describe_taken_number(const std::string& record) {
 void refuse_taken_numbers(const client::Node& node, const ImportColumns& columns,
                           const RowList& rows) {
     const auto& action = columns.fields().description();
-    const auto collection = registers::CollectionDescription::parse(action.collection_entry());
+    const auto& collection = action.table();
     if (action.verb() != "create" || !collection.is_numbered ||
         std::ranges::none_of(rows, may_mean_other_record))
         return;

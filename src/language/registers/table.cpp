@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "registers/collection_description.hpp"
+#include "registers/table.hpp"
 
 #include <algorithm>
+#include <cstddef>
+#include <ranges>
+#include <set>
 #include <utility>
 
 #include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "registers/derived/listed_columns.hpp"
 #include "registers/schema.hpp"
 
 namespace registers {
@@ -18,7 +20,7 @@ using base::Json;
 namespace {
 
 void read_described_schema(const Json& schema, const std::vector<std::string>& order,
-                           CollectionDescription& description) {
+                           Table& description) {
     description.has_objects = schema.find("properties") != nullptr;
     SchemaPart whole{schema};
     if (!description.has_objects) description.members = whole.steps = {"value"};
@@ -35,10 +37,32 @@ void read_described_schema(const Json& schema, const std::vector<std::string>& o
                              [&](const auto& name) { return std::ranges::find(order, name); });
 }
 
+void read_predecessors(const Json& entry, Table& table) {
+    const auto append = [&](const std::string& column, const char* part,
+                            const std::string& member) {
+        auto& names = table.predecessors[column];
+        for (auto& name : loose::list_texts(loose::part_or_null(entry, {part, member})))
+            names.push_back(std::move(name));
+    };
+    // Before generation 4 of the compiler, only `replaced` links two members.
+    for (const auto& [member, successor] : loose::members_or_none(entry, "replaced")) {
+        if (successor.string() == nullptr) continue;
+        table.replaced[*successor.string()] = member;
+        table.predecessors[*successor.string()].push_back(member);
+        append(*successor.string(), "was", member);
+    }
+    for (const auto& member : loose::members_or_none(entry, "predecessors"))
+        append(member.name, "predecessors", member.name);
+    std::set<std::string> superseded;
+    for (const auto& names : table.predecessors | std::views::values)
+        superseded.insert(names.begin(), names.end());
+    for (const auto& member : superseded) table.predecessors.erase(member);
+}
+
 }  // namespace
 
-CollectionDescription CollectionDescription::parse(const Json& entry) {
-    CollectionDescription description;
+Table Table::parse(const Json& entry) {
+    Table description;
     if (const Json* schema = entry.find("schema"))
         read_described_schema(*schema, loose::list_texts(entry, "members"), description);
     description.is_declared = entry.find("singular") != nullptr && !description.members.empty();
@@ -59,29 +83,52 @@ CollectionDescription CollectionDescription::parse(const Json& entry) {
         description.former_names[name] = loose::list_texts(former);
     for (const auto& [name, value] : loose::members_or_none(entry, "defaults"))
         description.defaults[name] = value;
+    read_predecessors(entry, description);
     return description;
 }
 
-const MemberType& CollectionDescription::type_of(const std::string& path) const {
+Table Table::parse_listed(const Json& entry) {
+    constexpr std::size_t kListedMax = 256;  // more than the compiler allows
+    auto table = parse(entry);
+    auto& members = table.members;
+    if (!table.is_declared) return table;
+    for (const Json& column : loose::items_or_none(loose::member_or_null(entry, "derived")) |
+                                  std::views::take(kListedMax)) {
+        const auto name = loose::text_or_empty(column, "name");
+        auto type = read_member_type(loose::member_or_null(column, "schema"));
+        type.is_private = column.find("private") != nullptr;
+        if (name.empty() || !table.types.emplace(name, type).second) continue;
+        const auto after = std::ranges::find(members, loose::text_or_empty(column, "after"));
+        members.insert(after == members.end() ? members.begin() : after + 1, name);
+        table.derived.push_back(name);
+    }
+    return table;
+}
+
+Table Table::find_listed(const ledger::State& state, const std::string& collection) {
+    return parse_listed(find_collection_entry(find_owning_contract(state, collection), collection));
+}
+
+const MemberType& Table::type_of(const std::string& path) const {
     static const MemberType kUnknown;
     const auto found = types.find(path);
     return found == types.end() ? kUnknown : found->second;
 }
 
-std::vector<std::string> CollectionDescription::stored_names(const std::string& member) const {
+std::vector<std::string> Table::stored_names(const std::string& member) const {
     auto names =
         former_names.contains(member) ? former_names.at(member) : std::vector<std::string>{};
     names.push_back(member);
     return names;
 }
 
-std::string CollectionDescription::current_name(const std::string& name) const {
+std::string Table::current_name(const std::string& name) const {
     for (const auto& [member, former] : former_names)
         if (std::ranges::count(former, name) > 0) return member;
     return name;
 }
 
-Json CollectionDescription::current_form(Json record) const {
+Json Table::current_form(Json record) const {
     if (record.members() == nullptr) return record;
     for (const auto& [member, former] : former_names) {
         std::optional<Json> value;
@@ -98,6 +145,12 @@ Json CollectionDescription::current_form(Json record) const {
     return record;
 }
 
+Json find_owning_contract(const ledger::State& state, const std::string& collection) {
+    if (!contract::is_name(collection)) return {};
+    const auto owner = ledger::find_collection_owner(state, collection);
+    return owner ? ledger::find_contract(state, owner->contract).value_or(Json{}) : Json{};
+}
+
 Json find_collection_entry(const Json& contract, const std::string& collection) {
     auto entry = loose::part_or_null(contract, {"collections", collection});
     const bool is_index = collection == loose::text_or_empty(contract, "name") + "_index";
@@ -107,9 +160,8 @@ Json find_collection_entry(const Json& contract, const std::string& collection) 
     return entry;
 }
 
-CollectionDescription describe_collection(const ledger::State& state, const std::string& name) {
-    return CollectionDescription::parse(
-        find_collection_entry(find_owning_contract(state, name), name));
+Table describe_collection(const ledger::State& state, const std::string& name) {
+    return Table::parse(find_collection_entry(find_owning_contract(state, name), name));
 }
 
 std::map<std::string, Json> list_collection_entries(const ledger::State& state) {
