@@ -11,8 +11,8 @@ jot_module(launch
     LINKS Threads::Threads)
 jot_module(hosting USES base jose text store wallet log http client backup setup cli launch os)
 jot_module(devnet
-    USES base jose text templates contract ledger chain lang workbench store wallet log http client tables setup cli
-        launch os)
+    USES base jose text templates contract ledger chain lang registers workbench store wallet log http client
+        tables setup cli launch os)
 
 set(packaging ${PROJECT_SOURCE_DIR}/packaging)
 file(GLOB units CONFIGURE_DEPENDS ${packaging}/*.service ${packaging}/*.timer)

@@ -17,8 +17,7 @@ class SessionSource final : public registers::DerivedSource {
     SessionSource(const Session& session, const std::function<void()>& on_read)
         : session_{session}, on_read_{on_read} {}
 
-    registers::MarkedValue read(const registers::DerivedInput& input,
-                                const std::string& key) override {
+    registers::Cell read(const registers::DerivedInput& input, const std::string& key) override {
         on_read_();
         const auto record = session_.read({input.collection, key});
         const Value* member = record ? record->find(input.member) : nullptr;
@@ -27,7 +26,7 @@ class SessionSource final : public registers::DerivedSource {
         return member->to_json();
     }
 
-    std::expected<std::vector<std::string>, registers::Mark> list_referring(
+    std::expected<std::vector<std::string>, registers::Cause> list_referring(
         const registers::DerivedInput& reference, const std::string& key) override {
         std::vector<std::string> keys;
         for (const auto& other : session_.records.keys(reference.collection))
@@ -42,12 +41,11 @@ class SessionSource final : public registers::DerivedSource {
 
 }  // namespace
 
-registers::MarkedValue compute_derived(const Session& session, const contract::RecordKey& key,
-                                       const std::string& column,
-                                       const std::function<void()>& on_read) {
+registers::Cell compute_derived(const Session& session, const contract::RecordKey& key,
+                                const std::string& column, const std::function<void()>& on_read) {
     const registers::DerivedColumns columns{lang::contract_payload(session.contract(), "", {})};
     const auto* found = columns.find(key.collection, column);
-    if (found == nullptr) return std::unexpected{registers::Mark::invalid};
+    if (found == nullptr) return std::unexpected{registers::Cause::invalid};
     SessionSource source{session, on_read};
     return registers::DerivedEvaluator{columns, source, session.today()}.evaluate(*found, key.key);
 }

@@ -10,8 +10,7 @@ namespace workbench {
 
 /// Computes a derived column as a node does for a reader of all values.  It calls `on_read` before
 /// it reads a record.  Requires: the contract declares the column.
-registers::MarkedValue compute_derived(const Session& session, const contract::RecordKey& key,
-                                       const std::string& column,
-                                       const std::function<void()>& on_read);
+registers::Cell compute_derived(const Session& session, const contract::RecordKey& key,
+                                const std::string& column, const std::function<void()>& on_read);
 
 }  // namespace workbench

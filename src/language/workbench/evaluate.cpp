@@ -170,8 +170,8 @@ std::optional<Value> Evaluator::read_derived(const Expr& member) {
     const auto result = compute_derived(session_, find_key(record), member.text,
                                         [&] { charge(member, kStepsPerDerivedInput); });
     if (!result)
-        fail_at(member, describe(member) +
-                            " has no result: " + std::string{registers::name_mark(result.error())});
+        fail_at(member, describe(member) + " has no result: " +
+                            std::string{registers::name_cause(result.error())});
     if (result->is_null()) return std::nullopt;
     return Value::of_json(*result, column->type);
 }

@@ -189,9 +189,9 @@ void Tally::add_value(std::uint32_t group, std::size_t member, SortKey value) {
     sum.add({*number, 1, 0, *number, *number});
 }
 
-void Tally::add_mark(std::uint32_t group, std::size_t member, std::string_view cause) {
+void Tally::add_mark(std::uint32_t group, std::size_t member, registers::Cause cause) {
     auto& sum = groups_[group].sums[member];
-    ++(cause == "withheld" || cause == "not_delivered" ? sum.lacking : sum.missing);
+    ++(registers::is_only_unread(cause) ? sum.lacking : sum.missing);
 }
 
 api::MemberTotals Tally::write_sum(const Sum& sum, std::size_t member) const {

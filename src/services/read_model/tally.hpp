@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "api/records/totals_query.hpp"
+#include "registers/cell.hpp"
 #include "registers/table.hpp"
 #include "text/time_zones.hpp"
 
@@ -41,8 +42,8 @@ class Tally {
     std::uint32_t add_records(SortKey value, std::int64_t example, std::int64_t count = 1);
     /// `member` is an index into `of`.
     void add_value(std::uint32_t group, std::size_t member, SortKey value);
-    /// Counts a cell of a derived column that has no result.  `cause` is as in the API.
-    void add_mark(std::uint32_t group, std::size_t member, std::string_view cause);
+    /// Counts a cell of a derived column that has no result.
+    void add_mark(std::uint32_t group, std::size_t member, registers::Cause cause);
     /// Counts a cell that is erased, outdated or not converted.
     void add_missing(std::uint32_t group, std::size_t member) {
         ++groups_[group].sums[member].missing;

@@ -131,9 +131,9 @@ class TotalsReader {
             add_sort_keys();
         return tally_.finish([this](std::int64_t record, api::GroupTotals& group) {
             if (const auto cells = derived_.find(query_.group->member); cells != derived_.end()) {
-                group.value =
-                    std::ranges::lower_bound(cells->second, record, {}, &DerivedCells::Cell::record)
-                        ->value.value();
+                group.value = std::ranges::lower_bound(cells->second, record, {},
+                                                       &DerivedCells::Result::record)
+                                  ->value.value();
                 return;
             }
             auto row = database_.query("SELECT key, value FROM latest WHERE record = ?", {record});
@@ -216,7 +216,7 @@ class TotalsReader {
             if (value)
                 tally_.add_value(group_of(record), member, sort_key);
             else
-                tally_.add_mark(group_of(record), member, name_mark(value.error()));
+                tally_.add_mark(group_of(record), member, value.error());
     }
 
     std::uint32_t& group_of(std::int64_t record) {
@@ -244,7 +244,7 @@ class TotalsReader {
     bool reads_records_ = false;
     std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
     std::map<std::string, PrivateColumn> private_columns_;
-    std::map<std::string, std::vector<DerivedCells::Cell>> derived_;
+    std::map<std::string, std::vector<DerivedCells::Result>> derived_;
     std::vector<MissingCells> missing_;  // in the order of `of`
     std::vector<std::uint32_t> groups_;  // by the number of the record
 };

@@ -62,7 +62,8 @@ bool is_key_id(std::string_view kid) {
 
 bool lacks_private_value(const Json& certificate) {
     const auto is_missing = [](const Json& value) {
-        return value.find("...") && *value.find("...") != Json{"erased"};
+        const auto missing = registers::Missing::from_marker(value);
+        return missing && missing->cause != registers::Cause::erased;
     };
     const auto& parts = base::loose::member_or_null(certificate, "credential");
     return std::ranges::any_of(base::loose::items_or_none(parts), is_missing) ||

@@ -4,41 +4,20 @@
 #include <algorithm>
 
 #include "api/request.hpp"
-#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
-#include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "client/sign_in.hpp"
 
 namespace client {
 
 using base::Json;
+using registers::Cause;
+using registers::Missing;
 
-namespace {
-
-Json make_marker(const std::string& reason) { return Json::object({{"...", reason}}); }
-
-std::string explain_missing_value(const Json& item) {
-    const auto reason = text_of(item, "missing");
-    if (reason == "not_delivered") return kUndelivered + text_of(item, "by");
-    if (reason != "not_for_you") return reason;
-    return item.find("organisations") ? kRestricted + join(texts_of(item, "organisations"))
-                                      : "private";
-}
-
-}  // namespace
-
-bool has_digests(const Json& value) {
-    const auto& members = base::loose::members_or_none(value);
-    if (members.size() == 1 && members[0].name == "..." && members[0].value.string() != nullptr)
-        return true;
-    return std::ranges::any_of(members, has_digests, &base::JsonMember::value) ||
-           std::ranges::any_of(base::loose::items_or_none(value), has_digests);
-}
-
-Json mark_digests(const Json& value, const std::string& reason) {
-    return contract::reveal(value, [&reason](const std::string&) { return make_marker(reason); });
+Json mark_digests(const Json& value, Cause cause) {
+    return contract::reveal(value,
+                            [cause](const std::string&) { return Missing{cause}.to_marker(); });
 }
 
 std::string try_private_request(const std::string& collection,
@@ -67,8 +46,8 @@ PrivateValues PrivateValues::from_answer(const Json& answer) {
     for (const auto& [digest, item] : members_of(member_of(answer, "private"))) {
         if (item.find("organisations") != nullptr)
             values.readers_[digest] = texts_of(item, "organisations");
-        if (item.find("missing") != nullptr) {
-            values.missing_[digest] = explain_missing_value(item);
+        if (auto missing = Missing::from_item(item)) {
+            values.missing_[digest] = std::move(*missing);
             continue;
         }
         auto disclosure = contract::parse_disclosure(text_of(item, "disclosure"));
@@ -84,15 +63,15 @@ const contract::Disclosure* PrivateValues::find(const std::string& digest) const
     return found == disclosures_.end() ? nullptr : &found->second;
 }
 
-std::string PrivateValues::describe_missing(const std::string& digest) const {
+Missing PrivateValues::explain(const std::string& digest) const {
     const auto found = missing_.find(digest);
-    return found == missing_.end() ? "private" : found->second;
+    return found == missing_.end() ? Missing{Cause::withheld} : found->second;
 }
 
 Json PrivateValues::reveal(const Json& value) const {
     return contract::reveal(value, [this](const std::string& digest) {
         const auto* disclosure = find(digest);
-        return disclosure ? disclosure->value : make_marker(describe_missing(digest));
+        return disclosure ? disclosure->value : explain(digest).to_marker();
     });
 }
 
@@ -111,14 +90,12 @@ std::optional<std::vector<std::string>> PrivateValues::find_readers(const Json& 
 }
 
 bool PrivateValues::has_undelivered() const {
-    return std::ranges::any_of(
-        missing_, [](const auto& item) { return item.second.starts_with(kUndelivered); });
+    return std::ranges::count(missing_ | std::views::values, Cause::not_delivered,
+                              &Missing::cause) > 0;
 }
 
 bool PrivateValues::has_withheld() const {
-    return std::ranges::any_of(missing_, [](const auto& item) {
-        return item.second == "private" || item.second.starts_with(kRestricted);
-    });
+    return std::ranges::count(missing_ | std::views::values, Cause::withheld, &Missing::cause) > 0;
 }
 
 }  // namespace client

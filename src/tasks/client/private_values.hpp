@@ -10,19 +10,14 @@
 #include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
+#include "registers/cell.hpp"
 
 namespace client {
 
-/// Two reasons for a missing value begin like this, and go on with names.
-inline constexpr const char* kUndelivered = "not delivered by ";
-inline constexpr const char* kRestricted = "only for ";
-
-/// Returns true if the value contains the digest of a private value.
-bool has_digests(const base::Json& value);
-
-/// Replaces each digest by `{"...":REASON}`.  No private value can have a member `...`, so nobody
-/// can choose a value that looks like this.
-base::Json mark_digests(const base::Json& value, const std::string& reason);
+/// Returns true if the value contains the digest of a private value, or a marker.
+inline bool has_digests(const base::Json& value) { return registers::has_missing_part(value); }
+/// Replaces each digest by the marker of a value that is missing for this cause.
+base::Json mark_digests(const base::Json& value, registers::Cause cause);
 
 inline constexpr const char* kUndeliveredValuesNote =
     "The node has not received some private values yet. It fetches them as soon as a member that "
@@ -46,10 +41,9 @@ class PrivateValues {
 
     /// Returns null if the node has not sent a disclosure with this digest.
     [[nodiscard]] const contract::Disclosure* find(const std::string& digest) const;
-    /// Says why `find` returns null: `deleted`, `not delivered by NAME`, `only for IDS` or
-    /// `private`.
-    [[nodiscard]] std::string describe_missing(const std::string& digest) const;
-    /// Replaces each digest by its value, or as `mark_digests` does.
+    /// Says why `find` returns null.
+    [[nodiscard]] registers::Missing explain(const std::string& digest) const;
+    /// Replaces each digest by its value or by a marker.
     [[nodiscard]] base::Json reveal(const base::Json& value) const;
     /// Returns the organisations that can read all restricted values in `stored`, if it has any.
     [[nodiscard]] std::optional<std::vector<std::string>> find_readers(
@@ -60,7 +54,7 @@ class PrivateValues {
 
   private:
     std::map<std::string, contract::Disclosure> disclosures_;  // by digest
-    std::map<std::string, std::string> missing_;               // reasons by digest
+    std::map<std::string, registers::Missing> missing_;        // by digest
     std::map<std::string, std::vector<std::string>> readers_;  // by digest
 };
 

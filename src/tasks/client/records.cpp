@@ -110,6 +110,14 @@ std::optional<Json> find_state_record(const Node& node, const ledger::RecordKey&
     return node.find("/v1/state/" + key.collection + '/' + base::percent_encode(key.key));
 }
 
+Json add_derived_cells(Json record, const Json& derived) {
+    for (const auto& [name, json] : base::loose::members_or_none(derived))
+        if (const auto cell = registers::read_derived_cell(json);
+            record.members() && !json.is_null())
+            record.set(name, cell ? *cell : registers::Missing{cell.error()}.to_marker());
+    return record;
+}
+
 /// Notices that a node repeats itself, so that its list would never end.
 class PagingProgress {
   public:
@@ -154,16 +162,14 @@ Json ListedCollection::mark_erased(Json record) const {
     for (const auto& member : members)
         if (const Json* value = record.find(member.name);
             member.is_private && value && value->array() && value->array()->empty())
-            record.set(member.name, Json::object({{"...", "erased"}}));
+            record.set(member.name, registers::Missing{registers::Cause::erased}.to_marker());
     return record;
 }
 
-Json ListedRecord::join_derived() const {
-    auto joined = value;
-    for (const auto& [name, cell] : base::loose::members_or_none(derived))
-        if (const Json* cause = cell.find("missing"); joined.members() && !cell.is_null())
-            joined.set(name, cause ? Json::object({{"...", *cause}}) : cell);
-    return joined;
+Json ListedRecord::join_derived() const { return add_derived_cells(value, derived); }
+
+Json ListedRecord::describe() const {
+    return add_derived_cells(registers::describe_markers(value), derived);
 }
 
 ListedRecord read_listed_record(const Json& record, const ListedCollection& collection,

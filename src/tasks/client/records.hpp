@@ -14,6 +14,7 @@
 #include "base/json.hpp"
 #include "client/node.hpp"
 #include "jose/jws.hpp"
+#include "registers/cell.hpp"
 
 namespace client {
 
@@ -31,7 +32,7 @@ struct ListedCollection {
     /// Returns null if no record has had this member.
     [[nodiscard]] const Member* find(const std::string& member) const;
     [[nodiscard]] bool has_private() const;
-    /// Replaces each private member that is `[]` by `{"...":"erased"}`.
+    /// Replaces each private member that is `[]` by the marker of an erased value.
     [[nodiscard]] base::Json mark_erased(base::Json record) const;
 };
 
@@ -88,8 +89,7 @@ ListedView request_view(const Node& node, const std::string& collection, const s
 struct ListedRecord {
     std::string key;
     base::Json stored;  // as in the ledger, with digests
-    /// With private values.  One that cannot be shown is `{"...":REASON}`, and the reason is
-    /// `private`, `erased`, `deleted`, `not delivered by NAME` or `only for IDS`.
+    /// With private values.  One that cannot be shown is a marker of registers::Missing.
     base::Json value;
     std::int64_t height = 0;  // of its last change
     /// For each member with restricted values: the organisations that can read all of them.
@@ -100,8 +100,10 @@ struct ListedRecord {
     base::Json earlier = {};
     base::Json derived = {};  // as in the API
 
-    /// Returns `value` with the derived columns that are not empty.  A mark is `{"...":CAUSE}`.
+    /// Returns `value` with the derived columns that are not empty.
     [[nodiscard]] base::Json join_derived() const;
+    /// Returns the same as commands print it, with words in the markers.
+    [[nodiscard]] base::Json describe() const;
 };
 
 class PrivateValues;

@@ -11,6 +11,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "http/http_client.hpp"
+#include "registers/cell.hpp"
 #include "test_node/test_node.hpp"
 
 namespace client {
@@ -30,7 +31,8 @@ class Records : public testing::Test {
     /// Returns the name in a record, or the reason why it is missing.
     static std::string describe_name(const base::Json& record) {
         const auto& name = member_of(record, "name");
-        return name.string() != nullptr ? *name.string() : text_of(name, "...");
+        return name.string() != nullptr ? *name.string()
+                                        : text_of(registers::describe_markers(name), "...");
     }
     [[nodiscard]] std::vector<std::string> read_names(const std::string& user,
                                                       const RecordSelection& selection = {}) const {

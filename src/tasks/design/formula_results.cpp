@@ -34,13 +34,12 @@ class SheetRecords : public registers::DerivedSource {
         return index_rows(sheet).keys[row];
     }
 
-    registers::MarkedValue read(const registers::DerivedInput& input,
-                                const std::string& key) override {
+    registers::Cell read(const registers::DerivedInput& input, const std::string& key) override {
         const auto [sheet, column] = find_place(input);
         const auto& rows = index_rows(sheet).rows;
         if (!rows.contains(key)) return base::Json{};
         const auto cell = surveys_[sheet].body[rows.at(key)][column];
-        if (cell.type == sheets::CellType::error) return std::unexpected{registers::Mark::invalid};
+        if (cell.type == sheets::CellType::error) return std::unexpected{registers::Cause::invalid};
         auto written = read_cell_text(cell);
         if (written.empty()) return base::Json{};
         const auto kind = proposed_[sheet].columns[column].member.kind;
@@ -53,7 +52,7 @@ class SheetRecords : public registers::DerivedSource {
         return base::Json{written};
     }
 
-    std::expected<std::vector<std::string>, registers::Mark> list_referring(
+    std::expected<std::vector<std::string>, registers::Cause> list_referring(
         const registers::DerivedInput& reference, const std::string& key) override {
         const auto [sheet, column] = find_place(reference);
         const auto [found, is_new] = referring_.try_emplace(reference.index);
@@ -130,7 +129,7 @@ struct ResultTotals {
 };
 
 /// A spreadsheet shows 0 for a formula that returns an empty cell, so the two agree.
-Agreement compare_result(const registers::MarkedValue& result, const sheets::Cell& cell,
+Agreement compare_result(const registers::Cell& result, const sheets::Cell& cell,
                          const std::string& value, ResultTotals& totals) {
     if (!result) return cell.type == sheets::CellType::error ? Agreement::same : Agreement::other;
     const auto written = result->is_null() ? "" : text::clean(tables::write_cell(*result));

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
-#include "client/private_values.hpp"
 #include "csv/table.hpp"
 #include "tables/exports/export_table.hpp"
 #include "tables/record_comparison.hpp"
@@ -14,29 +13,24 @@ namespace plain_api {
 
 namespace loose = base::loose;
 using base::Json;
+using registers::Cause;
 
 namespace {
-
-/// Turns the reason of a client::ListedRecord into the word that derived columns have for it.
-std::string name_cause(const std::string& reason) {
-    if (reason == "private" || reason.starts_with(client::kRestricted)) return "withheld";
-    if (reason.starts_with(client::kUndelivered)) return "not_delivered";
-    return reason == "deleted" ? kErasedCause : reason;
-}
 
 /// Replaces the missing parts of one column by null, and notes their cause.
 struct ColumnFlattener {
     const registers::Table& description;
     bool may_be_erased = true;
-    std::string cause = {};
+    std::optional<Cause> cause = {};
 
     Json flatten(const Json& value, const std::string& path) {
-        if (value.find("...") != nullptr) {
-            cause = name_cause(loose::text_or_empty(value, "..."));
+        if (const auto missing = registers::Missing::from_marker(value)) {
+            // This API has one word for both.
+            cause = missing->cause == Cause::expired ? Cause::erased : missing->cause;
             return {};
         }
         if (is_cleared(value, path)) {
-            if (may_be_erased && cause.empty()) cause = kErasedCause;
+            if (may_be_erased && !cause) cause = Cause::erased;
             return {};
         }
         auto flat = value;
@@ -73,15 +67,16 @@ Json flatten(const Table& table, const client::ListedRecord& record,
         ColumnFlattener flattener{table.description,
                                   !is_new && std::ranges::count(emptied, column) == 0};
         flat.set(column, flattener.flatten(loose::member_or_null(values, column), column));
-        if (!flattener.cause.empty()) missing.set(column, flattener.cause);
+        if (flattener.cause) missing.set(column, std::string{name_cause(*flattener.cause)});
     }
     flat.set(kKeyMember, record.key);
     if (!missing.members()->empty()) flat.set(kMissingMember, std::move(missing));
     return flat;
 }
 
-std::string find_missing_cause(const Json& flat, const std::string& column) {
-    return loose::text_or_empty(loose::member_or_null(flat, kMissingMember), column);
+std::optional<Cause> find_missing_cause(const Json& flat, const std::string& column) {
+    return registers::parse_cause(
+        loose::text_or_empty(loose::member_or_null(flat, kMissingMember), column));
 }
 
 std::string make_entity_tag(const Json& flat) {
@@ -100,8 +95,8 @@ std::string write_csv_row(const Json& flat, const std::vector<std::string>& colu
     cells.reserve(columns.size());
     for (const auto& column : columns) {
         const Json& value = loose::member_or_null(flat, column);
-        if (const auto cause = find_missing_cause(flat, column); !cause.empty())
-            cells.push_back('#' + cause);
+        if (const auto cause = find_missing_cause(flat, column))
+            cells.push_back(registers::write_mark(*cause));
         else if (value.is_null())
             cells.emplace_back();
         else

@@ -8,20 +8,21 @@
 #include "base/json.hpp"
 #include "client/records.hpp"
 #include "plain_api/catalog.hpp"
+#include "registers/cell.hpp"
 
 namespace plain_api {
 
 inline constexpr const char* kKeyMember = "_key";
 inline constexpr const char* kMissingMember = "_missing";
 inline constexpr const char* kReasonMember = "_reason";  // only in a request
-inline constexpr const char* kErasedCause = "erased";
 
 /// `emptied` names the private columns that a correction has cleared, and not an erasure.
 base::Json flatten(const Table& table, const client::ListedRecord& record,
                    const std::vector<std::string>& emptied);
 
-/// Returns an empty text if nothing is missing in this column.
-std::string find_missing_cause(const base::Json& flat, const std::string& column);
+/// Returns nullopt if nothing is missing in this column.
+std::optional<registers::Cause> find_missing_cause(const base::Json& flat,
+                                                   const std::string& column);
 /// Returns the revision in quotes, or an empty text if the record has none.
 std::string make_entity_tag(const base::Json& flat);
 

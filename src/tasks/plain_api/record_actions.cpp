@@ -92,10 +92,10 @@ class ColumnChanges {
 
     void add(const std::string& name, const Json& given) {
         const Json& old = loose::member_or_null(flat_, name);
-        const bool was_missing = !find_missing_cause(write_.body, name).empty();
+        const bool was_missing = find_missing_cause(write_.body, name).has_value();
         if (was_missing && (given.is_null() || given == old)) return;
         const auto cause = find_missing_cause(flat_, name);
-        if (!cause.empty() && cause != kErasedCause && (given.is_null() || !old.is_null()))
+        if (cause && registers::is_only_unread(*cause) && (given.is_null() || !old.is_null()))
             refuse_field(name, name + " has a value that you cannot read, which this change would "
                                       "remove. Leave the column out.");
         if (given == old) return;

@@ -83,7 +83,7 @@ std::vector<ActionEffect> request_effects(const Node& node, const std::string& w
 void collect_plain_values(const Json& stored, const Json& shown,
                           std::map<std::string, Json>& values) {
     if (const auto* digest = contract::digest_in(stored)) {
-        if (!shown.find("...")) values[*digest] = shown;
+        if (!registers::Missing::from_marker(shown)) values[*digest] = shown;
     } else if (const auto* members = stored.members()) {
         for (const auto& [name, member] : *members)
             collect_plain_values(member, member_of(shown, name), values);

@@ -12,6 +12,7 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/similar_keys.hpp"
+#include "registers/cell.hpp"
 #include "text/normal_form.hpp"
 
 namespace tables {
@@ -21,10 +22,10 @@ using base::Json;
 
 namespace {
 
-/// `earlier` is from a history, which has `{"...":REASON}` for a value that it cannot show.
+/// `earlier` is from a history, which has a marker for a value that it cannot show.
 bool may_be_same_value(const Json& earlier, const Json& value) {
-    if (const Json* reason = earlier.find("..."))
-        return *reason != Json{"erased"} && !value.is_null();
+    if (const auto missing = registers::Missing::from_marker(earlier))
+        return missing->cause != registers::Cause::erased && !value.is_null();
     if (earlier.array() && value.array())
         return std::ranges::equal(*earlier.array(), *value.array(), may_be_same_value);
     if (!earlier.members() || !value.members()) return earlier == value;

@@ -33,7 +33,7 @@ TEST(ImportJournal, tells_the_next_run_which_rows_were_sent) {
 
 TEST(ExportTable, leaves_out_what_the_user_may_not_read_and_writes_no_formula) {
     const auto value =
-        *base::parse_json(R"({"id":"B1","place":{"shelf":"=A1"},"reader":{"...":"private"}})");
+        *base::parse_json(R"({"id":"B1","place":{"shelf":"=A1"},"reader":{"...":"withheld"}})");
     ExportTable table{{"books"}};
     table.add({"B1", value, value});
     const auto sheet = table.to_sheet(table.choose_columns({}));

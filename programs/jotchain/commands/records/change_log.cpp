@@ -16,6 +16,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
+#include "registers/cell.hpp"
 #include "registers/period.hpp"
 #include "tables/exports/log_sheet.hpp"
 #include "tables/private_file.hpp"
@@ -98,7 +99,7 @@ void show_change_log(const ChangeLogOptions& options) {
     tables::ColumnJoiner columns{options.common.node()};
     const auto show = [&](const Json& change, lang::UtcOffset zone) {
         ++count;
-        if (options.common.json) return print_json(change);
+        if (options.common.json) return print_json(registers::describe_markers(change));
         print_logged_change(columns.join(change), zone, people);
     };
     const auto summary = read_change_log(options.common.node(), selection, show);

@@ -59,9 +59,9 @@ Json request_record_file(const DownloadOptions& options) {
         file = PrivateValues::request(options.common.node(), collection, key).reveal(file);
     const Json* details = contract::find_file_details(file);
     if (details == nullptr) throw RefusedError{"This file was erased."};
-    if (details->find("...") != nullptr)
+    if (const auto missing = registers::Missing::from_marker(*details))
         throw RefusedError{"The node does not reveal the key of this file. Its state is: " +
-                           text_of(*details, "...") + '.'};
+                           missing->describe() + '.'};
     return file;
 }
 

@@ -15,6 +15,7 @@
 #include "client/similar_keys.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/record_changes.hpp"
+#include "registers/cell.hpp"
 #include "registers/table.hpp"
 
 namespace programs {
@@ -86,7 +87,7 @@ void show_history(const HistoryOptions& options) {
     const auto key = resolve_key(common.node(), options.collection, options.key);
     const auto begins_at = reader.read_history(key, [&](Json version) {
         if (common.json)
-            print_json(version);
+            print_json(registers::describe_markers(version));
         else if (!newer.is_null())
             print_record_version(newer, version, table, people);
         newer = std::move(version);

@@ -12,11 +12,13 @@
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/cell.hpp"
 
 namespace programs {
 
 namespace loose = base::loose;
 using base::Json;
+using registers::Missing;
 
 namespace {
 
@@ -27,7 +29,7 @@ std::string show_changed_file(const Json& file) {
     const Json* secret = file.find(contract::kFileSecretMember);
     const Json& details = secret != nullptr ? *secret : file;
     if (contract::digest_in(details) != nullptr) return base::write_json(file);
-    if (details.find("...") != nullptr) return "file " + show_changed_value(details);
+    if (Missing::from_marker(details)) return "file " + show_changed_value(details);
     if (details.find("name") == nullptr) return "file (erased)";
     const auto show = [&details](const char* name) {
         return base::write_json(loose::member_or_null(details, name));
@@ -61,23 +63,24 @@ std::string show_changed_value(const Json& value, client::PartyNames* people) {
         if (value.array() != nullptr) return '[' + client::join(parts) + ']';
         if (value.members() != nullptr) return '{' + client::join(parts) + '}';
     }
-    const Json* reason = value.find("...");
-    if (!reason || !reason->string() || value.members()->size() != 1)
-        return base::write_json(value);
-    const auto text = base::write_json(*reason);
+    const auto missing = Missing::from_marker(value);
+    if (!missing) return base::write_json(registers::describe_markers(value));
+    const auto text = base::quote_json(missing->describe());
     return '(' + text.substr(1, text.size() - 2) + ')';
 }
 
 void print_changed_member(const std::string& name, const Json* before, const Json* after,
                           client::PartyNames* people, bool is_correction = false) {
     auto shown = after ? show_changed_value(*after, people) : "(removed)";
-    if (before && before->find("...") && shown == "[]") shown = "(erased)";
+    if (before && Missing::from_marker(*before) && shown == "[]") shown = "(erased)";
     if (is_correction && shown == "(erased)") shown = "(emptied)";
     print("  " + (contract::is_name(name) ? name : base::quote_json(name)) + ": " +
           (before ? show_changed_value(*before, people) + " → " : "") + shown);
 }
 
-bool has_record_members(const Json& record) { return record.members() && !record.find("..."); }
+bool has_record_members(const Json& record) {
+    return record.members() && !Missing::from_marker(record);
+}
 
 }  // namespace
 

@@ -55,7 +55,7 @@ Json add_derived_columns(const Node& node, const ledger::RecordKey& key, Json re
     try {
         RecordReader{node, request_collection(node, key.collection)}.read(
             {.keys = {key.key}, .with_derived = true},
-            [&record](const ListedRecord& listed) { record = listed.join_derived(); });
+            [&record](const ListedRecord& listed) { record = listed.describe(); });
     } catch (const RefusedError& why) {
         print_error(std::string{"note: The derived columns are left out. "} + why.what());
     }
@@ -77,7 +77,8 @@ void show_one_record(const Node& node, const StateOptions& options) {
             values = PrivateValues::request(options.common.node(), collection, key);
     });
     if (values.has_undelivered()) note = kUndeliveredValuesNote;
-    const auto shown = values.reveal(mark_erased_members(node, collection, record));
+    const auto shown =
+        registers::describe_markers(values.reveal(mark_erased_members(node, collection, record)));
     print_json(entry.find("derived") ? add_derived_columns(node, {collection, key}, shown) : shown);
     if (!note.empty()) print_error("note: " + note);
 }
@@ -91,7 +92,7 @@ void show_record_list(const Node& node, const StateOptions& options, RecordSelec
     reader.read(selection, [&](const ListedRecord& record) {
         print(line.empty() ? "{" : line + ',');
         line = "  " + base::quote_json(record.key) + ':' +
-               base::write_json(options.digests ? record.stored : record.join_derived());
+               base::write_json(options.digests ? record.stored : record.describe());
     });
     if (!line.empty()) print(line);
     print(line.empty() ? "{}" : "}");
@@ -115,7 +116,7 @@ void show_earlier_state(const Node& node, const StateOptions& options) {
     if (options.digests) reader.skip_private_values();
     std::optional<Json> found;
     reader.read(selection, [&](const ListedRecord& record) {
-        found = options.digests ? record.stored : record.join_derived();
+        found = options.digests ? record.stored : record.describe();
     });
     if (!found)
         throw RefusedError{"There was no record " + options.collection + '/' + options.key +

@@ -67,7 +67,7 @@ void print_planned_change(const Json& planned, const std::vector<contract::Discl
             if (found == given.end()) return std::nullopt;
             return found->value;
         };
-        return mark_digests(contract::reveal(record, open), "private");
+        return mark_digests(contract::reveal(record, open), registers::Cause::withheld);
     };
     RecordChange change;
     if (const Json* record = planned.find("before")) change.before = show(*record);

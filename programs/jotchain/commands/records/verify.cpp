@@ -42,6 +42,11 @@ using base::Json;
 
 namespace {
 
+Json replace_digests(const Json& value, const std::string& words) {
+    return contract::reveal(
+        value, [&](const std::string&) { return registers::write_words_marker(words); });
+}
+
 struct VerifyOptions {
     cli::CommonOptions common;
     std::string file;
@@ -76,7 +81,7 @@ std::string describe_basis(const chain::CheckedProof& proof) {
 
 void print_facts(const chain::CheckedProof& proof, const DisclosedValues& disclosed) {
     const auto show = [&disclosed](const std::string& fact) {
-        return base::write_json(mark_digests(disclosed.reveal(fact), "not disclosed"));
+        return base::write_json(replace_digests(disclosed.reveal(fact), "not disclosed"));
     };
     const auto block = fmt::format("block {} ({})", proof.block.header.height.value,
                                    base::readable_time(proof.block.header.iat));
@@ -103,7 +108,7 @@ std::string describe_change(const std::string& url, const std::string& name, con
                        number_of(version, "height"),
                        value == nullptr
                            ? "deleted it"
-                           : "set it to " + base::write_json(mark_digests(*value, "private")));
+                           : "set it to " + base::write_json(replace_digests(*value, "private")));
 }
 
 /// Prints which records have changed since, or returns them for --json.

@@ -24,6 +24,7 @@
 #include "http/http_client.hpp"
 #include "ledger/tx.hpp"
 #include "os/own_program.hpp"
+#include "registers/cell.hpp"
 
 #include "devnet/demo/actions.hpp"
 #include "devnet/demo/closed_step.hpp"
@@ -399,7 +400,8 @@ class Demo {
             for (std::size_t i = 0; i < 2; ++i)
                 wait_until(
                     peers_[i].name + " shows the name as " + base::write_json(expected), [&] {
-                        return peers_[i].read_student("S002", height).reveal(name) == expected;
+                        return registers::describe_markers(
+                                   peers_[i].read_student("S002", height).reveal(name)) == expected;
                     });
             return expected;
         };
@@ -411,7 +413,9 @@ class Demo {
         line(fmt::format("   Peer 1 erased the student in block {}. This network deletes values as "
                          "soon as that is final.",
                          number_of(erased, "height")));
-        show("peers 1 and 2 now read in the history", wait_for_name(mark_digests(name, "deleted")));
+        show("peers 1 and 2 now read in the history",
+             wait_for_name(
+                 registers::describe_markers(mark_digests(name, registers::Cause::expired))));
     }
 
     void compare_peers() {

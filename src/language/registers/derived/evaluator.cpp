@@ -21,7 +21,7 @@ class DerivedEvaluator::Run {
     Run(std::shared_ptr<const DerivedPlan> plan, DerivedSource& source, std::int64_t today)
         : plan_{std::move(plan)}, source_{source}, today_{today}, known_(plan_->columns.size()) {}
 
-    MarkedValue evaluate(std::size_t column, const std::string& key) {
+    Cell evaluate(std::size_t column, const std::string& key) {
         const auto& slot = plan_->slots.at(column);
         return compute(*slot.formula, key).to_cell(slot.type, plan_->offset);
     }
@@ -83,7 +83,7 @@ class DerivedEvaluator::Run {
         if (cell && !cell->is_null()) {
             const auto converted =
                 read_in_type(*cell, read_member_type(lang::make_result_schema(slot.type)));
-            if (!converted) return Operand::of_mark(Mark::not_converted);
+            if (!converted) return Operand::of_mark(Cause::not_converted);
             cell = *converted;
         }
         return Operand::of_cell(cell, slot.type, plan_->offset);
@@ -96,7 +96,7 @@ class DerivedEvaluator::Run {
         // The text that a reference replaces need not be a key.
         if (slot.replaced_input && !reference.is_marked()) reference = read_replaced(slot, key);
         if (reference.is_marked()) return reference;
-        return reference.is_present() ? Operand::of_mark(Mark::not_converted)
+        return reference.is_present() ? Operand::of_mark(Cause::not_converted)
                                       : Operand::of_empty_cell(term.type);
     }
 
@@ -110,7 +110,7 @@ class DerivedEvaluator::Run {
     Operand replace_error(const Term& term, const std::string& key) {
         auto result = compute(term.parts[0], key);
         if (result.is_marked() &&
-            (result.mark == Mark::division_by_zero || result.mark == Mark::too_large))
+            (result.mark == Cause::division_by_zero || result.mark == Cause::too_large))
             return compute(term.parts[1], key);
         return result;
     }
@@ -136,7 +136,7 @@ class DerivedEvaluator::Run {
 
     Operand fold_referring(const Term& term, const std::string& key, Operation step) {
         const auto& reference = plan_->slots[term.parts[0].slot];
-        if (reference.replaced_input) return Operand::of_mark(Mark::not_converted);
+        if (reference.replaced_input) return Operand::of_mark(Cause::not_converted);
         const auto keys = source_.list_referring(plan_->inputs[reference.input], key);
         if (!keys) return Operand::of_mark(keys.error());
         auto result = step == Operation::add ? Operand{} : Operand::of_empty_cell(term.type);
@@ -158,28 +158,13 @@ class DerivedEvaluator::Run {
     std::vector<std::unordered_map<std::string, Operand>> known_;  // for each derived column
 };
 
-std::string_view name_mark(Mark mark) {
-    switch (mark) {
-        case Mark::withheld: return "withheld";
-        case Mark::erased: return "erased";
-        case Mark::not_delivered: return "not_delivered";
-        case Mark::not_converted: return "not_converted";
-        case Mark::outdated: return "outdated";
-        case Mark::too_many: return "too_many";
-        case Mark::invalid: return "invalid";
-        case Mark::division_by_zero: return "division_by_zero";
-        case Mark::too_large: return "too_large";
-    }
-    std::unreachable();
-}
-
 DerivedEvaluator::DerivedEvaluator(const DerivedColumns& columns, DerivedSource& source,
                                    std::int64_t today)
     : run_{std::make_unique<Run>(columns.plan_, source, today)} {}
 
 DerivedEvaluator::~DerivedEvaluator() = default;
 
-MarkedValue DerivedEvaluator::evaluate(const DerivedColumn& column, const std::string& key) {
+Cell DerivedEvaluator::evaluate(const DerivedColumn& column, const std::string& key) {
     return run_->evaluate(column.index, key);
 }
 

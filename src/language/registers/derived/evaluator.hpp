@@ -15,27 +15,10 @@
 #include "base/json.hpp"
 #include "lang/derived/tables.hpp"
 #include "lang/utc_offset.hpp"
+#include "registers/cell.hpp"
 #include "registers/types/value_type.hpp"
 
 namespace registers {
-
-/// Why a derived column has no result.
-enum class Mark : std::uint8_t {
-    withheld,
-    erased,
-    not_delivered,
-    not_converted,  // an input waits for the conversion to its new type
-    too_many,       // of the linked records
-    outdated,       // an input is a computed member that waits for `recompute`
-    invalid,        // an input is no value of its type
-    division_by_zero,
-    too_large,
-};
-/// Returns the name of the enumerator, which the API uses.
-std::string_view name_mark(Mark mark);
-
-/// A value as a record spells it.  Null is an empty cell.
-using MarkedValue = std::expected<base::Json, Mark>;
 
 /// A stored member that a formula reads.
 struct DerivedInput {
@@ -50,9 +33,9 @@ class DerivedSource {
     virtual ~DerivedSource() = default;
     /// Returns the plain value in the current form of the record.  It is null if the member or the
     /// record is absent.
-    virtual MarkedValue read(const DerivedInput& input, const std::string& key) = 0;
+    virtual Cell read(const DerivedInput& input, const std::string& key) = 0;
     /// Returns the keys of the records of `reference.collection` whose member names this key.
-    virtual std::expected<std::vector<std::string>, Mark> list_referring(
+    virtual std::expected<std::vector<std::string>, Cause> list_referring(
         const DerivedInput& reference, const std::string& key) = 0;
 };
 
@@ -102,7 +85,7 @@ class DerivedEvaluator {
     ~DerivedEvaluator();
 
     /// Requires: the column is one of `columns`.
-    MarkedValue evaluate(const DerivedColumn& column, const std::string& key);
+    Cell evaluate(const DerivedColumn& column, const std::string& key);
 
   private:
     class Run;

@@ -54,14 +54,14 @@ Json describe_school(const std::string& items, const std::string& rest = {}) {
 /// The reader lacks each value that is "?".
 class SchoolSource final : public DerivedSource {
   public:
-    MarkedValue read(const DerivedInput& input, const std::string& key) override {
+    Cell read(const DerivedInput& input, const std::string& key) override {
         ++reads;
         auto value = base::loose::part_or_null(records_, {input.collection, key, input.member});
-        if (value == Json{"?"}) return std::unexpected{Mark::withheld};
+        if (value == Json{"?"}) return std::unexpected{Cause::withheld};
         return value;
     }
-    std::expected<std::vector<std::string>, Mark> list_referring(const DerivedInput& reference,
-                                                                 const std::string& key) override {
+    std::expected<std::vector<std::string>, Cause> list_referring(const DerivedInput& reference,
+                                                                  const std::string& key) override {
         std::vector<std::string> keys;
         for (const auto& [name, record] : *records_.find(reference.collection)->members())
             if (*record.find(reference.member) == Json{key}) keys.push_back(name);
@@ -91,7 +91,7 @@ void expect_derived(const DerivedCases& cases) {
         const auto* column = columns.find("courses", fmt::format("d{}", i++));
         ASSERT_NE(column, nullptr) << formula;
         const auto result = evaluator.evaluate(*column, "1");
-        auto shown = result ? base::write_json(*result) : std::string{name_mark(result.error())};
+        auto shown = result ? base::write_json(*result) : std::string{name_cause(result.error())};
         std::erase(shown, '"');
         EXPECT_EQ(shown, expected) << formula;
     }

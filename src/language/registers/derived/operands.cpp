@@ -37,14 +37,14 @@ struct CalendarDay {
 
 Operand take_calendar_part(const Fraction& days, int CalendarDay::* part) {
     const auto date = CalendarDay::of(days);
-    return date ? Operand{Fraction{(*date).*part}} : Operand::of_mark(Mark::too_large);
+    return date ? Operand{Fraction{(*date).*part}} : Operand::of_mark(Cause::too_large);
 }
 
 Operand count_whole_periods(const Fraction& from, const Fraction& to, int months_each) {
     const bool is_reversed = (to - from).sign() < 0;
     const auto first = CalendarDay::of(is_reversed ? to : from);
     const auto last = CalendarDay::of(is_reversed ? from : to);
-    if (!first || !last) return Operand::of_mark(Mark::too_large);
+    if (!first || !last) return Operand::of_mark(Cause::too_large);
     const int months = ((last->year - first->year) * 12) + last->month - first->month -
                        (last->day < first->day ? 1 : 0);
     return {Fraction{(is_reversed ? -months : months) / months_each}};
@@ -55,7 +55,7 @@ Operand shift_day(const Fraction& start, const Fraction& months, const Fraction&
     const auto count = months.to_integer(Rounding::towards_zero);
     const auto shifted = day && count ? lang::add_months(*day, *count) : std::nullopt;
     return shifted ? Operand::of_number(Fraction{*shifted} + days)
-                   : Operand::of_mark(Mark::too_large);
+                   : Operand::of_mark(Cause::too_large);
 }
 
 /// The month 13 is in the next year, and the day 0 in the month before.
@@ -137,7 +137,7 @@ std::optional<Json> write_cell_number(const Fraction& number, TermType type,
 }  // namespace
 
 Operand Operand::of_number(const Fraction& number) {
-    return number.is_too_large() ? of_mark(Mark::too_large) : Operand{number};
+    return number.is_too_large() ? of_mark(Cause::too_large) : Operand{number};
 }
 
 Operand Operand::of_empty_cell(TermType type) {
@@ -152,22 +152,22 @@ Operand Operand::of_literal(const lang::Term& literal) {
     return {Fraction{literal.number, contract::power_of_ten(literal.type.decimals)}, literal.text};
 }
 
-Operand Operand::of_cell(const MarkedValue& cell, TermType type, lang::UtcOffset offset) {
+Operand Operand::of_cell(const Cell& cell, TermType type, lang::UtcOffset offset) {
     if (!cell) return of_mark(cell.error());
     const auto* spelt = cell->string();
     if (cell->is_null() || (spelt != nullptr && spelt->empty())) return of_empty_cell(type);
     if (type.is(TermType::Kind::text) && spelt != nullptr) return {.text = *spelt};
     const auto read = read_cell_number(*cell, type, offset);
-    return read ? Operand{*read} : of_mark(Mark::invalid);
+    return read ? Operand{*read} : of_mark(Cause::invalid);
 }
 
-MarkedValue Operand::to_cell(TermType type, lang::UtcOffset offset) const {
+Cell Operand::to_cell(TermType type, lang::UtcOffset offset) const {
     if (is_marked()) return std::unexpected{mark};
     if (!is_present()) return Json{};
     if (type.is(TermType::Kind::text)) return Json{text};
     if (type.is(TermType::Kind::boolean)) return Json{is_true()};
     auto cell = write_cell_number(number, type, offset);
-    if (!cell) return std::unexpected{Mark::too_large};
+    if (!cell) return std::unexpected{Cause::too_large};
     return std::move(*cell);
 }
 
@@ -179,7 +179,7 @@ Operand apply_operation(Operation operation, std::span<const Operand> operands) 
     const Fraction& a = left.number;
     const Fraction& b = right.number;
     if ((operation == Operation::divide || operation == Operation::modulo) && b.sign() == 0)
-        return Operand::of_mark(Mark::division_by_zero);
+        return Operand::of_mark(Cause::division_by_zero);
     switch (operation) {
         case Operation::either: return join_conditions(left, right, true);
         case Operation::both: return join_conditions(left, right, false);

@@ -22,16 +22,16 @@ struct Operand {
     Fraction number = {};
     std::string text = {};
     State state = State::present;
-    Mark mark = Mark::invalid;
+    Cause mark = Cause::invalid;
 
     static Operand of_number(const Fraction& number);
     static Operand of_truth(bool truth) { return {Fraction{truth ? 1 : 0}}; }
-    static Operand of_mark(Mark mark) { return {.state = State::marked, .mark = mark}; }
+    static Operand of_mark(Cause mark) { return {.state = State::marked, .mark = mark}; }
     static Operand of_empty_cell(lang::TermType type);
     static Operand of_literal(const lang::Term& literal);
-    static Operand of_cell(const MarkedValue& cell, lang::TermType type, lang::UtcOffset offset);
+    static Operand of_cell(const Cell& cell, lang::TermType type, lang::UtcOffset offset);
     /// Rounds the value to the type.
-    [[nodiscard]] MarkedValue to_cell(lang::TermType type, lang::UtcOffset offset) const;
+    [[nodiscard]] Cell to_cell(lang::TermType type, lang::UtcOffset offset) const;
 
     [[nodiscard]] bool is_present() const { return state == State::present; }
     [[nodiscard]] bool is_unknown() const { return state == State::unknown; }

@@ -17,8 +17,8 @@ namespace read_model {
 
 namespace loose = base::loose;
 using base::Json;
-using registers::Mark;
-using registers::MarkedValue;
+using registers::Cause;
+using registers::Cell;
 
 namespace {
 
@@ -139,16 +139,16 @@ bool CellReader::is_outdated(std::int64_t record) {
     return std::ranges::binary_search(outdated_.value(), record);
 }
 
-MarkedValue CellReader::read(std::int64_t record, const std::string& member) {
+Cell CellReader::read(std::int64_t record, const std::string& member) {
     request_.budget.spend(1);
     if (collection_.description.computed.contains(member) && is_outdated(record))
-        return std::unexpected{Mark::outdated};
+        return std::unexpected{Cause::outdated};
     if (auto known = read_sort_key(record, member)) return std::move(*known);
     auto stored = read_stored(record, member);
     if (!stored || stored->is_null()) return stored;
     auto value = registers::read_in_type(*stored, collection_.description.type_of(member));
     if (!value)
-        return std::unexpected{is_unconverted(member) ? Mark::not_converted : Mark::invalid};
+        return std::unexpected{is_unconverted(member) ? Cause::not_converted : Cause::invalid};
     return std::move(*value);
 }
 
@@ -158,8 +158,7 @@ void CellReader::note_input(const std::string& key, const std::string& member) c
         reader_->reads()->add({name_, {member}, true}, key);
 }
 
-std::optional<MarkedValue> CellReader::read_sort_key(std::int64_t record,
-                                                     const std::string& member) {
+std::optional<Cell> CellReader::read_sort_key(std::int64_t record, const std::string& member) {
     if (has_changed(record) || !collection_.members.contains(member)) return std::nullopt;
     const auto& type = collection_.description.type_of(member);
     bool is_withheld = reader_ == nullptr;
@@ -171,43 +170,43 @@ std::optional<MarkedValue> CellReader::read_sort_key(std::int64_t record,
         const auto& visible = collection_.visible(record, all, member);
         is_withheld |= collection_.rules && !visible.exists;
         if (auto value = restore_value(visible.sort_key(member), type))
-            return MarkedValue{std::move(*value)};
+            return Cell{std::move(*value)};
     }
     if (!prefers_passes()) return std::nullopt;
     const auto& sort_key = load_column(member).at(number_of(record));
-    if (auto value = restore_value(sort_key, type)) return MarkedValue{std::move(*value)};
+    if (auto value = restore_value(sort_key, type)) return Cell{std::move(*value)};
     if (sort_key == kContainerSortKey && type.is_private && is_withheld)
-        return MarkedValue{std::unexpected{Mark::withheld}};
+        return Cell{std::unexpected{Cause::withheld}};
     if (sort_key == sort_key_of(nullptr) &&
         collection_.description.list_predecessors(member).empty() && !is_unconverted(member))
-        return MarkedValue{};
+        return Cell{};
     return std::nullopt;
 }
 
-MarkedValue CellReader::read_stored(std::int64_t record, const std::string& member) {
+Cell CellReader::read_stored(std::int64_t record, const std::string& member) {
     const Json& value = loose::part_or_null(load_row(record), {"value", member});
     if (const auto* digest = contract::digest_in(value)) return open_digest(record, *digest);
     if (value.is_null() &&
         was_erased_under(database_, record, collection_.description.list_predecessors(member),
                          request_.at))
-        return std::unexpected{Mark::erased};
+        return std::unexpected{Cause::erased};
     if (value.array() == nullptr || !value.array()->empty()) return value;
     count_look_up();
     auto row = load_row(record);
     row.set("key", key_of(record));
     if (!findings_) findings_.emplace(request_.queries, name_);
     if (was_emptied(*findings_, std::move(row), member)) return Json{};
-    return std::unexpected{Mark::erased};
+    return std::unexpected{Cause::erased};
 }
 
-MarkedValue CellReader::open_digest(std::int64_t record, const std::string& digest) {
-    if (reader_ == nullptr) return std::unexpected{Mark::withheld};
+Cell CellReader::open_digest(std::int64_t record, const std::string& digest) {
+    if (reader_ == nullptr) return std::unexpected{Cause::withheld};
     count_look_up();
     const auto item = reader_->describe_value({name_, key_of(record)}, digest, request_.at, {});
-    if (const Json* value = item.find("value")) return *value;
-    const auto cause = loose::text_or_empty(item, "missing");
-    if (cause == "not_delivered") return std::unexpected{Mark::not_delivered};
-    return std::unexpected{cause == "deleted" ? Mark::erased : Mark::withheld};
+    const auto missing = registers::Missing::from_item(item);
+    if (!missing) return *item.find("value");
+    // The API of derived columns has one word for both.
+    return std::unexpected{missing->cause == Cause::expired ? Cause::erased : missing->cause};
 }
 
 RecordIds CellReader::list_present_referring(const std::string& index,

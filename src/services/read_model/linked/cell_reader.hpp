@@ -59,7 +59,7 @@ class CellReader {
     std::string key_of(std::int64_t record);
     /// Returns the plain value in the present type, as the caller may see it.  It is null if the
     /// member or the record is absent.  Every private input passes through this function.
-    registers::MarkedValue read(std::int64_t record, const std::string& member);
+    registers::Cell read(std::int64_t record, const std::string& member);
     /// Tells the log of reads that the answer shows a result of this cell, if that is private.
     void note_input(const std::string& key, const std::string& member) const;
     /// Returns the records that have this key at the path of a public reference, in any order.
@@ -80,10 +80,9 @@ class CellReader {
     const base::Json& load_row(std::int64_t record);
     bool is_outdated(std::int64_t record);
     /// Returns nullopt if only the record can tell.
-    std::optional<registers::MarkedValue> read_sort_key(std::int64_t record,
-                                                        const std::string& member);
-    registers::MarkedValue read_stored(std::int64_t record, const std::string& member);
-    registers::MarkedValue open_digest(std::int64_t record, const std::string& digest);
+    std::optional<registers::Cell> read_sort_key(std::int64_t record, const std::string& member);
+    registers::Cell read_stored(std::int64_t record, const std::string& member);
+    registers::Cell open_digest(std::int64_t record, const std::string& digest);
     RecordIds list_present_referring(const std::string& index, const std::string& sort_key);
 
     Request& request_;

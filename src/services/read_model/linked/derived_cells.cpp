@@ -8,12 +8,10 @@
 namespace read_model {
 
 using base::Json;
-using registers::Mark;
-using registers::MarkedValue;
+using registers::Cause;
+using registers::Cell;
 
 namespace {
-
-Json describe_mark(Mark mark) { return Json::object({{"missing", std::string{name_mark(mark)}}}); }
 
 /// `ne` accepts a missing value too, but not only that.
 bool asks_for_empty(const Filter& filter) {
@@ -35,30 +33,30 @@ DerivedCells::DerivedCells(LinkedTables& tables, const api::RecordQuery& query,
             own_[name] = columns_.find(collection_, name);
 }
 
-MarkedValue DerivedCells::read(const registers::DerivedInput& input, const std::string& key) {
+Cell DerivedCells::read(const registers::DerivedInput& input, const std::string& key) {
     auto& table = tables_.open(input.collection);
     const auto record = table.find_record(key);
-    auto value = record ? table.read(*record, input.member) : MarkedValue{};
+    auto value = record ? table.read(*record, input.member) : Cell{};
     if (is_showing_ && value && !value->is_null()) table.note_input(key, input.member);
     return value;
 }
 
-std::expected<std::vector<std::string>, Mark> DerivedCells::list_referring(
+std::expected<std::vector<std::string>, Cause> DerivedCells::list_referring(
     const registers::DerivedInput& reference, const std::string& key) {
     auto& table = tables_.open(reference.collection);
     // The index would miss some records, and the result would be a partial one.
     if (table.is_unconverted(reference.member) ||
         table.collection().description.type_of(reference.member).is_private)
-        return std::unexpected{Mark::not_converted};
+        return std::unexpected{Cause::not_converted};
     std::vector<std::string> keys;
     for (const auto record : table.list_referring(reference.member, key))
         keys.push_back(table.key_of(record));
     return keys;
 }
 
-MarkedValue DerivedCells::evaluate(const registers::DerivedColumn* column, const std::string& key) {
+Cell DerivedCells::evaluate(const registers::DerivedColumn* column, const std::string& key) {
     tables_.budget().spend(1);
-    if (column == nullptr) return std::unexpected{Mark::invalid};
+    if (column == nullptr) return std::unexpected{Cause::invalid};
     return (is_showing_ ? shown_ : evaluator_).evaluate(*column, key);
 }
 
@@ -67,29 +65,28 @@ Json DerivedCells::describe(const std::string& key) {
     for (const auto& [name, column] : own_) {
         is_showing_ = column != nullptr && column->type.is_private;
         try {
-            auto value = evaluate(column, key);
-            cells.set(name, value ? std::move(*value) : describe_mark(value.error()));
+            cells.set(name, registers::write_derived_cell(evaluate(column, key)));
         } catch (const TooManyCells&) {
-            cells.set(name, describe_mark(Mark::too_many));
+            cells.set(name, registers::write_derived_cell(std::unexpected{Cause::too_many}));
         }
     }
     is_showing_ = false;
     return cells;
 }
 
-DerivedCells::Cell DerivedCells::compute_cell(const registers::DerivedColumn* column,
-                                              std::int64_t record) {
+DerivedCells::Result DerivedCells::compute_cell(const registers::DerivedColumn* column,
+                                                std::int64_t record) {
     auto value = evaluate(column, tables_.open(collection_).key_of(record));
     auto sort_key = value ? sort_key_of(&*value, column->type.kind) : sort_key_of(nullptr);
     return {record, std::move(sort_key), std::move(value)};
 }
 
-std::vector<DerivedCells::Cell> DerivedCells::compute_column(
+std::vector<DerivedCells::Result> DerivedCells::compute_column(
     const std::string& name, const std::optional<RecordIds>& selected) {
     const auto* column = own_.at(name);
     const auto records =
         selected ? *selected : tables_.open(collection_).collection().list_records();
-    std::vector<Cell> cells;
+    std::vector<Result> cells;
     cells.reserve(records.size());
     for (const auto record : records) cells.push_back(compute_cell(column, record));
     return cells;

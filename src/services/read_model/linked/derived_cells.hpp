@@ -18,10 +18,10 @@ namespace read_model {
 /// Its functions throw as those of CellReader do.
 class DerivedCells final : private registers::DerivedSource {
   public:
-    struct Cell {
+    struct Result {
         std::int64_t record = 0;
         std::string sort_key;  // a mark has that of a missing value
-        registers::MarkedValue value;
+        registers::Cell value;
     };
 
     /// `contract` declares the columns with these names.  Requires: the query has `today`.
@@ -32,20 +32,19 @@ class DerivedCells final : private registers::DerivedSource {
     /// Returns the member `derived` of a row.  It has marks instead of throwing TooManyCells.
     base::Json describe(const std::string& key);
     /// Returns the cells of the selected records, or of all, in the order of their numbers.
-    std::vector<Cell> compute_column(const std::string& name,
-                                     const std::optional<RecordIds>& selected);
+    std::vector<Result> compute_column(const std::string& name,
+                                       const std::optional<RecordIds>& selected);
     /// Applies those of the filters that name derived columns.
     bool passes(std::int64_t record, const std::vector<Filter>& filters);
     /// Returns how often `passes` has refused a record only because of a mark.
     [[nodiscard]] std::int64_t count_undecided() const { return undecided_; }
 
   private:
-    registers::MarkedValue read(const registers::DerivedInput& input,
-                                const std::string& key) override;
-    std::expected<std::vector<std::string>, registers::Mark> list_referring(
+    registers::Cell read(const registers::DerivedInput& input, const std::string& key) override;
+    std::expected<std::vector<std::string>, registers::Cause> list_referring(
         const registers::DerivedInput& reference, const std::string& key) override;
-    registers::MarkedValue evaluate(const registers::DerivedColumn* column, const std::string& key);
-    Cell compute_cell(const registers::DerivedColumn* column, std::int64_t record);
+    registers::Cell evaluate(const registers::DerivedColumn* column, const std::string& key);
+    Result compute_cell(const registers::DerivedColumn* column, std::int64_t record);
 
     LinkedTables& tables_;
     std::string collection_;

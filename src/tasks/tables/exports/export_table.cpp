@@ -20,6 +20,7 @@ namespace tables {
 
 using namespace client;
 using base::Json;
+using registers::Cause;
 
 namespace {
 
@@ -27,7 +28,7 @@ namespace {
 constexpr const char* kKeyOfRow = "(key)";
 /// A row has a member with this prefix for each of its erased cells.
 constexpr const char* kErasedPrefix = "(erased)";
-/// With this one, it has the cause for each derived column without a result.
+/// With this one, it has the mark of each derived column without a result.
 constexpr const char* kMarkPrefix = "(mark)";
 constexpr std::size_t kExportPieceBytes = 192 << 10;
 
@@ -163,18 +164,18 @@ void ExportTable::add(const ListedRecord& record) {
 }
 
 void ExportTable::add_derived_cells(Json& row, const Json& cells) {
-    for (const auto& [name, cell] : base::loose::members_or_none(cells)) {
+    for (const auto& [name, item] : base::loose::members_or_none(cells)) {
         columns_.insert(name);
-        const Json* cause = cell.find("missing");
-        if (cause != nullptr) row.set(kMarkPrefix + name, *cause);
-        if (!cell.is_null()) row.set(name, cause != nullptr ? Json{} : cell);
-        if (cause == nullptr && description_.type_of(name).is_private) has_private_values_ = true;
+        const auto cell = registers::read_derived_cell(item);
+        if (!cell) row.set(kMarkPrefix + name, registers::write_mark(cell.error()));
+        if (!item.is_null()) row.set(name, cell.value_or(Json{}));
+        if (cell && description_.type_of(name).is_private) has_private_values_ = true;
     }
 }
 
 void ExportTable::add_cells(Json& row, const std::string& column, const Json& value) {
     if (const auto cell = find_files_cell(value)) return add_cells(row, column, *cell);
-    const Json* missing = value.find("...");
+    const auto missing = registers::Missing::from_marker(value);
     if (value.members() && !missing) {
         for (const auto& [name, member] : *value.members())
             add_cells(row, column.empty() ? name : column + '.' + name, member);
@@ -182,13 +183,14 @@ void ExportTable::add_cells(Json& row, const std::string& column, const Json& va
     }
     const auto name = column.empty() ? "value" : column;
     columns_.insert(name);
-    if (missing && *missing == Json{"private"} && !readable_columns_.contains(name))
+    if (missing && missing->cause == Cause::withheld && missing->organisations.empty() &&
+        !readable_columns_.contains(name))
         unreadable_columns_.insert(name);
     const auto& type = description_.type_of(name);
     // A column that is public now can have been private, so the reader has not marked its `[]`.
     const bool is_cleared = value == Json{Json::Array{}} && !type.is(registers::kListType) &&
                             !type.is(registers::kAnyType);
-    const bool is_gone = is_cleared || (missing && *missing == Json{"erased"});
+    const bool is_gone = is_cleared || (missing && missing->cause == Cause::erased);
     has_erased_cells_ = has_erased_cells_ || is_gone;
     if (type.is_private && !missing && !is_gone && !value.is_null() &&
         readable_columns_.insert(name).second)
@@ -197,6 +199,8 @@ void ExportTable::add_cells(Json& row, const std::string& column, const Json& va
         row.set(kErasedPrefix + name, true);
     else if (missing)
         row.set(name, {});
+    else if (value.array() != nullptr)
+        row.set(name, registers::describe_markers(value));
     else if (!value.is_null())
         row.set(name, description_.is_declared
                           ? registers::read_in_type(value, type).value_or(value)
@@ -292,8 +296,8 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
         const auto row = rows_.read(index);
         const auto group = tally.add_records(read(row, grouped), static_cast<std::int64_t>(index));
         for (std::size_t i = 0; i < query.of.size(); ++i) {
-            if (const Json* cause = row.find(kMarkPrefix + query.of[i]))
-                tally.add_mark(group, i, write_cell(*cause));
+            if (const Json* mark = row.find(kMarkPrefix + query.of[i]))
+                tally.add_mark(group, i, registers::read_mark(*mark->string()).value());
             else
                 tally.add_value(group, i, read(row, query.of[i]));
             if (is_missing(row, query.of[i])) tally.add_missing(group, i);
@@ -362,8 +366,7 @@ ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const
             const Json* value = row.find(column);
             cells.push_back(value ? *value : Json{});
             if (value == nullptr || !value->is_null()) continue;
-            if (const Json* cause = row.find(kMarkPrefix + column))
-                cells.back() = '#' + write_cell(*cause);
+            if (const Json* mark = row.find(kMarkPrefix + column)) cells.back() = *mark;
         }
         sheet.rows.add(std::move(cells));
     }

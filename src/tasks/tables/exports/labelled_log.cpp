@@ -17,10 +17,10 @@
 #include "base/invisible.hpp"
 #include "base/loose_json.hpp"
 #include "client/organisations/party_names.hpp"
-#include "client/private_values.hpp"
 #include "contract/contract.hpp"
 #include "contract/formats.hpp"
 #include "registers/action_description.hpp"
+#include "registers/cell.hpp"
 #include "registers/labels.hpp"
 #include "tables/exports/request_checks.hpp"
 #include "tables/exports/titles.hpp"
@@ -97,7 +97,7 @@ std::vector<std::string> list_logged_members(const Json& change,
 /// that the caller cannot read look the same, but may differ.
 bool is_changed_by_contract(const LogEntry::Member& member, const registers::Table& description) {
     const auto& [name, before, after] = member;
-    if (before == after) return !base::write_json(after).contains(R"({"...":)");
+    if (before == after) return !registers::has_missing_part(after);
     if (std::ranges::count(description.removed, name) > 0) return after.is_null();
     return before.is_null() && description.defaults.contains(name) &&
            description.defaults.at(name) == after;
@@ -318,22 +318,19 @@ class LabelledWording final : public LogWording {
     }
 
     std::string write_part(const Json& value) {
-        const auto reason = loose::text_or_empty(value, "...");
-        if (value.is_null() || reason == "erased") return {};
-        return reason.empty() ? write_cell(value) : '(' + explain_missing(reason) + ')';
+        const auto missing = registers::Missing::from_marker(value);
+        if (value.is_null() || (missing && missing->cause == registers::Cause::erased)) return {};
+        if (missing) return '(' + explain_missing(*missing) + ')';
+        return write_cell(registers::describe_markers(value));
     }
 
-    /// ListedRecord describes the reasons.
-    std::string explain_missing(const std::string& reason) {
-        if (reason.starts_with(client::kUndelivered))
+    std::string explain_missing(const registers::Missing& missing) {
+        if (missing.cause == registers::Cause::not_delivered)
             return fill_blanks(sentence("value.not_delivered", "not delivered by {}"),
-                               {reason.substr(std::strlen(client::kUndelivered))});
-        if (!reason.starts_with(client::kRestricted)) return word("value", reason);
-        std::vector<std::string> names;
-        for (const auto id :
-             std::views::split(std::string_view{reason}.substr(std::strlen(client::kRestricted)),
-                               std::string_view{", "}))
-            names.push_back(name_organisation({id.begin(), id.end()}));
+                               {missing.by});
+        if (missing.organisations.empty()) return word("value", missing.describe());
+        auto names = missing.organisations;
+        for (auto& name : names) name = name_organisation(name);
         return fill_blanks(sentence("value.not_for_you", "only for {}"),
                            {local_.write_list(names)});
     }

@@ -10,6 +10,7 @@
 #include "client/client.hpp"
 #include "client/records.hpp"
 #include "contract/contract.hpp"
+#include "registers/cell.hpp"
 #include "registers/period.hpp"
 #include "tables/record_comparison.hpp"
 
@@ -24,9 +25,9 @@ constexpr std::size_t kChangesPreparedTogether = 1'000;
 
 /// A value that cannot be shown becomes its reason in parentheses.
 Json make_log_cell(const Json& value) {
-    if (const auto* reason = loose::member_or_null(value, "...").string())
-        return '(' + *reason + ')';
-    return find_files_cell(value).value_or(value);
+    if (const auto missing = registers::Missing::from_marker(value))
+        return '(' + missing->describe() + ')';
+    return registers::describe_markers(find_files_cell(value).value_or(value));
 }
 
 /// A record that is no object has the member `value`, as in lists.
@@ -80,7 +81,7 @@ Json ColumnJoiner::join(const Json& change) {
 }
 
 bool has_own_members(const Json& value) {
-    return value.members() != nullptr && value.find("...") == nullptr;
+    return value.members() != nullptr && !registers::Missing::from_marker(value);
 }
 
 LogEntry LogWording::describe(const Json& change) {

@@ -171,7 +171,7 @@ std::map<std::string, ListedRecord> read_records_by_key(RecordReader& reader,
 Json describe_current_record(const ListedRecord& record) {
     auto current = record.value;
     for (const auto& [name, stored] : members_of(record.stored))
-        if (member_of(current, name).find("...") != nullptr) current.set(name, stored);
+        if (registers::Missing::from_marker(member_of(current, name))) current.set(name, stored);
     auto readers = Json::object();
     for (const auto& [name, ids] : record.readers)
         readers.set(name, Json::Array(ids.begin(), ids.end()));
