@@ -37,11 +37,29 @@ std::vector<std::string> list_column_names(const Table& table, const std::string
     return names;
 }
 
+/// Returns the columns that have had another name or type.
+std::set<std::string> list_changed_columns(const Table& table) {
+    std::set<std::string> columns;
+    for (const auto* names : {&table.predecessors, &table.former_names})
+        for (const auto& member : *names | std::views::keys)
+            columns.insert(table.find_column(member));
+    return columns;
+}
+
 /// Returns an empty text if the record has none of the names.
 std::string find_stored_name(const std::vector<std::string>& names, const Json& record) {
     for (const auto& name : names)
         if (record.find(name) != nullptr) return name;
     return {};
+}
+
+void keep_newest_member(Json& record, const std::vector<std::string>& names,
+                        const std::string& shown_name) {
+    const auto stored = find_stored_name(names, record);
+    if (stored.empty()) return;
+    auto value = *record.find(stored);
+    for (const auto& name : names) record.erase(name);
+    record.set(shown_name, std::move(value));
 }
 
 }  // namespace
@@ -61,37 +79,40 @@ std::string Table::find_replaced(const std::string& column) const {
 }
 
 Json Table::join(Json record) const {
-    for (const auto& column : predecessors | std::views::keys) {
-        const auto names = list_column_names(*this, column);
-        const auto stored = find_stored_name(names, record);
-        if (stored.empty()) continue;
-        auto value = *record.find(stored);
-        for (const auto& name : names) record.erase(name);
-        record.set(column, std::move(value));
-    }
+    for (const auto& column : list_changed_columns(*this))
+        keep_newest_member(record, list_column_names(*this, column), column);
     return record;
 }
 
 Json Table::join_change(Json change) const {
-    if (predecessors.empty()) return change;
+    if (predecessors.empty() && former_names.empty()) return change;
     const auto listed = loose::list_texts(change, "changed");
     std::set<std::string> changed{listed.begin(), listed.end()};
     Json::Array converted;
-    for (const auto& [column, earlier] : predecessors) {
+    for (const auto& column : list_changed_columns(*this)) {
+        const auto earlier = list_predecessors(column);
         const auto names = list_column_names(*this, column);
         const auto from = find_stored_name(names, loose::member_or_null(change, "before"));
         const auto to = find_stored_name(names, loose::member_or_null(change, "after"));
-        const bool has_changed = from != to || changed.contains(to);
+        // A column that was only renamed keeps the name that it had after this change.
+        const auto shown_name = earlier.empty() ? to : column;
+        if (earlier.empty() && (from == to || from.empty() || to.empty())) continue;
+        const bool has_changed = current_name(from) != current_name(to) || changed.contains(to);
         for (const auto& name : names) changed.erase(name);
-        if (has_changed) changed.insert(column);
+        if (has_changed) changed.insert(shown_name);
+        for (const char* side : {"before", "after"})
+            if (const Json* stored = change.find(side)) {
+                auto record = *stored;
+                keep_newest_member(record, names, shown_name);
+                change.set(side, std::move(record));
+            }
         if (std::ranges::count(removed, column) == 0 && !to.empty() &&
             std::ranges::count(earlier, from) > 0 && std::ranges::count(earlier, to) == 0)
             converted.emplace_back(column);
     }
     change.set("changed", Json::Array(changed.begin(), changed.end()));
     change.set("converted", std::move(converted));
-    for (const char* side : {"before", "after"})
-        if (const Json* record = change.find(side)) change.set(side, join(*record));
+    if (predecessors.empty()) return change;
     std::set<std::string> erased;
     for (const auto& name : loose::list_texts(change, "erased")) erased.insert(find_column(name));
     if (!erased.empty()) change.set("erased", Json::Array(erased.begin(), erased.end()));

@@ -8,6 +8,7 @@
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/cell_history.hpp"
 #include "statements/refusal.hpp"
 
 namespace statements {
@@ -25,7 +26,7 @@ std::optional<std::string> find_text(const Json& object, std::string_view member
 std::vector<DigestPlace> list_digests(const Json& body) {
     std::vector<DigestPlace> places;
     const auto add = [&](const Json& value, const std::string& member, bool is_reason) {
-        for_each_digest(value, [&](const std::string& digest) {
+        registers::for_each_digest(value, [&](const std::string& digest) {
             places.push_back({digest, member, is_reason});
         });
     };
@@ -121,12 +122,6 @@ std::vector<std::string> Entry::list_authors() const {
     for (const char* member : {"wallet", "proposer"})
         if (auto id = find_text(body, member)) ids.push_back(std::move(*id));
     return ids;
-}
-
-void for_each_digest(const Json& value, const std::function<void(const std::string&)>& visit) {
-    if (const auto* digest = contract::digest_in(value)) return visit(*digest);
-    for (const Json& item : loose::items_or_none(value)) for_each_digest(item, visit);
-    for (const auto& member : loose::members_or_none(value)) for_each_digest(member.value, visit);
 }
 
 }  // namespace statements

@@ -64,7 +64,4 @@ struct Entry {
     [[nodiscard]] std::vector<std::string> list_action_names() const;
 };
 
-/// Visits each S of `[{"...":S}]`.
-void for_each_digest(const base::Json& value, const std::function<void(const std::string&)>& visit);
-
 }  // namespace statements

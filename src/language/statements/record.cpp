@@ -6,6 +6,7 @@
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
+#include "registers/cell_history.hpp"
 
 namespace statements {
 
@@ -37,7 +38,7 @@ const Json& Record::reveal(const Json& value) const {
 void Record::visit_new_secrets(const Json& part,
                                const std::function<void(const Secret&)>& visit) const {
     if (secrets.empty()) return;
-    for_each_digest(part, [&](const std::string& digest) {
+    registers::for_each_digest(part, [&](const std::string& digest) {
         const auto found = secrets.find(digest);
         if (found != secrets.end() && !std::exchange(found->second->was_visited, true))
             visit(*found->second);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "registers/cell_history.hpp"
 
 namespace statements {
 
@@ -53,7 +54,7 @@ bool is_outdated_after(const Scope& scope, const Entry& entry, const Record& rec
 
 bool has_digest(const Json& value) {
     bool has_one = false;
-    for_each_digest(value, [&](const std::string& /*digest*/) { has_one = true; });
+    registers::for_each_digest(value, [&](const std::string& /*digest*/) { has_one = true; });
     return has_one;
 }
 

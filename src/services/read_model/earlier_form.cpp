@@ -86,4 +86,10 @@ Json EarlierForm::show(const Json& stored) const {
     return shown;
 }
 
+registers::ErasedNames EarlierForm::show(registers::ErasedNames erased) const {
+    for (const auto& [member, old] : old_members_)
+        if (registers::names_column(then_, erased, old)) erased.insert(member);
+    return erased;
+}
+
 }  // namespace read_model

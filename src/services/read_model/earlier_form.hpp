@@ -6,7 +6,7 @@
 #include "base/json.hpp"
 #include "ledger/state.hpp"
 #include "read_model/selection.hpp"
-#include "registers/table.hpp"
+#include "registers/cell_history.hpp"
 
 namespace read_model {
 
@@ -26,6 +26,8 @@ class EarlierForm {
     }
     /// Returns the current form, in which a column without a value has that of its old member.
     [[nodiscard]] base::Json show(const base::Json& stored) const;
+    /// Adds the present members of those that were erased.
+    [[nodiscard]] registers::ErasedNames show(registers::ErasedNames erased) const;
 
   private:
     const registers::Table& now_;

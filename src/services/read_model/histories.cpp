@@ -8,6 +8,7 @@
 #include <string>
 
 #include "base/loose_json.hpp"
+#include "read_model/erased_cells.hpp"
 #include "read_model/schema.hpp"
 
 namespace read_model {
@@ -50,6 +51,8 @@ api::RecordEntries read_record_writes(Database& database, const ledger::RecordKe
         found.is_complete = found.entries.size() < kHistoryVersionsMax && bytes < kHistoryBytesMax;
         if (found.is_complete) found.entries.push_back(read_history_row(row));
     }
+    if (!found.entries.empty())
+        found.erased_names = list_erased_names(database, key)[found.entries[0].version.position];
     std::ranges::reverse(found.entries);
     return found;
 }

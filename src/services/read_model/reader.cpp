@@ -6,7 +6,6 @@
 #include <ranges>
 #include <utility>
 
-#include "api/records/record_findings.hpp"
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
 #include "read_model/erased_cells.hpp"
@@ -186,9 +185,14 @@ std::expected<api::RecordPage, std::string> Reader::read_checked_page(
     auto page = read_page(collection, query, form ? &*form : nullptr);
     if (!page) return page;
     check_rows(query.collection, *page, at);
-    if (form)
+    if (has_erased_cells(database_, collection.id))
         for (auto& row : page->rows)
+            row.erased = read_erased_names(database_, collection.find_record(row.key).value(), at);
+    if (form)
+        for (auto& row : page->rows) {
             row.text = base::write_json(form->show(parse_members(row.text)));
+            row.erased = form->show(std::move(row.erased));
+        }
     if (collection.derived != nullptr)
         for (auto& row : page->rows) row.derived = collection.derived->describe(row.key);
     return page;
@@ -210,15 +214,12 @@ std::function<bool(const base::Json&)> Reader::make_record_test(const api::Recor
 
 std::expected<api::Totals, api::TotalsRefusal> Reader::compute_totals(
     const api::TotalsQuery& query) {
-    const api::RecordFindings findings{*this, query.records.collection};
-    const auto is_emptied = std::bind_front(was_emptied, std::cref(findings));
     const auto release = [this] {
         if (std::exchange(private_index_, nullptr) != nullptr && release_index_) release_index_();
     };
     return read_linked<std::expected<api::Totals, api::TotalsRefusal>>(
-        query.records, [&](const Collection& collection) {
-            return read_totals(collection, query, release, is_emptied);
-        });
+        query.records,
+        [&](const Collection& collection) { return read_totals(collection, query, release); });
 }
 
 std::vector<api::SimilarKey> Reader::find_similar_keys(const std::string& text) {
@@ -260,6 +261,11 @@ api::RecordEntries Reader::list_entries(const ledger::RecordKey& key, base::Heig
     auto found = read_record_writes(database_, key, last);
     if (with_erasures) add_record_erasures(database_, key, last, found);
     return found;
+}
+
+std::map<std::int64_t, registers::ErasedNames> Reader::list_erased_names(
+    const ledger::RecordKey& key) {
+    return read_model::list_erased_names(database_, key);
 }
 
 api::RecordPage Reader::list_mentions(const api::MentionQuery& query) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "read_model/erased_cells.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/selection.hpp"
 
@@ -17,15 +18,19 @@ struct RecordsFixture {
     explicit RecordsFixture(const char* description) {
         database.execute(kSchema);
         database.run("INSERT INTO collections (id, name) VALUES (1, 'fees')");
-        index.describe(1, base::parse_json(description).value());
+        const auto entry = base::parse_json(description).value();
+        index.describe(1, entry);
+        erased_cells.describe(1, "fees", {}, registers::Table::parse(entry));
     }
 
-    /// nullopt deletes the record.  A change counts after `index.write()`.
+    /// nullopt deletes the record.  Each private `[]` counts as erased.  A change counts after
+    /// `index.write()`.
     void put(const std::string& key, const std::optional<std::string>& text) {
         const auto id = ids.try_emplace(key, kRecordsPerCollection + std::ssize(ids)).first->second;
         database.run("INSERT OR IGNORE INTO records VALUES (?, 1, ?)", {id, key});
         database.run("INSERT INTO versions (id, record, position, value) VALUES (NULL, ?, ?, ?)",
                      {id, ++position, text ? SqlValue{*text} : SqlValue{}});
+        erased_cells.add({id, position, std::nullopt, text, std::nullopt});
         index.update(id, key, std::exchange(texts[key], text), text);
     }
 
@@ -43,6 +48,7 @@ struct RecordsFixture {
 
     Database database{":memory:", Database::Mode::write};
     RecordIndex index{database};
+    ErasedCellWriter erased_cells{database};
     std::map<std::string, std::int64_t> ids;
     std::map<std::string, std::optional<std::string>> texts;
     std::int64_t position = 0;

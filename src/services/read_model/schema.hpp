@@ -11,7 +11,7 @@ namespace read_model {
 
 /// A file with an older version is made again.  Raise it when the schema changes.  A change of
 /// words or sort keys needs only another `terms_version`.
-inline constexpr std::int64_t kSchemaVersion = 8;
+inline constexpr std::int64_t kSchemaVersion = 9;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
@@ -94,6 +94,12 @@ CREATE TABLE versions (              -- the newest version of a record is the cu
 );
 CREATE INDEX versions_by_record ON versions (record, position);
 
+CREATE TABLE erased_cells (          -- has a row for each version with a cell that is erased
+    record   INTEGER NOT NULL,
+    position INTEGER NOT NULL,
+    names    TEXT NOT NULL,          -- JSON: the members that had the values
+    PRIMARY KEY (record, position)
+) WITHOUT ROWID;
 CREATE TABLE outdated (              -- the records that were last written before `formulas_since`
     record INTEGER PRIMARY KEY
 );

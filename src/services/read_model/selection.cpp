@@ -5,6 +5,7 @@
 #include <iterator>
 #include <span>
 
+#include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
 #include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
@@ -167,6 +168,28 @@ std::int64_t Collection::count_records() const {
 
 RecordIds Collection::list_records() const {
     return read_ranges(*this, {"", "", {{"", kAfterSortKeys}}});
+}
+
+std::optional<std::int64_t> Collection::find_record(const std::string& key) const {
+    return database.find_integer("SELECT id FROM records WHERE collection = ? AND key = ?",
+                                 {id, key});
+}
+
+const RecordIds& Collection::list_missing(const std::string& member) const {
+    if (const auto known = known_missing.find(member); known != known_missing.end())
+        return known->second;
+    auto records = list_erased_records(database, id, description, member);
+    if (description.replaced.contains(member) && members.contains(member)) {
+        const auto absent = sort_key_of(nullptr);
+        records = unite(records, read_ranges(*this, {member, member, {{absent, kAfterSortKeys}}}));
+    }
+    // Otherwise each erased name leaves a gap, and the records need not be read.
+    if (description.replaced.contains(member) || description.defaults.contains(member))
+        std::erase_if(records, [&](std::int64_t record) {
+            return !registers::resolve_cell(description, read_record(record),
+                                            read_erased_names(database, record), member);
+        });
+    return known_missing[member] = std::move(records);
 }
 
 bool Collection::is_derived(const std::string& member) const {

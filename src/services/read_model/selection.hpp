@@ -44,6 +44,7 @@ struct Collection {
     std::function<RecordIds(const text::SearchTerm&, bool is_whole)> find_by_titles = {};
     mutable std::int64_t lacking = 0;      // records without the private value that a filter needs
     std::shared_ptr<RowRules> rules = {};  // null unless the caller reads by `read` rights
+    mutable std::map<std::string, RecordIds> known_missing = {};  // of `list_missing`
 
     /// Returns the terms of a record if the caller may use their sort keys of this member, and
     /// otherwise those of a record without any values.
@@ -54,6 +55,10 @@ struct Collection {
     [[nodiscard]] std::int64_t first_record() const;
     [[nodiscard]] std::int64_t count_records() const;
     [[nodiscard]] RecordIds list_records() const;
+    /// The record can be a deleted one.
+    [[nodiscard]] std::optional<std::int64_t> find_record(const std::string& key) const;
+    /// Returns the records in which this column is erased or not converted.
+    [[nodiscard]] const RecordIds& list_missing(const std::string& member) const;
     [[nodiscard]] bool is_derived(const std::string& member) const;
     /// Returns how many records the filters have left out so far for lack of a value.
     [[nodiscard]] std::int64_t count_undecided() const;

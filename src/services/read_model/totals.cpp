@@ -11,7 +11,6 @@
 #include <map>
 #include <utility>
 
-#include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/tally.hpp"
@@ -48,62 +47,19 @@ class PrivateColumn {
     std::vector<std::size_t> starts_{0};
 };
 
-/// Finds the cells of one member that make its totals incomplete.
-class MissingCells {
-  public:
-    MissingCells(const Collection& collection, const std::string& member,
-                 const EmptiedTest& is_emptied)
-        : collection_{collection},
-          is_emptied_{is_emptied},
-          member_{member},
-          replaced_{collection.description.find_replaced(member)},
-          earlier_names_{collection.description.list_predecessors(member)} {
-        if (collection.description.computed.contains(member))
-            outdated_ = collection.list_outdated();
-    }
-
-    /// `sort_key` is that of the stored value, so not that of a private one.
-    bool contains(std::int64_t record, std::string_view sort_key) {
-        static const auto kAbsent = sort_key_of(nullptr);
-        if (std::ranges::binary_search(outdated_, record)) return true;
-        if (sort_key != kAbsent) return is_missing(sort_key) && !is_emptied(record, member_);
-        if (was_erased_under(collection_.database, record, earlier_names_)) return true;
-        if (replaced_.empty()) return false;
-        const auto members = collection_.read_record(record);
-        const auto* old = members.find(replaced_);
-        return old != nullptr && !(is_missing(sort_key_of(old)) && is_emptied(record, replaced_));
-    }
-
-  private:
-    /// Each test reads a history.  Further cells count as erased.
-    static constexpr int kEmptiedTestsMax = 1'000;
-
-    bool is_emptied(std::int64_t record, const std::string& member) {
-        if (!is_emptied_ || ++tests_ > kEmptiedTestsMax) return false;
-        auto row =
-            collection_.database.query("SELECT height, key FROM latest WHERE record = ?", {record});
-        if (!row.next()) throw DamagedFile{"a record is missing"};
-        return is_emptied_(base::Json::object({{"height", row.integer(0)},
-                                               {"key", row.text(1)},
-                                               {"value", collection_.read_record(record)}}),
-                           member);
-    }
-
-    const Collection& collection_;
-    const EmptiedTest& is_emptied_;
-    int tests_ = 0;
-    std::string member_;
-    std::string replaced_;
-    std::vector<std::string> earlier_names_;
-    RecordIds outdated_;
-};
+/// Returns the records whose cells make the totals of a member incomplete.
+RecordIds list_incomplete(const Collection& collection, const std::string& member) {
+    const auto& missing = collection.list_missing(member);
+    return collection.description.computed.contains(member)
+               ? unite(missing, collection.list_outdated())
+               : missing;
+}
 
 class TotalsReader {
   public:
     /// Only the constructor uses private terms.  `members` are all that `query` groups and adds up.
     TotalsReader(const Collection& collection, const api::TotalsQuery& query,
-                 const std::vector<Filter>& filters, const std::vector<std::string>& members,
-                 const EmptiedTest& is_emptied)
+                 const std::vector<Filter>& filters, const std::vector<std::string>& members)
         : collection_{collection},
           query_{query},
           selected_{collection.members.empty()
@@ -115,7 +71,7 @@ class TotalsReader {
                 derived_[member] = collection.derived->compute_column(member, selected_);
         reads_records_ = derived_.empty() && selected_ && selected_->size() <= kParsedRecordsMax &&
                          std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
-        for (const auto& member : query.of) missing_.emplace_back(collection, member, is_emptied);
+        for (const auto& member : query.of) missing_.push_back(list_incomplete(collection, member));
         for (const auto& member : members) {
             if (!collection.members.contains(member) || derived_.contains(member)) continue;
             if (!reads_records_) member_ids_[member] = collection.sorted_member(member);
@@ -173,7 +129,7 @@ class TotalsReader {
                 tally_.add_records(find(query_.group ? query_.group->member : ""), record);
             for (std::size_t i = 0; i < query_.of.size(); ++i) {
                 tally_.add_value(group, i, find(query_.of[i]));
-                if (missing_[i].contains(record, sort_key)) tally_.add_missing(group, i);
+                if (std::ranges::binary_search(missing_[i], record)) tally_.add_missing(group, i);
             }
         }
     }
@@ -193,21 +149,22 @@ class TotalsReader {
                 group_of(record) =
                     tally_.add_records(value ? Tally::SortKey{sort_key} : std::nullopt, record);
         else if (query_.group && member_ids_.contains(query_.group->member))
-            scan(query_.group->member, [this](std::int64_t record, std::uint32_t& group,
-                                              Tally::SortKey value, std::string_view /*stored*/) {
-                group = tally_.add_records(value, record);
-            });
+            scan(query_.group->member,
+                 [this](std::int64_t record, std::uint32_t& group, Tally::SortKey value) {
+                     group = tally_.add_records(value, record);
+                 });
         else
             tally_.add_records(sort_key_of(nullptr), 0, count);
         for (std::size_t i = 0; i < query_.of.size(); ++i)
             if (derived_.contains(query_.of[i]))
                 add_derived(i);
             else if (member_ids_.contains(query_.of[i]))
-                scan(query_.of[i], [this, i](std::int64_t record, std::uint32_t group,
-                                             Tally::SortKey value, std::string_view stored) {
-                    tally_.add_value(group, i, value);
-                    if (missing_[i].contains(record, stored)) tally_.add_missing(group, i);
-                });
+                scan(query_.of[i],
+                     [this, i](std::int64_t record, std::uint32_t group, Tally::SortKey value) {
+                         tally_.add_value(group, i, value);
+                         if (std::ranges::binary_search(missing_[i], record))
+                             tally_.add_missing(group, i);
+                     });
     }
 
     /// `member` is an index into `of`.
@@ -224,7 +181,7 @@ class TotalsReader {
         return groups_[number_of(record)];
     }
 
-    /// Visits each selected record with its group, its value and its stored sort key.
+    /// Visits each selected record with its group and its value.
     void scan(const std::string& member, const auto& visit) {
         const auto* column = find_private_column(member);
         auto row = database_.query("SELECT record, sort_key FROM sort_keys WHERE member = ?",
@@ -232,7 +189,7 @@ class TotalsReader {
         while (row.next()) {
             const auto record = row.integer(0);
             if (auto& group = group_of(record); group != kNotSelected)
-                visit(record, group, reveal(column, number_of(record), row.view(1)), row.view(1));
+                visit(record, group, reveal(column, number_of(record), row.view(1)));
         }
     }
 
@@ -245,7 +202,7 @@ class TotalsReader {
     std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
     std::map<std::string, PrivateColumn> private_columns_;
     std::map<std::string, std::vector<DerivedCells::Result>> derived_;
-    std::vector<MissingCells> missing_;  // in the order of `of`
+    std::vector<RecordIds> missing_;     // in the order of `of`
     std::vector<std::uint32_t> groups_;  // by the number of the record
 };
 
@@ -253,7 +210,7 @@ class TotalsReader {
 
 std::expected<api::Totals, api::TotalsRefusal> read_totals(
     const Collection& collection, const api::TotalsQuery& query,
-    const std::function<void()>& release_private_terms, const EmptiedTest& is_emptied) {
+    const std::function<void()>& release_private_terms) {
     const auto filters = make_filters(collection.database, query.records, collection.description);
     const auto grouped = query.group ? query.group->member : "";
     auto why = refuse_members(collection, query.records, filters, grouped);
@@ -263,7 +220,7 @@ std::expected<api::Totals, api::TotalsRefusal> read_totals(
     auto members = query.of;
     if (!is_key(grouped)) members.push_back(grouped);
     try {
-        TotalsReader reader{collection, query, filters, members, is_emptied};
+        TotalsReader reader{collection, query, filters, members};
         release_private_terms();
         auto totals = reader.read();
         totals.unknown_member = find_unknown_member(collection, filters, members);

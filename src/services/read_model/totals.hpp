@@ -9,13 +9,10 @@
 
 namespace read_model {
 
-/// Whether a correction, and not an erasure, has made this member of a row of a list `[]`.
-using EmptiedTest = std::function<bool(base::Json row, const std::string& member)>;
-
 /// Answers api::Queries::compute_totals.  Calls `release_private_terms` as soon as it no longer
 /// needs them, which is before most of its work.  Throws SortKeysMissing.
 std::expected<api::Totals, api::TotalsRefusal> read_totals(
     const Collection& collection, const api::TotalsQuery& query,
-    const std::function<void()>& release_private_terms, const EmptiedTest& is_emptied = {});
+    const std::function<void()>& release_private_terms);
 
 }  // namespace read_model

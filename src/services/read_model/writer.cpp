@@ -109,8 +109,9 @@ void Writer::follow_contracts(const ledger::State& state) {
         if (is_hidden) hidden_.insert(name);
         index_.describe(id, entry);
         const auto owner = ledger::find_collection_owner(state, name);
-        outdated_.describe(id, name, ledger::contract_key(owner ? owner->contract : ""),
-                           std::move(description.computed));
+        const auto contract = ledger::contract_key(owner ? owner->contract : "");
+        outdated_.describe(id, name, contract, description.computed);
+        erased_cells_.describe(id, name, contract, std::move(description));
     }
     contracts_.emplace(texts.begin(), texts.end());
 }
@@ -210,6 +211,7 @@ void Writer::undo_above(base::Height height) {
             row.next())
             index_.update(record, row.text(0), std::nullopt, row.optional_text(1));
     trails_.undo_above(height);
+    erased_cells_.undo_from(height.next().value * kPositionsPerBlock);
     database_.run("DELETE FROM erasures WHERE position >= ?",
                   {height.next().value * kPositionsPerBlock});
     database_.run("DELETE FROM transactions WHERE position >= ?",
@@ -280,6 +282,7 @@ void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& change
                  .key = key.key,
                  .version = next_version_,
                  .owner_before = before ? SqlValue{ledger::find_owner(*before)} : SqlValue{}});
+        erased_cells_.add({record, position, before, text, actions});
         index_.update(record, key.key, std::move(before), text);
         outdated_.note(record);
         database_.run(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include "chain/valid_block.hpp"
+#include "read_model/erased_cells.hpp"
 #include "read_model/outdated.hpp"
 #include "read_model/record_index.hpp"
 #include "read_model/trails.hpp"
@@ -68,6 +69,7 @@ class Writer {
     std::string log_path_;
     Database database_;
     RecordIndex index_{database_};
+    ErasedCellWriter erased_cells_{database_};
     OutdatedWriter outdated_{database_};
     TrailWriter trails_{database_};
     std::map<std::string, Collection> collections_;

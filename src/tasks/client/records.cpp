@@ -158,11 +158,27 @@ bool ListedCollection::has_private() const {
     return std::ranges::any_of(members, &Member::is_private);
 }
 
-Json ListedCollection::mark_erased(Json record) const {
-    for (const auto& member : members)
-        if (const Json* value = record.find(member.name);
-            member.is_private && value && value->array() && value->array()->empty())
-            record.set(member.name, registers::Missing{registers::Cause::erased}.to_marker());
+registers::CellStates ListedCollection::read_states(const Json& item, const Json& record) const {
+    auto states = registers::CellStates::read(item);
+    for (const auto& [member, value] : base::loose::members_or_none(record)) {
+        if (states.emptied.contains(member) || !registers::has_gap(&value)) continue;
+        const bool is_private = find(member) != nullptr && find(member)->is_private;
+        if (!states.has_gaps && (is_private || !registers::is_cleared(value)))
+            states.missing[member] = registers::Cause::erased;
+        else if (is_private && registers::is_cleared(value) && !states.missing.contains(member))
+            states.emptied.insert(member);
+    }
+    return states;
+}
+
+Json ListedCollection::mark_cells(const Json& item, Json record) const {
+    if (record.members() == nullptr) return record;
+    const auto states = read_states(item, record);
+    for (const auto& member : states.emptied) record.set(member, {});
+    for (const auto& [member, cause] : states.missing)
+        if (const Json* value = record.find(member);
+            cause == registers::Cause::erased && (!value || registers::is_cleared(*value)))
+            record.set(member, registers::Missing{cause}.to_marker());
     return record;
 }
 
@@ -176,16 +192,18 @@ ListedRecord read_listed_record(const Json& record, const ListedCollection& coll
                                 const PrivateValues& values) {
     const Json& stored = member_of(record, "value");
     ListedRecord listed{text_of(record, "key"), stored,
-                        values.reveal(collection.mark_erased(stored)), number_of(record, "height")};
+                        values.reveal(collection.mark_cells(record, stored)),
+                        number_of(record, "height")};
     for (const auto& [name, member] : base::loose::members_or_none(stored))
         if (auto readers = values.find_readers(member)) listed.readers[name] = std::move(*readers);
     listed.sign_offs = base::loose::member_or_null(record, "sign_offs");
     listed.derived = base::loose::member_or_null(record, "derived");
+    listed.missing = collection.read_states(record, stored).missing;
     listed.earlier = base::loose::member_or_null(record, "earlier");
     if (auto* versions = listed.earlier.array())
         for (Json& version : *versions)
             if (const Json* value = version.find("value"))
-                version.set("value", values.reveal(collection.mark_erased(*value)));
+                version.set("value", values.reveal(collection.mark_cells(version, *value)));
     return listed;
 }
 
@@ -296,6 +314,13 @@ void RecordReader::note_undecided(const Json& answer) {
 
 RecordReader::Page RecordReader::request(const std::string& private_path,
                                          const std::string& public_path) {
+    return states_.ask([&](const std::string& parameter) {
+        return request_either(private_path + parameter, public_path + parameter);
+    });
+}
+
+RecordReader::Page RecordReader::request_either(const std::string& private_path,
+                                                const std::string& public_path) {
     if (!collection_.has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
         auto answer = request_public(public_path);
@@ -407,9 +432,11 @@ std::int64_t RecordReader::read_history(const std::string& key,
             request("/v1/private/" + record + "/history" + query, "/v1/history/" + record + query);
         for (Json version : list_of(page.answer, "versions")) {
             if (const Json* value = version.find("value"); value && !skips_private_)
-                version.set("value", page.values.reveal(collection_.mark_erased(*value)));
+                version.set("value", page.values.reveal(collection_.mark_cells(version, *value)));
             if (const Json* actions = version.find("actions"); actions && !skips_private_)
                 version.set("actions", page.values.reveal(*actions));
+            version.erase("emptied");
+            version.erase("missing");
             visit(std::move(version));
         }
         if (page.answer.find("begins_at")) begins_at = number_of(page.answer, "begins_at");

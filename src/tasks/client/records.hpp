@@ -12,9 +12,10 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "client/errors.hpp"
 #include "client/node.hpp"
 #include "jose/jws.hpp"
-#include "registers/cell.hpp"
+#include "registers/cell_history.hpp"
 
 namespace client {
 
@@ -32,8 +33,12 @@ struct ListedCollection {
     /// Returns null if no record has had this member.
     [[nodiscard]] const Member* find(const std::string& member) const;
     [[nodiscard]] bool has_private() const;
-    /// Replaces each private member that is `[]` by the marker of an erased value.
-    [[nodiscard]] base::Json mark_erased(base::Json record) const;
+    /// Reads the states of a record from an item of the API.  A node of an earlier release, or one
+    /// without a read model, does not say them all.  Each private gap then counts as erased.
+    [[nodiscard]] registers::CellStates read_states(const base::Json& item,
+                                                    const base::Json& record) const;
+    /// Gives each erased cell a marker, and makes each emptied one null.
+    [[nodiscard]] base::Json mark_cells(const base::Json& item, base::Json record) const;
 };
 
 std::vector<ListedCollection> request_collections(const Node& node);
@@ -99,6 +104,8 @@ struct ListedRecord {
     /// selection asks for them, and the node has sent all.
     base::Json earlier = {};
     base::Json derived = {};  // as in the API
+    /// The columns that are erased, also in part, or not converted.
+    std::map<std::string, registers::Cause> missing = {};
 
     /// Returns `value` with the derived columns that are not empty.
     [[nodiscard]] base::Json join_derived() const;
@@ -110,6 +117,27 @@ class PrivateValues;
 /// `record` is an item of a list, and `values` are those of its page.
 ListedRecord read_listed_record(const base::Json& record, const ListedCollection& collection,
                                 const PrivateValues& values);
+
+/// Asks for the states of cells.  A node of an earlier release refuses the parameter.
+class CellStatesParameter {
+  public:
+    /// Calls `send` with `&emptied=true`, and again with "" if the node has never accepted that.
+    auto ask(const auto& send) {
+        try {
+            auto answer = send(std::string{is_known_.value_or(true) ? "&emptied=true" : ""});
+            is_known_ = is_known_.value_or(true);
+            return answer;
+        } catch (const RefusedError&) {
+            if (is_known_) throw;
+            auto answer = send(std::string{});
+            is_known_ = false;
+            return answer;
+        }
+    }
+
+  private:
+    std::optional<bool> is_known_;
+};
 
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses
 /// that, it continues without the private values.
@@ -141,8 +169,9 @@ class RecordReader {
 
   private:
     struct Page;
-    /// Requests `private_path` if the reader can, and otherwise `public_path`.
+    /// These two request `private_path` if the reader can, and otherwise `public_path`.
     Page request(const std::string& private_path, const std::string& public_path);
+    Page request_either(const std::string& private_path, const std::string& public_path);
     base::Json request_public(const std::string& path);
     [[nodiscard]] std::string write_query(const RecordSelection& selection) const;
     void note_undecided(const base::Json& answer);
@@ -157,6 +186,7 @@ class RecordReader {
     Node node_;
     ListedCollection collection_;
     jose::Signer* wallet_;
+    CellStatesParameter states_;
     bool skips_private_ = false;
     bool needs_caller_ = false;       // for the view that is being read
     bool reads_linked_ = false;       // the selection needs private values of other collections

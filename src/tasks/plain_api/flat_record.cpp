@@ -20,7 +20,6 @@ namespace {
 /// Replaces the missing parts of one column by null, and notes their cause.
 struct ColumnFlattener {
     const registers::Table& description;
-    bool may_be_erased = true;
     std::optional<Cause> cause = {};
 
     Json flatten(const Json& value, const std::string& path) {
@@ -29,10 +28,7 @@ struct ColumnFlattener {
             cause = missing->cause == Cause::expired ? Cause::erased : missing->cause;
             return {};
         }
-        if (is_cleared(value, path)) {
-            if (may_be_erased && !cause) cause = Cause::erased;
-            return {};
-        }
+        if (is_cleared(value, path)) return {};
         auto flat = value;
         if (auto* items = flat.array())
             for (Json& item : *items)
@@ -56,16 +52,14 @@ struct ColumnFlattener {
 
 }  // namespace
 
-Json flatten(const Table& table, const client::ListedRecord& record,
-             const std::vector<std::string>& emptied) {
+Json flatten(const Table& table, const client::ListedRecord& record) {
     const auto values = table.description.has_objects ? record.join_derived()
                                                       : Json::object({{"value", record.value}});
-    const bool is_new = loose::number_or(values, registers::kRevisionArgument, 0) == 1;
     auto flat = Json::object();
     auto missing = Json::object();
     for (const auto& column : table.description.members) {
-        ColumnFlattener flattener{table.description,
-                                  !is_new && std::ranges::count(emptied, column) == 0};
+        ColumnFlattener flattener{table.description};
+        if (record.missing.contains(column)) flattener.cause = record.missing.at(column);
         flat.set(column, flattener.flatten(loose::member_or_null(values, column), column));
         if (flattener.cause) missing.set(column, std::string{name_cause(*flattener.cause)});
     }

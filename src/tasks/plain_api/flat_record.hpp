@@ -16,9 +16,7 @@ inline constexpr const char* kKeyMember = "_key";
 inline constexpr const char* kMissingMember = "_missing";
 inline constexpr const char* kReasonMember = "_reason";  // only in a request
 
-/// `emptied` names the private columns that a correction has cleared, and not an erasure.
-base::Json flatten(const Table& table, const client::ListedRecord& record,
-                   const std::vector<std::string>& emptied);
+base::Json flatten(const Table& table, const client::ListedRecord& record);
 
 /// Returns nullopt if nothing is missing in this column.
 std::optional<registers::Cause> find_missing_cause(const base::Json& flat,

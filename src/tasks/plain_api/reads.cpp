@@ -65,7 +65,7 @@ RowPage read_row_page(const Call& call, const Table& table, const std::string& q
                             : client::PrivateValues{};
     for (const Json& item : client::list_of(page.answer, "records")) {
         auto listed = client::read_listed_record(item, {table.name}, values);
-        auto flat = flatten(table, listed, loose::list_texts(item, "emptied"));
+        auto flat = flatten(table, listed);
         page.rows.push_back({std::move(listed), std::move(flat)});
     }
     return page;

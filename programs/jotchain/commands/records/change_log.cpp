@@ -52,7 +52,6 @@ void print_logged_change(const Json& change, lang::UtcOffset zone, PartyNames& p
         members.after = *after;
     else if (members.before && members.before->members() == nullptr)
         members.before = Json::object({{"value", *members.before}});
-    members.actions = list_action_names(change);
     members.print_members(&people);
 }
 

@@ -71,7 +71,6 @@ void print_record_version(const Json& version, const Json& older, const register
     print(fmt::format("{}, block {}: {}", base::readable_time({time}), number_of(version, "height"),
                       what));
     print_reasons(version);
-    change.actions = list_action_names(version);
     change.print_members(&people);
     print_version_findings(version);
 }

@@ -70,12 +70,14 @@ std::string show_changed_value(const Json& value, client::PartyNames* people) {
 }
 
 void print_changed_member(const std::string& name, const Json* before, const Json* after,
-                          client::PartyNames* people, bool is_correction = false) {
+                          client::PartyNames* people) {
     auto shown = after ? show_changed_value(*after, people) : "(removed)";
     if (before && Missing::from_marker(*before) && shown == "[]") shown = "(erased)";
-    if (is_correction && shown == "(erased)") shown = "(emptied)";
+    if (before && !before->is_null() && after && after->is_null()) shown = "(emptied)";
+    if (after && after->is_null() && (!before || before->is_null())) shown = "(empty)";
     print("  " + (contract::is_name(name) ? name : base::quote_json(name)) + ": " +
-          (before ? show_changed_value(*before, people) + " → " : "") + shown);
+          (before && !before->is_null() ? show_changed_value(*before, people) + " → " : "") +
+          shown);
 }
 
 bool has_record_members(const Json& record) {
@@ -94,13 +96,10 @@ void RecordChange::print_members(client::PartyNames* people) const {
     const auto old = before.value_or(Json::object());
     if (!has_record_members(*after) || !has_record_members(old))
         return print_changed_member("value", before ? &old : nullptr, &*after, people);
-    const bool is_correction =
-        !actions.empty() &&
-        std::ranges::all_of(actions, [](const auto& one) { return one.starts_with("update_"); });
     for (const auto& [name, value] : *after->members())
         if (const Json* earlier = old.find(name);
             !earlier || *earlier != value || std::ranges::count(changed, name) > 0)
-            print_changed_member(name, earlier, &value, people, is_correction);
+            print_changed_member(name, earlier, &value, people);
     for (const auto& [name, value] : *old.members())
         if (!after->find(name)) print_changed_member(name, &value, nullptr, people);
 }

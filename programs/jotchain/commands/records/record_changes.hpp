@@ -15,7 +15,6 @@ struct RecordChange {
     std::optional<base::Json> after = {};
     /// Members that differ in the ledger, although both values may look the same to this user.
     std::vector<std::string> changed = {};
-    std::vector<std::string> actions = {};  // that have written it
 
     /// Returns `created`, `changed` or `deleted`.
     [[nodiscard]] const char* verb() const;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/request.hpp"
+#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
@@ -41,23 +42,23 @@ void show_record_counts(const Node& node) {
     print_json(counts);
 }
 
-Json mark_erased_members(const Node& node, const std::string& collection, Json record) {
-    if (!base::write_json(record).contains(":[]")) return record;
+/// Adds the states of the cells and the derived columns, which only the read model has.
+Json complete_record(const Node& node, const ledger::RecordKey& key, Json record,
+                     bool has_derived) {
     try {
-        return request_collection(node, collection).mark_erased(record);
-    } catch (const RefusedError&) {
-        return record;  // only the read model knows which members are private
-    }
-}
-
-/// Returns the record as it is if the node has no read model.
-Json add_derived_columns(const Node& node, const ledger::RecordKey& key, Json record) {
-    try {
-        RecordReader{node, request_collection(node, key.collection)}.read(
-            {.keys = {key.key}, .with_derived = true},
-            [&record](const ListedRecord& listed) { record = listed.describe(); });
+        RecordReader reader{node, request_collection(node, key.collection)};
+        if (!has_derived) reader.skip_private_values();
+        reader.read({.keys = {key.key}, .with_derived = true}, [&](const ListedRecord& listed) {
+            const auto shown = listed.describe();
+            if (has_derived) record = shown;
+            for (const auto& [name, value] : base::loose::members_or_none(shown))
+                if (const Json* stored = listed.stored.find(name);
+                    stored == nullptr || registers::is_cleared(*stored))
+                    record.set(name, value);
+        });
     } catch (const RefusedError& why) {
-        print_error(std::string{"note: The derived columns are left out. "} + why.what());
+        if (has_derived)
+            print_error(std::string{"note: The derived columns are left out. "} + why.what());
     }
     return record;
 }
@@ -70,16 +71,19 @@ void show_one_record(const Node& node, const StateOptions& options) {
         node.get("/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     if (options.digests || contract::is_protocol_collection(collection)) return print_json(stored);
     const auto entry = request_collection_entry(node, collection);
-    const auto record = registers::Table::parse(entry).current_form(stored);
+    const auto table = registers::Table::parse(entry);
+    const auto record = table.current_form(stored);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
         if (has_digests(record))
             values = PrivateValues::request(options.common.node(), collection, key);
     });
     if (values.has_undelivered()) note = kUndeliveredValuesNote;
-    const auto shown =
-        registers::describe_markers(values.reveal(mark_erased_members(node, collection, record)));
-    print_json(entry.find("derived") ? add_derived_columns(node, {collection, key}, shown) : shown);
+    const auto shown = registers::describe_markers(values.reveal(record));
+    const bool has_derived = entry.find("derived") != nullptr;
+    const bool is_complete =
+        !has_derived && table.predecessors.empty() && !registers::has_gap(&record);
+    print_json(is_complete ? shown : complete_record(node, {collection, key}, shown, has_derived));
     if (!note.empty()) print_error("note: " + note);
 }
 

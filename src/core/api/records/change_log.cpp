@@ -34,6 +34,7 @@ struct ChangeLogRequest {
     std::optional<lang::UtcOffset> zone = {};
     std::optional<std::string> wallet = {};
     std::optional<std::string> organisation = {};
+    bool with_emptied = false;
     std::optional<Caller> reader = {};  // who asks for private values
 };
 
@@ -56,7 +57,8 @@ ChangeLogRequest parse_change_log_request(ListParameters& parameters) {
                              .until = take_moment(parameters, "until"),
                              .zone = take_zone(parameters),
                              .wallet = parameters.take("wallet"),
-                             .organisation = parameters.take("organisation")};
+                             .organisation = parameters.take("organisation"),
+                             .with_emptied = parameters.take_flag("emptied")};
     if (request.wallet && !base::id_from_text<base::WalletId>(*request.wallet))
         parameters.report("`wallet` must be the id of a wallet.");
     auto& query = request.query;
@@ -165,20 +167,36 @@ Json read_logged_value(const std::string& collection, const std::string& text) {
 }
 
 Json logged_change_document(const LoggedChange& change, const ledger::State& state,
-                            const PrivateReader* reader) {
+                            const registers::Table& table, const PrivateReader* reader) {
     const auto& [collection, key] = change.key;
     const auto* older = change.older ? &*change.older : nullptr;
     auto item = describe_authorship(change.version, state);
     item.set("id", write_log_position(change.id));
     item.set("collection", collection);
     item.set("key", key);
-    item.set("changed", changed_members(older, change.version, reader));
+    item.set("changed", changed_members(table, older, change.version, reader));
     if (older != nullptr && older->text)
         item.set("before", read_logged_value(collection, *older->text));
     if (change.version.text) item.set("after", read_logged_value(collection, *change.version.text));
     if (!change.erased.empty())
         item.set("erased", base::parse_json(change.erased).value_or(Json{}));
     return item;
+}
+
+/// Sets `cells` in an item of the log, if a side of the change has a gap.
+void add_cell_states(Json& item, const LoggedChange& change, const registers::Table& table,
+                     Queries& queries) {
+    auto erased = queries.list_erased_names(change.key);
+    auto cells = Json::object();
+    for (const auto& [side, position] :
+         {std::pair{"before", change.older ? change.older->position : 0},
+          std::pair{"after", change.version.position}}) {
+        auto states = Json::object();
+        if (const Json* record = item.find(side))
+            registers::CellStates::of_version(table, *record, erased[position]).write(states);
+        if (states != Json::object()) cells.set(side, std::move(states));
+    }
+    if (cells != Json::object()) item.set("cells", std::move(cells));
 }
 
 Response answer_change_log(ChangeLogRequest request, Queries& queries, const engine::View& view) {
@@ -196,8 +214,16 @@ Response answer_change_log(ChangeLogRequest request, Queries& queries, const eng
     const auto page = queries.list_logged_changes(query);
     LogReaders readers{view, queries, request.reader};
     Json::Array items;
-    for (const auto& change : page.changes)
-        items.push_back(logged_change_document(change, block.state, readers.add(change, block)));
+    std::map<std::string, registers::Table> tables;
+    for (const auto& change : page.changes) {
+        const auto& name = change.key.collection;
+        if (!tables.contains(name))
+            tables[name] = registers::describe_collection(block.state, name);
+        items.push_back(
+            logged_change_document(change, block.state, tables[name], readers.add(change, block)));
+        if (request.with_emptied && !contract::is_protocol_collection(name))
+            add_cell_states(items.back(), change, tables[name], queries);
+    }
     list.set("changes", std::move(items));
     if (page.next) list.set("next", write_log_position(*page.next));
     if (auto refusal = readers.finish(list)) return std::move(*refusal);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/records/list_answers.hpp"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -42,19 +43,26 @@ void set_sender(Json& item, const std::string& wallet, base::Height block,
     if (ledger::was_key_held(record, block)) item.set("held", true);
 }
 
-Json::Array changed_members(const RecordVersion* older, const RecordVersion& newer,
-                            const PrivateReader* reader) {
+Json::Array changed_members(const registers::Table& table, const RecordVersion* older,
+                            const RecordVersion& newer, const PrivateReader* reader) {
     const auto value_of = [&](const RecordVersion* version) {
         const auto value = version && version->text ? *base::parse_json(*version->text) : Json{};
         return reader ? reader->reveal(value) : value;
     };
     const auto before = value_of(older);
     const auto after = value_of(&newer);
+    const auto has_member = [&](const Json& record, const std::string& name, const Json& value) {
+        if (const Json* same = record.find(name)) return *same == value;
+        return std::ranges::any_of(table.stored_names(table.current_name(name)),
+                                   [&](const std::string& other) {
+                                       return record.find(other) && *record.find(other) == value;
+                                   });
+    };
     std::set<std::string> names;
     for (const auto& [one, other] : {std::pair{&before, &after}, std::pair{&after, &before}})
         if (const auto* members = one->members())
             for (const auto& [name, value] : *members)
-                if (!other->find(name) || *other->find(name) != value) names.insert(name);
+                if (!has_member(*other, name, value)) names.insert(name);
     return {names.begin(), names.end()};
 }
 

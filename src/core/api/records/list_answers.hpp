@@ -8,6 +8,7 @@
 #include "api/records/list_parameters.hpp"
 #include "api/records/private_values.hpp"
 #include "base/json.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -30,8 +31,8 @@ base::Json describe_authorship(const RecordVersion& version, const ledger::State
 void add_private_values(PrivateReader& reader, const ledger::RecordKey& key,
                         const RecordVersion& version, const chain::ValidBlock& tip);
 /// A private value gets a new digest whenever it is written.  Only its readers can tell whether it
-/// has changed.
-base::Json::Array changed_members(const RecordVersion* older, const RecordVersion& newer,
-                                  const PrivateReader* reader);
+/// has changed.  A member that has only got another name has not.
+base::Json::Array changed_members(const registers::Table& table, const RecordVersion* older,
+                                  const RecordVersion& newer, const PrivateReader* reader);
 
 }  // namespace api

@@ -110,22 +110,21 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     if (!page) return problem(400, "Bad Request", page.error());
     const auto at = query.at.value_or(queries.height());
     Json::Array records;
-    for (auto& [key, text, height, results] : page->rows) {
+    for (auto& [key, text, height, results, erased] : page->rows) {
         records.push_back(Json::object({{"height", height.value}, {"key", key}}));
         auto value = description.current_form(*base::parse_json(text));
         if (reader)
             reader->add({{query.collection, key}, base::write_json(value)}, queries.block(), at);
+        if (request.with_emptied)
+            registers::CellStates::of_record(description, value, erased).write(records.back());
         records.back().set("value", std::move(value));
         if (!results.is_null()) records.back().set("derived", std::move(results));
     }
     if (!description.derived.empty())
         list.set("today", contract::write_date(query.today.value()).value_or(""));
-    if (request.with_sign_offs || request.with_emptied) {
+    if (request.with_sign_offs) {
         const RecordFindings findings{queries, query.collection};
-        for (Json& row : records) {
-            if (request.with_sign_offs) findings.add_sign_offs(row);
-            if (request.with_emptied) findings.add_emptied(row);
-        }
+        for (Json& row : records) findings.add_sign_offs(row);
     }
     if (request.with_earlier) add_earlier_versions(records, query.collection, queries, reader);
     list.set("records", std::move(records));
@@ -177,16 +176,22 @@ Json version_document(const RecordVersion& version, const ledger::State& state) 
 }
 
 Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std::int64_t limit,
-                         Queries& queries, const engine::View& view, PrivateReader* reader) {
+                         bool with_emptied, Queries& queries, const engine::View& view,
+                         PrivateReader* reader) {
     const auto& block = queries.block();
     const auto versions = queries.list_versions(key, before, limit + 1);
     for (const auto& version : versions)
         if (reader) add_private_values(*reader, key, version, block);
+    const auto table = registers::describe_collection(block.state, key.collection);
+    auto erased = queries.list_erased_names(key);
     Json::Array items;
     for (std::size_t i = 0; i < versions.size() && std::ssize(items) < limit; ++i) {
         const auto* older = i + 1 < versions.size() ? &versions[i + 1] : nullptr;
         items.push_back(version_document(versions[i], block.state));
-        items.back().set("changed", changed_members(older, versions[i], reader));
+        items.back().set("changed", changed_members(table, older, versions[i], reader));
+        if (const Json* value = items.back().find("value"); value != nullptr && with_emptied)
+            registers::CellStates::of_version(table, *value, erased[versions[i].position])
+                .write(items.back());
         if (versions[i].height.value > 0 && versions[i].height == queries.first_height())
             items.back().set("from_snapshot", true);
     }
@@ -205,8 +210,9 @@ Outcome query_versions(const NodeRequest& request, bool is_private) {
     const ledger::RecordKey key{request.path.at("collection"), request.path.at("key")};
     const auto limit = parameters.take_number("limit", 1, kPageVersionsMax).value_or(kPageRows);
     const auto before = parameters.take_number("after", 0, INT64_MAX).value_or(INT64_MAX);
+    const bool with_emptied = parameters.take_flag("emptied");
     return query_collection(request, parameters, is_private,
-                            std::bind_front(answer_versions, key, before, limit));
+                            std::bind_front(answer_versions, key, before, limit, with_emptied));
 }
 
 Response answer_mentions(const MentionQuery& query, Queries& queries, const engine::View& view,

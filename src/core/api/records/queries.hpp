@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <expected>
 #include <functional>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -12,6 +13,7 @@
 
 #include "api/request.hpp"
 #include "engine/view.hpp"
+#include "registers/cell_history.hpp"
 
 namespace api {
 
@@ -70,6 +72,7 @@ struct RecordPage {
         std::string text;         // as it is stored
         base::Height height;      // of its last change
         base::Json derived = {};  // as in the API; null without derived columns
+        registers::ErasedNames erased = {};
     };
     std::vector<Row> rows = {};
     std::optional<std::int64_t> total = {};  // of all pages; not known for an earlier height
@@ -131,7 +134,8 @@ struct RecordEntries {
         std::string erased = {};  // JSON: the names of the members; empty unless it is an erasure
     };
     std::vector<Entry> entries = {};
-    bool is_complete = true;  // otherwise older ones are left out
+    bool is_complete = true;                   // otherwise older ones are left out
+    registers::ErasedNames erased_names = {};  // of the last version
 };
 
 /// Selects the records of which any version has one of the texts inside one of the members.
@@ -214,6 +218,9 @@ class Queries {
     /// Reads the versions up to the block `last`, but at most 10,000 or 8 MiB.
     virtual RecordEntries list_entries(const ledger::RecordKey& key, base::Height last,
                                        bool with_erasures) = 0;
+    /// Returns those of each version that has any, by its position.
+    virtual std::map<std::int64_t, registers::ErasedNames> list_erased_names(
+        const ledger::RecordKey& key) = 0;
     /// The rows have only keys.  The page can be empty although more follow.
     virtual RecordPage list_mentions(const MentionQuery& query) = 0;
     /// Newest first.

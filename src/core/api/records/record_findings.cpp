@@ -82,9 +82,9 @@ std::map<std::string, std::int64_t> find_clearings(const std::vector<statements:
         std::map<std::string, int> after;
         for (const auto& place : entry.digests)
             if (!place.is_reason) ++after[description.current_name(place.member)];
-        const auto actions = entry.list_action_names();
-        if (entry.body.find("value") != nullptr &&
-            std::ranges::count(actions, "update_" + description.singular) < std::ssize(actions))
+        if (const auto actions = entry.list_action_names();
+            entry.body.find("value") != nullptr && !actions.empty() &&
+            !registers::is_correction(description, actions))
             for (const auto& [member, count] : before)
                 if (after[member] < count) clearings[member] = entry.number;
         before = std::move(after);
@@ -158,26 +158,6 @@ std::vector<statements::Entry> RecordFindings::read_writes(const Json& row) cons
     const auto key = loose::text_or_empty(row, "key");
     const base::Height height{loose::number_or(row, "height", 0)};
     return make_trail_entries(key, queries_.list_entries({collection_, key}, height, false));
-}
-
-void RecordFindings::add_emptied(Json& row) const {
-    std::map<std::string, std::int64_t> last_with_value;  // the number of an entry
-    for (const auto& [name, value] : loose::members_or_none(loose::member_or_null(row, "value")))
-        if (value.array() != nullptr && value.array()->empty()) last_with_value[name] = 0;
-    // No correction has changed a record with the first revision.
-    if (last_with_value.empty() || loose::part_or_null(row, {"value", "revision"}) == Json{1})
-        return;
-    const auto entries = read_writes(row);
-    for (const auto& entry : entries)
-        for (const auto& place : entry.digests)
-            if (const auto name = description_.current_name(place.member);
-                last_with_value.contains(name))
-                last_with_value[name] = entry.number;
-    auto clearings = find_clearings(entries, description_);
-    Json::Array names;
-    for (const auto& [name, number] : last_with_value)
-        if (number > clearings[name]) names.emplace_back(name);
-    if (!names.empty()) row.set("emptied", std::move(names));
 }
 
 void RecordFindings::add_sign_offs(Json& row) const {

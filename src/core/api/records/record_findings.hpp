@@ -20,8 +20,6 @@ class RecordFindings {
 
     /// Sets `sign_offs` in a row of a list, if its value claims any.
     void add_sign_offs(base::Json& row) const;
-    /// Sets `emptied` in a row, if a correction has left one of its private members `[]`.
-    void add_emptied(base::Json& row) const;
     /// Sets `sign_offs` and `fates` in some versions of one record, which are given by position.
     void add_to_versions(const std::string& key,
                          const std::map<std::int64_t, base::Json*>& versions) const;

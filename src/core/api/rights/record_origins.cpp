@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
-#include "contract/disclosure.hpp"
+#include "registers/cell_history.hpp"
 
 namespace api {
 
@@ -40,20 +40,14 @@ std::span<const RecordEntries::Entry> cut_to_latest_creation(const RecordEntries
     return std::span{writes.entries}.subspan(first);
 }
 
-void visit_digests(const Json& value, const auto& visit) {
-    if (const auto* digest = contract::digest_in(value)) return visit(*digest);
-    for (const Json& item : loose::items_or_none(value)) visit_digests(item, visit);
-    for (const auto& member : loose::members_or_none(value)) visit_digests(member.value, visit);
-}
-
-/// `stored` is the record as the ledger has it, and `present` its current form.
-bool is_erased_or_unconverted(const TableRights& columns, const std::string& member,
-                              const Json& stored, const Json& present) {
+/// A right is stricter than a list: neither a default nor the end of a conversion hides a gap.
+bool is_undecided_cell(const registers::Table& table, const std::string& member, const Json& stored,
+                       const registers::ErasedNames& erased) {
+    const auto joined = table.join(stored);
+    if (registers::resolve_cell(table, joined, erased, member)) return true;
     const auto is_stored = [&](const std::string& name) { return stored.find(name) != nullptr; };
-    if (std::ranges::none_of(columns.description.stored_names(member), is_stored))
-        return std::ranges::any_of(columns.description.list_predecessors(member), is_stored);
-    const auto* items = loose::member_or_null(present, member).array();
-    return columns.description.type_of(member).is_private && items != nullptr && items->empty();
+    return joined.find(member) != nullptr && !registers::is_cleared(*joined.find(member)) &&
+           std::ranges::none_of(table.stored_names(member), is_stored);
 }
 
 }  // namespace
@@ -91,15 +85,15 @@ RecordOrigins::RecordOrigins(const TableRights& columns, const RecordEntries& wr
                 facts_.changed_by[column] = entry.version.wallet;
     }
     for (const auto column : columns.in_conditions)
-        facts_.cells[column].is_unknown =
-            is_erased_or_unconverted(columns, description.members[column], stored, present_);
+        facts_.cells[column].is_unknown = is_undecided_cell(
+            description, description.members[column], stored, writes.erased_names);
 }
 
 void RecordOrigins::add_origins(const TableRights& columns, const Json& record,
                                 const std::string& transaction) {
     const auto writer = base::id_from_hex<base::EntryId>(transaction);
     for (const auto& member : loose::members_or_none(record))
-        visit_digests(member.value, [&](const std::string& digest) {
+        registers::for_each_digest(member.value, [&](const std::string& digest) {
             const auto column = columns.find_number(member.name);
             auto& origin = origins_.try_emplace(digest, Origin{column}).first->second;
             if (origin.column != column) origin.column.reset();

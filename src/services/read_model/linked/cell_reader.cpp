@@ -52,6 +52,7 @@ CellReader::CellReader(Request& request, std::string name, Collection collection
       name_{std::move(name)},
       collection_{std::move(collection)},
       reader_{reader},
+      has_erased_cells_{has_erased_cells(database_, collection_.id)},
       look_ups_left_{std::max(kLookUpsMin, collection_.count_records() / kPassedRecordsPerLookUp)} {
     if (request.at == request.queries.height()) return;
     changed_ = list_changed_after(collection_, request.at);
@@ -88,8 +89,7 @@ std::optional<std::int64_t> CellReader::find_record(const std::string& key) {
     if (prefers_passes()) load_keys();
     if (const auto known = records_.find(key); known != records_.end()) return known->second;
     count_look_up();
-    const auto record = database_.find_integer(
-        "SELECT id FROM records WHERE collection = ? AND key = ?", {collection_.id, key});
+    const auto record = collection_.find_record(key);
     if (record) records_.emplace(key, *record);
     return record;
 }
@@ -119,17 +119,15 @@ const std::vector<std::string>& CellReader::load_column(const std::string& membe
 const Json& CellReader::load_row(std::int64_t record) {
     if (record == loaded_record_) return loaded_row_;
     count_look_up();
-    // Equal texts share a statement, and `read_earlier_page` has the one without LIMIT open.
-    auto row = database_.query("SELECT value, position FROM versions WHERE record = ? AND position "
+    auto row = database_.query("SELECT value FROM versions WHERE record = ? AND position "
                                "< ? ORDER BY position DESC LIMIT 1",
                                {record, request_.at.next().value * kPositionsPerBlock});
     loaded_record_ = record;
     loaded_row_ = {};
     if (!row.next() || row.view(0).empty()) return loaded_row_;
-    loaded_row_ = Json::object({{"height", row.integer(1) / kPositionsPerBlock}});
-    loaded_row_.set("value", form_ && form_->has_conversions()
-                                 ? form_->show(parse_members(row.view(0)))
-                                 : parse_members(row.view(0), collection_.description));
+    loaded_row_ = form_ && form_->has_conversions()
+                      ? form_->show(parse_members(row.view(0)))
+                      : parse_members(row.view(0), collection_.description);
     return loaded_row_;
 }
 
@@ -177,25 +175,22 @@ std::optional<Cell> CellReader::read_sort_key(std::int64_t record, const std::st
     if (auto value = restore_value(sort_key, type)) return Cell{std::move(*value)};
     if (sort_key == kContainerSortKey && type.is_private && is_withheld)
         return Cell{std::unexpected{Cause::withheld}};
-    if (sort_key == sort_key_of(nullptr) &&
-        collection_.description.list_predecessors(member).empty() && !is_unconverted(member))
+    if (is_missing(sort_key) && !is_unconverted(member) &&
+        !std::ranges::binary_search(collection_.list_missing(member), record))
         return Cell{};
     return std::nullopt;
 }
 
 Cell CellReader::read_stored(std::int64_t record, const std::string& member) {
-    const Json& value = loose::part_or_null(load_row(record), {"value", member});
+    const Json& value = loose::member_or_null(load_row(record), member);
     if (const auto* digest = contract::digest_in(value)) return open_digest(record, *digest);
-    if (value.is_null() &&
-        was_erased_under(database_, record, collection_.description.list_predecessors(member),
-                         request_.at))
-        return std::unexpected{Cause::erased};
-    if (value.array() == nullptr || !value.array()->empty()) return value;
+    if (!value.is_null() && !registers::is_cleared(value)) return value;
+    if (!has_erased_cells_) return Json{};
     count_look_up();
-    auto row = load_row(record);
-    row.set("key", key_of(record));
-    if (!findings_) findings_.emplace(request_.queries, name_);
-    if (was_emptied(*findings_, std::move(row), member)) return Json{};
+    auto erased = read_erased_names(database_, record, request_.at);
+    if (form_) erased = form_->show(std::move(erased));
+    // The evaluator reads the old member of a cell that is not converted.
+    if (!registers::names_column(collection_.description, erased, member)) return Json{};
     return std::unexpected{Cause::erased};
 }
 
@@ -244,8 +239,8 @@ RecordIds CellReader::list_referring(const std::string& path, const std::string&
     const auto [earlier, is_new] = changed_references_.try_emplace(index);
     if (is_new)
         for (const auto record : changed_)
-            if (const Json* members = load_row(record).find("value"))
-                for (auto& one : sort_keys_of(index, {}, *members, description))
+            if (const Json& members = load_row(record); !members.is_null())
+                for (auto& one : sort_keys_of(index, {}, members, description))
                     earlier->second.emplace(std::move(one), record);
     append_records(earlier->second, sort_key, ids);
     return ids;

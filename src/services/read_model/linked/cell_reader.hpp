@@ -16,7 +16,6 @@
 #include <vector>
 
 #include "api/records/queries.hpp"
-#include "api/records/record_findings.hpp"
 #include "read_model/earlier_form.hpp"
 #include "read_model/selection.hpp"
 #include "registers/derived/evaluator.hpp"
@@ -76,7 +75,7 @@ class CellReader {
     [[nodiscard]] bool has_changed(std::int64_t record) const;
     void load_keys();
     const std::vector<std::string>& load_column(const std::string& member);
-    /// Returns the record as a row of a list, or null.  It is valid until the next call.
+    /// Returns the current form of the record, or null.  It is valid until the next call.
     const base::Json& load_row(std::int64_t record);
     bool is_outdated(std::int64_t record);
     /// Returns nullopt if only the record can tell.
@@ -90,8 +89,8 @@ class CellReader {
     Collection collection_;
     const api::PrivateReader* reader_;
     Database& database_ = collection_.database;
+    bool has_erased_cells_;
     std::optional<EarlierForm> form_;
-    std::optional<api::RecordFindings> findings_;
     RecordIds changed_;  // after the height of the request
     std::optional<RecordIds> outdated_;
     std::int64_t look_ups_left_;

@@ -7,6 +7,7 @@
 #include <map>
 #include <utility>
 
+#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/changes/as_of.hpp"
 #include "client/client.hpp"
@@ -46,7 +47,8 @@ class ChangeLogPages {
     }
 
     Json request(const std::string& query) {
-        auto page = request_either(query);
+        auto page =
+            states_.ask([&](const std::string& more) { return request_either(query + more); });
         summary.zone = read_zone(page);
         values_ =
             page.find("private") != nullptr ? PrivateValues::from_answer(page) : PrivateValues{};
@@ -65,11 +67,14 @@ class ChangeLogPages {
 
     /// Requires: the change is in the last page.
     Json reveal(Json change) {
+        const auto cells = base::loose::member_or_null(change, "cells");
+        change.erase("cells");
         if (keeps_digests_) return change;
         const auto& collection = collections_[text_of(change, "collection")];
         for (const char* side : {"before", "after"})
             if (const auto* value = change.find(side))
-                change.set(side, collection.mark_erased(*value));
+                change.set(side,
+                           collection.mark_cells(base::loose::member_or_null(cells, side), *value));
         return values_.reveal(change);
     }
 
@@ -92,6 +97,7 @@ class ChangeLogPages {
     }
 
     const Node& node_;
+    CellStatesParameter states_;
     bool keeps_digests_;
     bool has_tried_ = false;  // to sign in
     bool is_signed_in_ = false;

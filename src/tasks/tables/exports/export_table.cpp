@@ -26,8 +26,8 @@ namespace {
 
 /// No column has this name.
 constexpr const char* kKeyOfRow = "(key)";
-/// A row has a member with this prefix for each of its erased cells.
-constexpr const char* kErasedPrefix = "(erased)";
+/// A row has a member with this prefix for each column that is erased or not converted.
+constexpr const char* kMissingPrefix = "(missing)";
 /// With this one, it has the mark of each derived column without a result.
 constexpr const char* kMarkPrefix = "(mark)";
 constexpr std::size_t kExportPieceBytes = 192 << 10;
@@ -159,6 +159,7 @@ void ExportTable::add(const ListedRecord& record) {
         description_.key.size() != 1 && (!id || *id != Json{record.key}))
         columns_.insert("key");
     add_cells(row, {}, record.value);
+    for (const auto& [column, cause] : record.missing) row.set(kMissingPrefix + column, true);
     add_derived_cells(row, record.derived);
     rows_.add(row);
 }
@@ -187,17 +188,15 @@ void ExportTable::add_cells(Json& row, const std::string& column, const Json& va
         !readable_columns_.contains(name))
         unreadable_columns_.insert(name);
     const auto& type = description_.type_of(name);
-    // A column that is public now can have been private, so the reader has not marked its `[]`.
-    const bool is_cleared = value == Json{Json::Array{}} && !type.is(registers::kListType) &&
-                            !type.is(registers::kAnyType);
-    const bool is_gone = is_cleared || (missing && missing->cause == Cause::erased);
-    has_erased_cells_ = has_erased_cells_ || is_gone;
+    // A part of an object has no marker.
+    const bool is_gone = missing ? missing->cause == Cause::erased
+                                 : registers::is_cleared(value) && !type.is(registers::kListType) &&
+                                       !type.is(registers::kAnyType);
     if (type.is_private && !missing && !is_gone && !value.is_null() &&
         readable_columns_.insert(name).second)
         unreadable_columns_.erase(name);
-    if (is_gone)
-        row.set(kErasedPrefix + name, true);
-    else if (missing)
+    if (is_gone) return;
+    if (missing)
         row.set(name, {});
     else if (value.array() != nullptr)
         row.set(name, registers::describe_markers(value));
@@ -208,20 +207,6 @@ void ExportTable::add_cells(Json& row, const std::string& column, const Json& va
 }
 
 std::string ExportTable::key_of(const Json& row) { return write_cell(*row.find(kKeyOfRow)); }
-
-void ExportTable::mark_erased(const std::string& key, const std::string& column) {
-    marks_[{key, column}] = true;
-    has_erased_cells_ = true;
-}
-
-void ExportTable::mark_emptied(const std::string& key, const std::string& column) {
-    marks_[{key, column}] = false;
-}
-
-bool ExportTable::is_erased(const Json& row, const std::string& column) const {
-    const auto mark = marks_.find({key_of(row), column});
-    return mark != marks_.end() ? mark->second : row.find(kErasedPrefix + column) != nullptr;
-}
 
 bool ExportTable::is_misfit(const Json& row, const std::string& column) const {
     const Json* value = row.find(column);
@@ -286,10 +271,9 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
     };
     const auto is_missing = [&](const Json& row, const std::string& column) {
         const auto key = key_of(row);
-        const auto old = description_.find_replaced(column);
         if (description_.computed.contains(column) && outdated.contains(key)) return true;
         if (row.find(column) != nullptr) return is_misfit(row, column);
-        return is_erased(row, column) || is_erased(row, old) || row.find(old) != nullptr;
+        return row.find(kMissingPrefix + column.substr(0, column.find('.'))) != nullptr;
     };
     std::map<std::string, std::vector<std::size_t>> groups;
     for (std::size_t index = 0; index < rows_.size(); ++index) {

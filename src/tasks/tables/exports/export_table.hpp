@@ -61,11 +61,6 @@ class ExportTable {
           entry_{std::move(entry)},
           description_{registers::Table::parse_listed(entry_)} {}
     void add(const client::ListedRecord& record);
-    [[nodiscard]] bool has_erased_cells() const { return has_erased_cells_; }
-    /// Notes that a cell counts as erased if it is empty.
-    void mark_erased(const std::string& key, const std::string& column);
-    /// Notes that a cell is not erased, but merely empty.
-    void mark_emptied(const std::string& key, const std::string& column);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
 
@@ -99,7 +94,6 @@ class ExportTable {
   private:
     /// Whether the value is from before a change of type, and the present type cannot read it.
     [[nodiscard]] bool is_misfit(const base::Json& row, const std::string& column) const;
-    [[nodiscard]] bool is_erased(const base::Json& row, const std::string& column) const;
     void check_column(const std::string& name) const;
     void add_derived_cells(base::Json& row, const base::Json& cells);
     void add_cells(base::Json& row, const std::string& column, const base::Json& value);
@@ -109,9 +103,6 @@ class ExportTable {
     registers::Table description_;
     /// Objects whose members are the columns.  A private value that is not known is null.
     ScratchRows rows_;
-    /// By key and column: whether a cell is erased, where its row does not show that rightly.
-    std::map<std::pair<std::string, std::string>, bool> marks_;
-    bool has_erased_cells_ = false;
     std::set<std::string> columns_;
     // A `read` right can open a column in some rows only.  One such row makes it readable.
     std::set<std::string> readable_columns_;

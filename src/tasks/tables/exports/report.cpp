@@ -9,9 +9,6 @@
 #include <set>
 #include <utility>
 
-#include "base/loose_json.hpp"
-#include "base/percent.hpp"
-#include "client/client.hpp"
 #include "client/records.hpp"
 #include "read_model/tally.hpp"
 #include "registers/action_description.hpp"
@@ -64,47 +61,6 @@ std::set<std::string> read_outdated_keys(const ExportTable& table, const ReportL
     reader.read({.at = layout.at, .only_outdated = true},
                 [&keys](const client::ListedRecord& record) { keys.insert(record.key); });
     return keys;
-}
-
-/// A conversion skips an erased cell, so only the change log shows that it has had a value.
-void find_cells_erased_earlier(ExportTable& table, const ReportLayout& layout,
-                               const client::Node& node) {
-    std::map<std::string, std::string> successors;
-    for (const auto& member : layout.totals.of)
-        for (const auto& name : table.description().list_predecessors(member))
-            successors[name] = member;
-    if (successors.empty()) return;
-    const auto has_value = [](const Json& change, const char* side, const std::string& name) {
-        return !base::loose::items_or_none(base::loose::part_or_null(change, {side, name})).empty();
-    };
-    const auto path =
-        fmt::format("/v1/change-log?collection={}&action=erase_{}&limit=1000",
-                    table.collection().name, base::percent_encode(table.description().singular));
-    client::for_each_page([&](const std::string& after) {
-        auto page = node.get(path + after);
-        for (const Json& change : client::list_of(page, "changes")) {
-            if (layout.at && client::number_of(change, "height") > *layout.at) continue;
-            for (const auto& [name, member] : successors)
-                if (has_value(change, "before", name) && !has_value(change, "after", name))
-                    table.mark_erased(client::text_of(change, "key"), member);
-        }
-        return page;
-    });
-}
-
-/// A cell that a correction has emptied looks like an erased one.  Only the node knows which it is.
-void find_emptied_cells(ExportTable& table, const ReportLayout& layout, const client::Node& node) {
-    if (layout.totals.of.empty() || !table.has_erased_cells()) return;
-    const auto path =
-        fmt::format("/v1/records/{}?emptied=true&limit=1000{}", table.collection().name,
-                    layout.at ? fmt::format("&at={}", *layout.at) : "");
-    client::for_each_page([&](const std::string& after) {
-        auto page = node.get(path + after);
-        for (const Json& row : client::list_of(page, "records"))
-            for (const auto& member : base::loose::list_texts(row, "emptied"))
-                table.mark_emptied(client::text_of(row, "key"), member);
-        return page;
-    });
 }
 
 /// Has a row for each group, and a last one for all records.
@@ -195,8 +151,6 @@ class TotalsSheet {
 
 Report make_report(ExportTable& table, const ReportLayout& layout, const client::Node& node) {
     const auto& group = layout.totals.group;
-    find_cells_erased_earlier(table, layout, node);
-    find_emptied_cells(table, layout, node);
     std::optional<api::Totals> totals;
     if (group || !layout.totals.of.empty())
         totals = table.add_up(layout.totals, group && layout.sort == '-' + group->member,
