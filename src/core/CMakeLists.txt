@@ -3,7 +3,8 @@ jot_module(chain_store PURE HOT USES archive base jose contract ledger chain dis
 jot_module(private_data PURE USES base jose contract ledger chain wire disk hash_index text TESTS_USE testnet lang)
 jot_module(engine PURE HOT USES base contract ledger chain wire private_data TESTS_USE testnet disk chain_store)
 jot_module(api PURE
-    USES base vouchers contract registers ledger chain private_data engine lang templates jose statements
+    USES base sheets vouchers contract registers ledger chain private_data engine lang templates jose
+        statements
     TESTS_USE testnet)
 
 file(GLOB openapi CONFIGURE_DEPENDS api/openapi/*.json)

@@ -58,7 +58,7 @@ std::vector<ProblemType> list_problem_types() {
                       kNoTrails,         kTooManyGroups,       kTotalOverflow};
     types.insert(types.end(), {kSignOnOff, kSignOnRefused, kSignOnUnavailable, kSessionEnded,
                                kConfirmationNeeded});
-    types.insert(types.end(), {kKeyUnconfirmed, kAccountsUnavailable});
+    types.insert(types.end(), {kKeyUnconfirmed, kAccountsUnavailable, kPrivateMember});
     types.insert(types.end(),
                  {kInvalidField, kStaleRevision, kIdempotencyKeyReused, kOutcomeUnknown});
     for (const auto& [status, code] : kCodesByStatus) types.push_back({code, status, {}});

@@ -41,6 +41,7 @@ inline constexpr ProblemType kFileFetching{"file_fetching", 503, "The node fetch
 inline constexpr ProblemType kFileKeyWrong{"file_key_wrong", 403, "The key is wrong"};
 inline constexpr ProblemType kFileQuota{"file_quota", 507, "No room for the file"};
 inline constexpr ProblemType kFileUnclaimed{"file_unclaimed", 409, "Too many unused uploads"};
+inline constexpr ProblemType kPrivateMember{"private_member", 400, "The member is private"};
 inline constexpr ProblemType kTooManyGroups{"too_many_groups", 400, "Too many groups"};
 inline constexpr ProblemType kTotalOverflow{"total_overflow", 400, "The total is too large"};
 inline constexpr ProblemType kInvalidField{"invalid_field", 422, "A field is not valid"};

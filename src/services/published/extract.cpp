@@ -58,7 +58,7 @@ class ExtractMaker {
         auto query = make_query();
         do {
             const auto page = queries_.list_records(query);
-            if (!page) return std::unexpected{page.error()};
+            if (!page) return std::unexpected{page.error().detail};
             if (auto error = add_page(*page)) return std::unexpected{std::move(*error)};
             query.after = page->next;
         } while (!query.after.empty());

@@ -61,8 +61,8 @@ SortKeyRanges find_ranges(Database* database, const api::RecordQuery::Filter& fi
         case FilterOperator::refers: return equal;
         case FilterOperator::ne: return invert_ranges(equal);
         case FilterOperator::empty:
-            return filter.value == "true" ? sort_keys_of_empty()
-                                          : invert_ranges(sort_keys_of_empty());
+            return filter.value == "false" ? invert_ranges(sort_keys_of_empty())
+                                           : sort_keys_of_empty();
         case FilterOperator::lt:
         case FilterOperator::le:
         case FilterOperator::gt:
@@ -106,7 +106,7 @@ std::vector<Filter> make_filters(Database& database, const api::RecordQuery& que
                                  const registers::Table& description) {
     std::vector<Filter> filters;
     for (const auto& wanted : query.filters) {
-        Filter filter{wanted.member, wanted.member, {{"", kAfterSortKeys}}};
+        Filter filter{wanted.member, wanted.member, {{"", kAfterSortKeys}}, true, true};
         const auto* kind = description.type_of(wanted.member).kind;
         if (wanted.op == FilterOperator::refers && description.types.contains(wanted.member))
             filter.member = wanted.member.substr(0, wanted.member.find('.'));
@@ -116,7 +116,8 @@ std::vector<Filter> make_filters(Database& database, const api::RecordQuery& que
         if (has_items) kind = &registers::kAnyType;
         auto same = std::ranges::find(filters, filter.index, &Filter::index);
         if (has_items || same == filters.end()) same = filters.insert(filters.end(), filter);
-        same->needs_value |= wanted.needs_value;
+        same->tests_only_emptiness &= wanted.op == FilterOperator::empty;
+        same->accepts_missing &= same->tests_only_emptiness && wanted.value == api::kEmptyOrMissing;
         same->ranges = intersect_ranges(same->ranges, find_ranges(&database, wanted, kind));
     }
     return filters;

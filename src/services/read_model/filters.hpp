@@ -15,14 +15,32 @@ struct Filter {
     std::string member;  // of the record itself, also if the filter names a nested one
     std::string index;   // the name of the row of `members` that has the sort keys
     SortKeyRanges ranges;
-    bool needs_value = false;  // see api::RecordQuery::Filter
+    bool tests_only_emptiness = false;  // so the digest of a private value is enough
+    bool accepts_missing = false;       // see api::kEmptyOrMissing
 
     /// Lets it accept these keys too.
     void widen(const SortKeyRanges& more);
     [[nodiscard]] bool accepts(std::string_view sort_key) const;
+    /// Returns false if it reads only a public part, which no erasure changes.
+    [[nodiscard]] bool needs_whole_cell(const registers::Table& description) const {
+        return !is_items(index) || description.type_of(member).is_private;
+    }
     /// Requires: the record is in its current form.
     [[nodiscard]] bool passes(const base::Json& record, const registers::Table& description) const;
 };
+
+/// The result of a filter for one record.
+enum class Verdict : std::uint8_t { fails, undecided, passes };
+/// Returns the verdict of two filters together.
+inline Verdict combine(Verdict a, Verdict b) {
+    if (a == Verdict::fails || b == Verdict::fails) return Verdict::fails;
+    return a == Verdict::passes ? b : a;
+}
+inline Verdict to_verdict(bool passes) { return passes ? Verdict::passes : Verdict::fails; }
+/// Returns the verdict about a cell whose value is missing.
+inline Verdict test_missing(const Filter& filter) {
+    return filter.accepts_missing ? Verdict::passes : Verdict::undecided;
+}
 
 /// Returns the name of the row of `members` whose sort keys are the keys at this path.
 std::string name_reference_index(const registers::Table& description, const std::string& path);

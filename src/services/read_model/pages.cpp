@@ -2,10 +2,9 @@
 // Puts the selected records in order and cuts out one page.
 //
 // A page continues after the sort key and number of the last record of the previous page, so
-// changes in between neither repeat nor skip other records.  In the order of a private member,
-// a sort key would put a name into URLs.  `next` then names the last record and its version.  Only
-// if that record has changed itself, the page begins at an offset.  So does each page in the order
-// of a derived column, whose values can change although their records do not.
+// changes in between neither repeat nor skip other records.  In the order of a private or a
+// derived column, that position is sealed.  A node that cannot open it continues at an offset,
+// but only if no record has changed.
 #include "read_model/pages.hpp"
 
 #include <algorithm>
@@ -13,12 +12,14 @@
 #include <utility>
 
 #include "contract/disclosure.hpp"
+#include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
 #include "read_model/outdated.hpp"
 #include "read_model/page_filler.hpp"
 #include "read_model/ranges_by_key.hpp"
 #include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
+#include "read_model/sealed_positions.hpp"
 #include "read_model/terms.hpp"
 #include "registers/table.hpp"
 
@@ -153,24 +154,19 @@ class PageReader {
         return page.take();
     }
 
-    /// Stands for the private sort key of a record, as long as the record does not change.
-    [[nodiscard]] std::string version_of(std::int64_t record) const {
-        const auto index = static_cast<std::size_t>(record - collection_.first_record());
-        return std::to_string(record) + '@' +
-               std::to_string(collection_.private_terms->records().at(index).height.value);
-    }
-
     using PrivateOrder = std::vector<std::pair<std::string_view, std::int64_t>>;  // key and record
 
-    /// Returns how many of the records belong to earlier pages.
+    /// Returns how many of the records belong to earlier pages.  Throws api::QueryRefusal.
     [[nodiscard]] std::int64_t count_earlier(const PrivateOrder& records) const {
         if (!after_) return 0;
-        std::int64_t record = 0;
-        const auto& version = after_->sort_key;
-        std::from_chars(version.data(), version.data() + version.size(), record);
-        const auto last = std::ranges::find(records, record, &PrivateOrder::value_type::second);
-        if (last == records.end() || version_of(record) != version) return after_->record;
-        return std::ranges::count_if(records, [&](auto& other) { return !order()(*last, other); });
+        if (const auto last = open_position(query_, after_->sort_key))
+            return std::ranges::count_if(records, [&](const auto& other) {
+                return !order()(PrivateOrder::value_type{last->sort_key, last->record}, other);
+            });
+        if (is_unchanged_since(database_, after_->sort_key)) return after_->record;
+        throw api::QueryRefusal{
+            "Records have changed, and only the node that has made this position "
+            "could continue after it. Begin with the first page."};
     }
 
     RecordPage sort_private_terms() {
@@ -181,19 +177,19 @@ class PageReader {
                 records.emplace_back(collection_.visible(id, terms, member_).sort_key(member_), id);
             ++id;
         }
-        return cut_page(records, count_earlier(records),
-                        [this](std::int64_t record) { return version_of(record); });
+        return cut_page(records);
     }
 
     RecordPage sort_derived() {
         const auto cells = collection_.derived->compute_column(member_, selected_);
         PrivateOrder records;
         for (const auto& cell : cells) records.emplace_back(cell.sort_key, cell.record);
-        return cut_page(records, after_ ? after_->record : 0, [](std::int64_t) { return ""; });
+        return cut_page(records);
     }
 
-    /// Sorts only the records of the page.  `name_last` gives the cursor its text.
-    RecordPage cut_page(PrivateOrder& records, std::int64_t earlier, const auto& name_last) {
+    /// Sorts only the records of the page.
+    RecordPage cut_page(PrivateOrder& records) {
+        const auto earlier = count_earlier(records);
         const auto clamp = [&](std::int64_t index) { return std::min(index, std::ssize(records)); };
         const auto offset = clamp(clamp(earlier) + clamp(query_.offset));
         const auto first = records.begin() + offset;
@@ -204,8 +200,11 @@ class PageReader {
         PageFiller filler{database_, 0, query_.limit};
         for (auto at = first; at != end && filler.add(at->second, "");) ++at;
         auto page = filler.take();
-        if (const auto count = std::ssize(page.rows); !page.next.empty())
-            page.next = write_cursor({name_last(first[count - 1].second), offset + count});
+        if (page.next.empty()) return page;
+        const auto count = std::ssize(page.rows);
+        const auto& [sort_key, record] = first[count - 1];
+        page.next = write_cursor(
+            {seal_position(database_, query_, {std::string{sort_key}, record}), offset + count});
         return page;
     }
 
@@ -233,27 +232,40 @@ bool has_incomparable_value(const base::Json& record, const RecordQuery& query,
     });
 }
 
-std::expected<bool, std::string> passes_filters(std::string_view text, const RecordQuery& query,
-                                                const std::vector<Filter>& filters,
-                                                const Collection& collection,
-                                                const EarlierForm* form) {
-    if (filters.empty()) return true;
+/// Tests the version that a record had at the height of the query.
+std::expected<Verdict, api::QueryRefusal> test_version(std::int64_t id, std::string_view text,
+                                                       const RecordQuery& query,
+                                                       const std::vector<Filter>& filters,
+                                                       const Collection& collection,
+                                                       const EarlierForm* form) {
+    if (filters.empty()) return Verdict::passes;
     const auto& description = collection.description;
     const auto record = form ? form->show(parse_members(text)) : parse_members(text, description);
     if (form && has_incomparable_value(record, query, *form, description))
-        return std::unexpected{"A column had another type at that time, and its filter cannot "
-                               "compare the old values. Leave this filter out."};
-    return std::ranges::all_of(filters, [&](const Filter& filter) {
-        return collection.is_derived(filter.member) || filter.passes(record, description);
-    });
+        return std::unexpected{
+            api::QueryRefusal{"A column had another type at that time, and its filter cannot "
+                              "compare the old values. Leave this filter out."}};
+    auto erased = read_erased_names(collection.database, id, query.at);
+    if (form) erased = form->show(std::move(erased));
+    auto verdict = Verdict::passes;
+    for (const auto& filter : filters) {
+        if (collection.is_derived(filter.member)) continue;
+        const bool is_missing = filter.needs_whole_cell(description) &&
+                                registers::resolve_cell(description, record, erased, filter.member);
+        verdict = combine(verdict, is_missing ? test_missing(filter)
+                                              : to_verdict(filter.passes(record, description)));
+    }
+    if (verdict == Verdict::fails || collection.derived == nullptr) return verdict;
+    return combine(verdict, collection.derived->test(id, filters));
 }
 
 /// Earlier heights have no index.  A page therefore ends after a limited number of records, even
 /// if none of them has passed the filters.
-std::expected<RecordPage, std::string> read_earlier_page(const Collection& collection,
-                                                         const RecordQuery& query,
-                                                         const std::vector<Filter>& filters,
-                                                         Cursor after, const EarlierForm* form) {
+std::expected<RecordPage, api::QueryRefusal> read_earlier_page(const Collection& collection,
+                                                               const RecordQuery& query,
+                                                               const std::vector<Filter>& filters,
+                                                               Cursor after,
+                                                               const EarlierForm* form) {
     constexpr std::int64_t kScannedMax = 10'000;
     auto& database = collection.database;
     const auto matching = apply_filters(collection, {}, {}, collection.find_row_rules(query));
@@ -284,9 +296,11 @@ std::expected<RecordPage, std::string> read_earlier_page(const Collection& colle
         if (!version.next() || version.view(0).empty()) continue;
         bytes += version.view(0).size();
         if (query.only_outdated && !was_outdated(database, after.record, *query.at)) continue;
-        const auto passes = passes_filters(version.view(0), query, filters, collection, form);
-        if (!passes) return std::unexpected{passes.error()};
-        if (*passes && (!collection.derived || collection.derived->passes(after.record, filters)))
+        const auto verdict =
+            test_version(after.record, version.view(0), query, filters, collection, form);
+        if (!verdict) return std::unexpected{verdict.error()};
+        if (verdict == Verdict::undecided) ++collection.undecided;
+        if (verdict == Verdict::passes || (verdict == Verdict::undecided && query.with_undecided))
             page.rows.push_back(
                 {after.sort_key, version.text(0), {version.integer(1) / kPositionsPerBlock}});
     }
@@ -314,29 +328,35 @@ RecordPage read_key_page(const Collection& collection, const std::optional<Recor
 }
 
 /// Checks the query, and lets `read` make the page of its filters and its cursor.
-std::expected<RecordPage, std::string> check_and_read(const Collection& collection,
-                                                      const RecordQuery& query,
-                                                      const std::string& order, const auto& read) {
+std::expected<RecordPage, api::QueryRefusal> check_and_read(const Collection& collection,
+                                                            const RecordQuery& query,
+                                                            const std::string& order,
+                                                            const auto& read) {
     const auto filters = make_filters(collection.database, query, collection.description);
     if (auto why = refuse_members(collection, query, filters, order)) return std::unexpected{*why};
     const auto after = parse_cursor(query.after);
     if (!after && !query.after.empty())
-        return std::unexpected{"`after` must be the value of `next` in the previous page."};
-    std::expected<RecordPage, std::string> page = RecordPage{.total = 0};
-    if (query.at || !collection.members.empty()) page = read(filters, after);
+        return std::unexpected{
+            api::QueryRefusal{"`after` must be the value of `next` in the previous page."}};
+    std::expected<RecordPage, api::QueryRefusal> page = RecordPage{.total = 0};
+    try {
+        if (query.at || !collection.members.empty()) page = read(filters, after);
+    } catch (const api::QueryRefusal& refusal) {
+        return std::unexpected{refusal};
+    }
     if (page) page->unknown_member = find_unknown_member(collection, filters, {order});
-    if (page) page->undecided = collection.count_undecided();
+    if (page) page->undecided = collection.undecided;
     return page;
 }
 
 }  // namespace
 
-std::expected<RecordPage, std::string> read_page(const Collection& collection,
-                                                 const RecordQuery& query,
-                                                 const EarlierForm* form) {
+std::expected<RecordPage, api::QueryRefusal> read_page(const Collection& collection,
+                                                       const RecordQuery& query,
+                                                       const EarlierForm* form) {
     const auto read =
         [&](const std::vector<Filter>& filters,
-            const std::optional<Cursor>& after) -> std::expected<RecordPage, std::string> {
+            const std::optional<Cursor>& after) -> std::expected<RecordPage, api::QueryRefusal> {
         if (query.at)
             return read_earlier_page(collection, query, filters, after.value_or(Cursor{}), form);
         auto page = PageReader{collection, query, filters, after}.read();
@@ -346,8 +366,8 @@ std::expected<RecordPage, std::string> read_page(const Collection& collection,
     return check_and_read(collection, query, collection.resolve_sort(query.sort), read);
 }
 
-std::expected<RecordPage, std::string> read_keys(const Collection& collection,
-                                                 const RecordQuery& query) {
+std::expected<RecordPage, api::QueryRefusal> read_keys(const Collection& collection,
+                                                       const RecordQuery& query) {
     const auto read = [&](const std::vector<Filter>& filters, const std::optional<Cursor>& after) {
         return read_key_page(collection, select_records(collection, query, filters),
                              after.value_or(Cursor{}));

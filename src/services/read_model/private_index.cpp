@@ -16,6 +16,9 @@ namespace read_model {
 
 namespace {
 
+/// Under this name, which no member has, the terms list the private members without a digest.
+constexpr std::string_view kPlainMembers;
+
 /// Reads the terms of the records of one collection.
 struct PrivateLoader {
     Database& database;
@@ -89,6 +92,8 @@ struct PrivateLoader {
             const auto* value = revealed.find(member);
             if (value == nullptr || !properties.is_private) continue;
             terms.add_sort_key(member, sort_key_of(value, description.type_of(member).kind));
+            if (registers::count_digests(*stored.find(member)) == 0)
+                terms.add_sort_key(kPlainMembers, member);
             if (const auto* items = value->array())
                 for (const auto& item : *items) terms.add_sort_key(member, sort_key_of(&item));
         }
@@ -184,16 +189,18 @@ std::optional<std::string_view> PrivateTerms::find_sort_key(
     return std::nullopt;
 }
 
-bool PrivateTerms::lacks(std::string_view member) const {
-    // A member that the record does not have has no key at all.
-    static const base::Json kUnknown;
-    static const auto kUnknownKey = sort_key_of(&kUnknown);
-    return !exists || find_sort_key(member, [](std::string_view) { return true; }) == kUnknownKey;
+std::optional<std::string_view> PrivateTerms::find_sort_key(std::string_view member) const {
+    return find_sort_key(member, [](std::string_view) { return true; });
+}
+
+bool PrivateTerms::is_plain(std::string_view member) const {
+    return find_sort_key(kPlainMembers, [member](std::string_view one) { return one == member; })
+        .has_value();
 }
 
 std::string_view PrivateTerms::sort_key(std::string_view member) const {
     static const auto kMissing = sort_key_of(nullptr);
-    return find_sort_key(member, [](std::string_view) { return true; }).value_or(kMissing);
+    return find_sort_key(member).value_or(kMissing);
 }
 
 void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base::Height height,

@@ -47,9 +47,11 @@ struct PrivateTerms {
     /// of a list follow that of the list.
     [[nodiscard]] std::optional<std::string_view> find_sort_key(
         std::string_view member, const std::function<bool(std::string_view)>& accepts) const;
+    /// Returns the key of the member itself, or nullopt if the record does not have it.
+    [[nodiscard]] std::optional<std::string_view> find_sort_key(std::string_view member) const;
     [[nodiscard]] std::string_view sort_key(std::string_view member) const;
-    /// Whether the member may have a value that these terms do not know.
-    [[nodiscard]] bool lacks(std::string_view member) const;
+    /// Whether the record has the member without any digest, so that each reader knows its value.
+    [[nodiscard]] bool is_plain(std::string_view member) const;
 };
 
 /// A query has needed private terms that are not all in memory yet.

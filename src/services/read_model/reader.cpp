@@ -85,7 +85,7 @@ Result Reader::read_linked(const api::RecordQuery& query,
     try {
         return read(collection);
     } catch (const TooManyCells&) {
-        return std::unexpected{typename Result::error_type{
+        return std::unexpected{api::QueryRefusal{
             "This request needs more than " + std::to_string(CellBudget::kCellsMax) +
             " cells for derived columns or titles. Add a filter on a stored column, or search for "
             "longer words."}};
@@ -166,17 +166,19 @@ std::vector<api::CollectionInfo> Reader::list_collections() {
     return collections;
 }
 
-std::expected<api::RecordPage, std::string> Reader::list_records(const api::RecordQuery& query) {
+std::expected<api::RecordPage, api::QueryRefusal> Reader::list_records(
+    const api::RecordQuery& query) {
     const auto at = query.at.value_or(height_);
     if (at < first_height()) throw chain::BeforeSnapshot{at};
     if (at > height_)
-        return std::unexpected{"There is no block " + std::to_string(query.at->value) +
-                               " yet. The newest one is " + std::to_string(height_.value) + '.'};
-    return read_linked<std::expected<api::RecordPage, std::string>>(
+        return std::unexpected{
+            api::QueryRefusal{"There is no block " + std::to_string(query.at->value) +
+                              " yet. The newest one is " + std::to_string(height_.value) + '.'}};
+    return read_linked<std::expected<api::RecordPage, api::QueryRefusal>>(
         query, [&](const Collection& collection) { return read_checked_page(collection, query); });
 }
 
-std::expected<api::RecordPage, std::string> Reader::read_checked_page(
+std::expected<api::RecordPage, api::QueryRefusal> Reader::read_checked_page(
     const Collection& collection, const api::RecordQuery& query) {
     const auto at = query.at.value_or(height_);
     std::optional<EarlierForm> form;
@@ -198,8 +200,8 @@ std::expected<api::RecordPage, std::string> Reader::read_checked_page(
     return page;
 }
 
-std::expected<api::RecordPage, std::string> Reader::list_keys(const api::RecordQuery& query) {
-    return read_linked<std::expected<api::RecordPage, std::string>>(
+std::expected<api::RecordPage, api::QueryRefusal> Reader::list_keys(const api::RecordQuery& query) {
+    return read_linked<std::expected<api::RecordPage, api::QueryRefusal>>(
         query, [&](const Collection& collection) { return read_keys(collection, query); });
 }
 
@@ -212,12 +214,12 @@ std::function<bool(const base::Json&)> Reader::make_record_test(const api::Recor
     };
 }
 
-std::expected<api::Totals, api::TotalsRefusal> Reader::compute_totals(
+std::expected<api::Totals, api::QueryRefusal> Reader::compute_totals(
     const api::TotalsQuery& query) {
     const auto release = [this] {
         if (std::exchange(private_index_, nullptr) != nullptr && release_index_) release_index_();
     };
-    return read_linked<std::expected<api::Totals, api::TotalsRefusal>>(
+    return read_linked<std::expected<api::Totals, api::QueryRefusal>>(
         query.records,
         [&](const Collection& collection) { return read_totals(collection, query, release); });
 }

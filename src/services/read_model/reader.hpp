@@ -30,11 +30,12 @@ class Reader final : public api::Queries {
     base::Height first_height() override;
     std::optional<chain::EntryPosition> find_entry(const base::EntryId& id) override;
     std::vector<api::CollectionInfo> list_collections() override;
-    std::expected<api::RecordPage, std::string> list_records(
+    std::expected<api::RecordPage, api::QueryRefusal> list_records(
         const api::RecordQuery& query) override;
-    std::expected<api::RecordPage, std::string> list_keys(const api::RecordQuery& query) override;
+    std::expected<api::RecordPage, api::QueryRefusal> list_keys(
+        const api::RecordQuery& query) override;
     std::function<bool(const base::Json&)> make_record_test(const api::RecordQuery& query) override;
-    std::expected<api::Totals, api::TotalsRefusal> compute_totals(
+    std::expected<api::Totals, api::QueryRefusal> compute_totals(
         const api::TotalsQuery& query) override;
     std::vector<api::SimilarKey> find_similar_keys(const std::string& text) override;
     std::vector<api::RecordVersion> list_versions(const ledger::RecordKey& key, std::int64_t before,
@@ -58,8 +59,8 @@ class Reader final : public api::Queries {
     template <class Result>
     Result read_linked(const api::RecordQuery& query,
                        const std::function<Result(const Collection&)>& read);
-    std::expected<api::RecordPage, std::string> read_checked_page(const Collection& collection,
-                                                                  const api::RecordQuery& query);
+    std::expected<api::RecordPage, api::QueryRefusal> read_checked_page(
+        const Collection& collection, const api::RecordQuery& query);
     void check_rows(const std::string& collection, const api::RecordPage& page, base::Height at);
     bool may_be_in_chain(const ledger::RecordKey& key, const api::RecordVersion& version);
     bool may_be_text_after(base::Height height, const ledger::RecordKey& key,

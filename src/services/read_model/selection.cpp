@@ -73,24 +73,52 @@ RecordIds read_ranges(const Collection& collection, const Filter& filter) {
     return ids;
 }
 
-/// `count` is that of Collection::count.
-RecordIds apply_filter(const Collection& collection, Selection selected, const Filter& filter,
-                       std::int64_t count) {
+RecordIds subtract(const RecordIds& all, const RecordIds& others) {
+    RecordIds rest;
+    std::ranges::set_difference(all, others, std::back_inserter(rest));
+    return rest;
+}
+
+/// Of a value that the caller lacks, a filter uses only that it has a digest, which blocks show.
+Verdict test_private_cell(const Collection& collection, std::int64_t record,
+                          const PrivateTerms& terms, const Filter& filter) {
+    static const auto kAbsent = sort_key_of(nullptr);  // also that of a value that is not here
+    const auto sort_key = terms.find_sort_key(filter.member);
+    if (!sort_key) return to_verdict(!is_items(filter.index) && filter.accepts(kAbsent));
+    if ((sort_key == kAbsent || !collection.visible(record, terms, filter.member).exists) &&
+        !terms.is_plain(filter.member)) {
+        if (filter.accepts_missing || !filter.tests_only_emptiness) return test_missing(filter);
+        return to_verdict(filter.accepts(kContainerSortKey));
+    }
+    if (!is_items(filter.index)) return to_verdict(filter.accepts(*sort_key));
+    const auto accepts = [&](std::string_view key) { return filter.accepts(key); };
+    return to_verdict(terms.find_sort_key(filter.member, accepts).has_value());
+}
+
+/// The records that no filter has refused so far.
+struct Candidates {
+    Selection selected;
+    RecordIds undecided = {};  // it can also have records that are no longer selected
+
+    [[nodiscard]] RecordIds list_undecided() const { return intersect(selected, undecided); }
+    void drop_undecided() {
+        if (selected && !undecided.empty()) selected = subtract(*selected, undecided);
+    }
+};
+
+/// Treats an erased cell as an empty one.  `count` is that of Collection::count.
+RecordIds test_values(const Collection& collection, Selection selected, const Filter& filter,
+                      std::int64_t count, RecordIds& undecided) {
     if (!collection.members.contains(filter.member)) {
         // No record has the member, so all pass or none.
         if (!filter.passes(base::Json::object(), collection.description)) return {};
         return selected ? *selected : collection.list_records();
     }
     if (collection.is_private(filter.member))
-        return scan_private(collection, selected, [&](std::int64_t record, const auto& all) {
-            const PrivateTerms& terms = collection.visible(record, all, filter.member);
-            if (filter.needs_value && terms.lacks(filter.member)) {
-                ++collection.lacking;
-                return false;
-            }
-            if (!is_items(filter.index)) return filter.accepts(terms.sort_key(filter.member));
-            const auto accepts = [&](std::string_view key) { return filter.accepts(key); };
-            return terms.find_sort_key(filter.member, accepts).has_value();
+        return scan_private(collection, selected, [&](std::int64_t record, const auto& terms) {
+            const auto verdict = test_private_cell(collection, record, terms, filter);
+            if (verdict == Verdict::undecided) undecided.push_back(record);
+            return verdict != Verdict::fails;
         });
     if (!selected || std::ssize(*selected) * kSortKeysPerRecord >= count)
         return intersect(selected, read_ranges(collection, filter));
@@ -98,6 +126,49 @@ RecordIds apply_filter(const Collection& collection, Selection selected, const F
         return !filter.passes(collection.read_record(record), collection.description);
     });
     return std::move(*selected);
+}
+
+void apply_filter(const Collection& collection, Candidates& candidates, const Filter& filter,
+                  std::int64_t count) {
+    auto& [selected, undecided] = candidates;
+    const auto missing = filter.needs_whole_cell(collection.description)
+                             ? intersect(selected, collection.list_missing(filter.member))
+                             : RecordIds{};
+    RecordIds unread;
+    selected = test_values(collection, std::move(selected), filter, count, unread);
+    if (!missing.empty()) selected = unite(*selected, missing);
+    if (test_missing(filter) == Verdict::undecided)
+        undecided = unite(undecided, unite(unread, missing));
+}
+
+Candidates find_candidates(const Collection& collection, Selection selected,
+                           const std::vector<Filter>& filters, RowRules* rules) {
+    std::multimap<std::int64_t, const Filter*> by_count;  // null means the rules
+    for (const auto& filter : filters)
+        if (!collection.is_derived(filter.member))
+            by_count.emplace(collection.count(filter).value_or(INT64_MAX), &filter);
+    if (rules != nullptr) by_count.emplace(by_count.empty() ? 0 : rules->estimate_count(), nullptr);
+    Candidates candidates{std::move(selected)};
+    for (const auto& [count, filter] : by_count) {
+        if (filter != nullptr)
+            apply_filter(collection, candidates, *filter, count);
+        else if (rules != nullptr)
+            candidates.selected = rules->select(candidates.selected);
+    }
+    return candidates;
+}
+
+void apply_derived_filters(const Collection& collection, Candidates& candidates,
+                           const std::vector<Filter>& filters) {
+    auto& [selected, undecided] = candidates;
+    if (!selected) selected = collection.list_records();
+    RecordIds marked;
+    std::erase_if(*selected, [&](std::int64_t record) {
+        const auto verdict = collection.derived->test(record, filters);
+        if (verdict == Verdict::undecided) marked.push_back(record);
+        return verdict == Verdict::fails;
+    });
+    undecided = unite(undecided, marked);
 }
 
 /// Returns what a text of words between spaces must contain to match.
@@ -130,15 +201,19 @@ RecordIds find_word(const Collection& collection, const Selection& selected,
     return unite(ids, scan_private(collection, selected, has_word));
 }
 
-std::optional<std::string> refuse_member(const Collection& collection,
-                                         const api::RecordQuery& query, const std::string& member) {
+std::optional<api::QueryRefusal> refuse_member(const Collection& collection,
+                                               const api::RecordQuery& query,
+                                               const std::string& member) {
     if (auto why = refuse_unindexed(collection, member)) return why;
     if (!collection.is_private(member)) return std::nullopt;
     if (query.at && !collection.members.at(member).is_public)
-        return '`' + member + "` is private, so it cannot filter an earlier height.";
+        return api::QueryRefusal{'`' + member +
+                                 "` is private, so it cannot filter an earlier height."};
     if (collection.private_terms != nullptr) return std::nullopt;
-    return '`' + member + "` is private. To sort or filter by it, sign in and use /v1/private/" +
-           query.collection + ", or add /private to the path of totals or keys.";
+    return api::QueryRefusal{
+        '`' + member + "` is private. To sort or filter by it, sign in and use /v1/private/" +
+            query.collection + ", or add /private to the path of totals or keys.",
+        api::kPrivateMember};
 }
 
 }  // namespace
@@ -196,10 +271,6 @@ bool Collection::is_derived(const std::string& member) const {
     return derived != nullptr && derived->has(member);
 }
 
-std::int64_t Collection::count_undecided() const {
-    return lacking + (derived != nullptr ? derived->count_undecided() : 0);
-}
-
 std::int64_t Collection::count_outdated() const {
     return database
         .find_integer("SELECT count(*) FROM outdated WHERE record >= ? AND record < ?",
@@ -236,23 +307,25 @@ base::Json Collection::read_record(std::int64_t record) const {
 }
 
 std::optional<std::int64_t> Collection::count(const Filter& filter) const {
-    if (!members.contains(filter.member) || is_key(filter.member) || is_private(filter.member))
+    if (!members.contains(filter.member) || is_key(filter.member) || is_private(filter.member) ||
+        !list_missing(filter.member).empty())
         return std::nullopt;
     return count_sort_keys(database, sorted_member(filter.index), filter.ranges);
 }
 
-std::optional<std::string> refuse_unindexed(const Collection& collection,
-                                            const std::string& member) {
+std::optional<api::QueryRefusal> refuse_unindexed(const Collection& collection,
+                                                  const std::string& member) {
     if (collection.is_derived(member)) return std::nullopt;
     if (is_items(member) || (!collection.members.contains(member) && is_full(collection.members)))
-        return "Only the members that /v1/collections lists can be used to sort or filter.";
+        return api::QueryRefusal{
+            "Only the members that /v1/collections lists can be used to sort or filter."};
     return std::nullopt;
 }
 
-std::optional<std::string> refuse_members(const Collection& collection,
-                                          const api::RecordQuery& query,
-                                          const std::vector<Filter>& filters,
-                                          const std::string& order) {
+std::optional<api::QueryRefusal> refuse_members(const Collection& collection,
+                                                const api::RecordQuery& query,
+                                                const std::vector<Filter>& filters,
+                                                const std::string& order) {
     if (auto why = refuse_member(collection, query, order)) return why;
     for (const auto& filter : filters)
         if (auto why = refuse_member(collection, query, filter.member)) return why;
@@ -291,29 +364,21 @@ bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whol
 
 std::optional<RecordIds> apply_filters(const Collection& collection, Selection selected,
                                        const std::vector<Filter>& filters, RowRules* rules) {
-    std::multimap<std::int64_t, const Filter*> by_count;  // null means the rules
-    for (const auto& filter : filters)
-        if (!collection.is_derived(filter.member))
-            by_count.emplace(collection.count(filter).value_or(INT64_MAX), &filter);
-    if (rules != nullptr) by_count.emplace(by_count.empty() ? 0 : rules->estimate_count(), nullptr);
-    for (const auto& [count, filter] : by_count) {
-        if (filter != nullptr)
-            selected = apply_filter(collection, std::move(selected), *filter, count);
-        else if (rules != nullptr)
-            selected = rules->select(selected);
-    }
-    return selected;
+    auto candidates = find_candidates(collection, std::move(selected), filters, rules);
+    candidates.drop_undecided();
+    return std::move(candidates.selected);
 }
 
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
                                         const std::vector<Filter>& filters) {
-    Selection selected;
+    Selection named;
     Filter keys;
     for (const auto& key : query.keys) keys.ranges.push_back({key, key + '\0'});
-    if (!query.keys.empty()) selected = read_ranges(collection, keys);
-    if (query.only_outdated) selected = intersect(selected, collection.list_outdated());
-    selected =
-        apply_filters(collection, std::move(selected), filters, collection.find_row_rules(query));
+    if (!query.keys.empty()) named = read_ranges(collection, keys);
+    if (query.only_outdated) named = intersect(named, collection.list_outdated());
+    auto candidates =
+        find_candidates(collection, std::move(named), filters, collection.find_row_rules(query));
+    auto& selected = candidates.selected;
     const auto terms = text::parse_search(query.search);
     const auto search = text::clean(query.search);
     if (terms.empty() && !search.empty()) return RecordIds{};
@@ -325,13 +390,12 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
         selected = std::move(found);
     }
     const auto is_derived = [&](const Filter& one) { return collection.is_derived(one.member); };
-    if (std::ranges::none_of(filters, is_derived)) return selected;
     // Derived columns come last, so that they are computed for as few records as possible.
-    if (!selected) selected = collection.list_records();
-    std::erase_if(*selected, [&](std::int64_t record) {
-        return !collection.derived->passes(record, filters);
-    });
-    return selected;
+    if (std::ranges::any_of(filters, is_derived))
+        apply_derived_filters(collection, candidates, filters);
+    collection.undecided = std::ssize(candidates.list_undecided());
+    if (!query.with_undecided) candidates.drop_undecided();
+    return std::move(selected);
 }
 
 }  // namespace read_model

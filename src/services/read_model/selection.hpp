@@ -42,7 +42,7 @@ struct Collection {
     DerivedCells* derived = nullptr;  // if it is set, `description` includes these columns
     /// Returns further matches of a search, if it is set.
     std::function<RecordIds(const text::SearchTerm&, bool is_whole)> find_by_titles = {};
-    mutable std::int64_t lacking = 0;      // records without the private value that a filter needs
+    mutable std::int64_t undecided = 0;    // records of the last selection
     std::shared_ptr<RowRules> rules = {};  // null unless the caller reads by `read` rights
     mutable std::map<std::string, RecordIds> known_missing = {};  // of `list_missing`
 
@@ -60,8 +60,6 @@ struct Collection {
     /// Returns the records in which this column is erased or not converted.
     [[nodiscard]] const RecordIds& list_missing(const std::string& member) const;
     [[nodiscard]] bool is_derived(const std::string& member) const;
-    /// Returns how many records the filters have left out so far for lack of a value.
-    [[nodiscard]] std::int64_t count_undecided() const;
     /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;
     /// Returns the member that `sort` names.  `key` is the key, unless records have such a member.
@@ -72,7 +70,7 @@ struct Collection {
     [[nodiscard]] base::Json read_record(std::int64_t record) const;
     [[nodiscard]] std::int64_t count_outdated() const;
     [[nodiscard]] RecordIds list_outdated() const;
-    /// Returns how many sort keys pass, if the file has them.  Throws SortKeysMissing.
+    /// Returns how many sort keys pass, if that is the whole result.  Throws SortKeysMissing.
     [[nodiscard]] std::optional<std::int64_t> count(const Filter& filter) const;
 };
 
@@ -80,13 +78,13 @@ struct Collection {
 inline constexpr std::int64_t kSortKeysPerRecord = 30;
 
 /// Says why the file has no sort keys for this member, although records may have it.
-std::optional<std::string> refuse_unindexed(const Collection& collection,
-                                            const std::string& member);
+std::optional<api::QueryRefusal> refuse_unindexed(const Collection& collection,
+                                                  const std::string& member);
 /// Says why the query cannot have its filters, or cannot be sorted or grouped by `order`.
-std::optional<std::string> refuse_members(const Collection& collection,
-                                          const api::RecordQuery& query,
-                                          const std::vector<Filter>& filters,
-                                          const std::string& order);
+std::optional<api::QueryRefusal> refuse_members(const Collection& collection,
+                                                const api::RecordQuery& query,
+                                                const std::vector<Filter>& filters,
+                                                const std::string& order);
 /// Returns one of these members, or of those of the filters, that no record has, or an empty text.
 std::string find_unknown_member(const Collection& collection, const std::vector<Filter>& filters,
                                 std::vector<std::string> members);
@@ -98,15 +96,15 @@ RecordIds find_term(const Collection& collection, const std::optional<RecordIds>
 bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whole);
 
 /// Applies the filters of stored columns and `rules`, the narrowest first.  nullopt means all
-/// records.
+/// records.  A record about which a filter cannot decide does not pass.
 std::optional<RecordIds> apply_filters(const Collection& collection,
                                        std::optional<RecordIds> selected,
                                        const std::vector<Filter>& filters,
                                        RowRules* rules = nullptr);
 
 /// Applies `keys`, `only_outdated`, the caller's rules, the filters and `search`.  Returns nullopt,
-/// which means all records, if the query has none of them.  Requires: `refuse_members` has no
-/// objection.
+/// which means all records, if the query has none of them.  Sets `undecided`.  Requires:
+/// `refuse_members` has no objection.
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
                                         const std::vector<Filter>& filters);
 

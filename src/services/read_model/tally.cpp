@@ -13,7 +13,7 @@
 
 namespace read_model {
 
-using api::TotalsRefusal;
+using api::QueryRefusal;
 using base::Json;
 using registers::MemberType;
 
@@ -70,13 +70,13 @@ std::optional<Json> write_measure(std::int64_t value, const MemberType& type) {
     return Json{value};
 }
 
-TotalsRefusal refuse_values(const std::string& member, const char* wanted) {
+QueryRefusal refuse_values(const std::string& member, const char* wanted) {
     return {fmt::format("`{}` has values that are not {}.", member, wanted)};
 }
-TotalsRefusal refuse_total(const std::string& member) {
+QueryRefusal refuse_total(const std::string& member) {
     return refuse_values(member, "numbers, dates or times of one type, so it has no totals");
 }
-TotalsRefusal refuse_grouping(const api::Grouping& group) {
+QueryRefusal refuse_grouping(const api::Grouping& group) {
     return refuse_values(group.member, group.period == api::Grouping::Period::none
                                            ? "single values, so it cannot make groups"
                                            : "dates or times, so it has no months or years");
@@ -115,8 +115,8 @@ void Tally::Sum::add(const Sum& other) {
 
 Tally::Tally(const api::TotalsQuery& query, const registers::Table& description) : query_{query} {
     if (query.of.size() > api::kTotalledMembersMax)
-        throw TotalsRefusal{fmt::format("The totals have {} members; the limit is {}.",
-                                        query.of.size(), api::kTotalledMembersMax)};
+        throw QueryRefusal{fmt::format("The totals have {} members; the limit is {}.",
+                                       query.of.size(), api::kTotalledMembersMax)};
     for (const auto& member : query.of) {
         const auto& type = types_.emplace_back(description.type_of(member));
         if (!is_number(type) && !is_on_calendar(type) && !type.is(registers::kAnyType))
@@ -144,10 +144,10 @@ std::uint32_t Tally::find_group(std::string_view sort_key, std::int64_t example)
     const auto [found, is_new] =
         numbers_.try_emplace(find_order(sort_key), static_cast<std::uint32_t>(groups_.size()));
     if (numbers_.size() > api::kGroupsMax)
-        throw TotalsRefusal{fmt::format("`{}` makes more than {} groups. Add a filter, or group by "
-                                        "something else.",
-                                        query_.group->member, api::kGroupsMax),
-                            api::kTooManyGroups};
+        throw QueryRefusal{fmt::format("`{}` makes more than {} groups. Add a filter, or group by "
+                                       "something else.",
+                                       query_.group->member, api::kGroupsMax),
+                           api::kTooManyGroups};
     if (is_new) groups_.push_back({found->first, example, std::vector<Sum>(types_.size())});
     return found->second;
 }
@@ -156,7 +156,7 @@ text::TimeZone Tally::find_zone(const api::TotalsQuery& query) {
     if (query.time_zone.empty())
         return [seconds = query.zone.minutes * 60](std::int64_t /*instant*/) { return seconds; };
     if (auto zone = text::find_time_zone(query.time_zone)) return zone;
-    throw api::TotalsRefusal{
+    throw api::QueryRefusal{
         "The time zone must be a name such as Europe/Berlin, UTC, or an offset such as +01:00."};
 }
 
@@ -198,7 +198,7 @@ api::MemberTotals Tally::write_sum(const Sum& sum, std::size_t member) const {
     const auto& type = types_[member];
     const auto require = [&](std::optional<Json> value) {
         if (value) return std::move(*value);
-        throw TotalsRefusal{
+        throw QueryRefusal{
             fmt::format("The total of `{}` is too large. A decimal has at most 18 digits, and a "
                         "whole number is less than 2^53. Add a filter.",
                         query_.of[member]),

@@ -28,7 +28,7 @@ int count_mean_decimals(const registers::MemberType& type);
 std::optional<base::Json> restore_value(std::string_view sort_key,
                                         const registers::MemberType& type);
 
-/// Collects records and their values, in any order.  All functions throw api::TotalsRefusal.
+/// Collects records and their values, in any order.  All functions throw api::QueryRefusal.
 class Tally {
   public:
     /// nullopt means that a private value cannot be read.

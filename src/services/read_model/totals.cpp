@@ -208,7 +208,7 @@ class TotalsReader {
 
 }  // namespace
 
-std::expected<api::Totals, api::TotalsRefusal> read_totals(
+std::expected<api::Totals, api::QueryRefusal> read_totals(
     const Collection& collection, const api::TotalsQuery& query,
     const std::function<void()>& release_private_terms) {
     const auto filters = make_filters(collection.database, query.records, collection.description);
@@ -216,7 +216,7 @@ std::expected<api::Totals, api::TotalsRefusal> read_totals(
     auto why = refuse_members(collection, query.records, filters, grouped);
     for (const auto& member : query.of)
         if (!why) why = refuse_unindexed(collection, member);
-    if (why) return std::unexpected{api::TotalsRefusal{std::move(*why)}};
+    if (why) return std::unexpected{std::move(*why)};
     auto members = query.of;
     if (!is_key(grouped)) members.push_back(grouped);
     try {
@@ -224,9 +224,9 @@ std::expected<api::Totals, api::TotalsRefusal> read_totals(
         release_private_terms();
         auto totals = reader.read();
         totals.unknown_member = find_unknown_member(collection, filters, members);
-        totals.undecided = collection.count_undecided();
+        totals.undecided = collection.undecided;
         return totals;
-    } catch (const api::TotalsRefusal& refusal) {
+    } catch (const api::QueryRefusal& refusal) {
         return std::unexpected{refusal};
     }
 }

@@ -36,8 +36,8 @@ std::string describe_totalled_fees() {
 struct TotalledFees : testing::Test, RecordsFixture {
     TotalledFees() : RecordsFixture{describe_totalled_fees().c_str()} {}
 
-    std::expected<api::Totals, api::TotalsRefusal> total(const api::TotalsQuery& query,
-                                                         bool is_reader = false) {
+    std::expected<api::Totals, api::QueryRefusal> total(const api::TotalsQuery& query,
+                                                        bool is_reader = false) {
         return with_sort_keys([&] {
             auto copy = terms;
             return read_totals({database, 1, is_reader ? &copy : nullptr}, query,
@@ -231,7 +231,10 @@ struct RandomFees : TotalledFees {
         const auto text = json.string() != nullptr ? *json.string() : base::write_json(json);
         query.filters.push_back({member, op == empty ? "true" : text, op});
         std::erase_if(keys, [&](const std::string& key) {
-            const auto value = model.at(key).find(member, is_reader);
+            const auto& fee = model.at(key);
+            if (std::ranges::count(fee.erased, member) > 0 || fee.lacks(member, is_reader))
+                return true;
+            const auto value = fee.find(member, is_reader);
             if (!value) return op != ne && op != empty;
             return op == empty || (op == eq && value != limit) || (op == ne && value == limit) ||
                    (op == lt && value >= limit) || (op == ge && value < limit);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/records.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <ranges>
 #include <set>
@@ -260,7 +262,8 @@ ListedView request_view(const Node& node, const std::string& collection, const s
     const auto answer = node.get("/v1/contracts");
     const auto view = api::ContractView::find(list_of(answer, "contracts"), collection, name);
     if (!view) throw UsageError{view.error()};
-    return {view->sort(), view->needs_caller(), view->columns(), view->group()};
+    return {view->sort(), view->needs_caller(), view->columns(), view->group(),
+            view->list_tested()};
 }
 
 void for_each_page(const std::function<Json(const std::string&)>& request) {
@@ -305,11 +308,11 @@ std::string RecordReader::write_query(const RecordSelection& selection) const {
     return write_selection(selection, node_.clock().now(), !collection_.derived.empty());
 }
 
-void RecordReader::note_undecided(const Json& answer) {
-    constexpr std::string_view kNote = "Some records are left out, because a derived column in a "
-                                       "condition has no result for them.";
-    if (answer.find("undecided") && !note_.contains(kNote))
-        note_.append(note_.empty() ? "" : " ").append(kNote);
+std::string RecordReader::note() const {
+    if (undecided_ == 0) return note_;
+    return fmt::format("{}{}{} left out, because a condition needs a value that is missing there.",
+                       note_, note_.empty() ? "" : " ",
+                       undecided_ == 1 ? "1 record is" : fmt::format("{} records are", undecided_));
 }
 
 RecordReader::Page RecordReader::request(const std::string& private_path,
@@ -375,7 +378,7 @@ Json RecordReader::read_totals(const RecordSelection& selection, const std::stri
     auto answer = collection_.has_private() && can_read_private()
                       ? node_.get_signed_in(path + "/private" + query, wallet_)
                       : request_public(path + query);
-    note_undecided(answer);
+    undecided_ = base::loose::number_or(answer, "undecided", 0);
     return answer;
 }
 
@@ -389,10 +392,12 @@ void RecordReader::read(const RecordSelection& selection,
     std::set<std::string> seen;
     auto by_key = selection;
     by_key.sort.clear();
-    for (const auto& keys : write_key_queries(selection.keys))
-        if (!read_pages(write_query(selection) + keys, limit, seen, visit) && can_move)
-            read_pages(write_query(by_key) + "&sort=" + keys, limit, seen,
-                       visit);  // keys never move
+    for (const auto& keys : write_key_queries(selection.keys)) {
+        const auto undecided_before = undecided_;
+        if (read_pages(write_query(selection) + keys, limit, seen, visit) || !can_move) continue;
+        undecided_ = undecided_before;
+        read_pages(write_query(by_key) + "&sort=" + keys, limit, seen, visit);  // keys never move
+    }
 }
 
 bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
@@ -401,12 +406,15 @@ bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
     if (std::ssize(keys) >= limit) return true;
     std::set<std::int64_t> heights;
     std::int64_t total = 0;
+    const auto undecided_before = undecided_;
     const auto size =
         std::to_string(keys.empty() ? std::min(limit, kRecordsPerRequest) : kRecordsPerRequest);
     for_each_page([&](const std::string& after) {
         const auto rest = base::percent_encode(collection_.name) + "?limit=" + size + query + after;
         auto page = request("/v1/private/" + rest, "/v1/records/" + rest);
-        note_undecided(page.answer);
+        // The pages of an earlier height have no total, and each counts only its own records.
+        if (page.answer.find("total")) undecided_ = undecided_before;
+        undecided_ += base::loose::number_or(page.answer, "undecided", 0);
         if (page.answer.find("total")) {
             heights.insert(number_of(page.answer, "height"));
             total = number_of(page.answer, "total");

@@ -87,6 +87,7 @@ struct ListedView {
     bool needs_caller = false;
     std::vector<std::string> columns = {};
     std::string group = {};
+    std::vector<std::string> tested = {};  // the members of its conditions
 };
 /// Throws UsageError, with a similar name, if the collection has no such view.
 ListedView request_view(const Node& node, const std::string& collection, const std::string& name);
@@ -164,8 +165,8 @@ class RecordReader {
     std::int64_t read_history(const std::string& key, const std::function<void(base::Json)>& visit);
 
     [[nodiscard]] const ListedCollection& collection() const { return collection_; }
-    /// Says why private values were missing in what was read so far.  Empty if none were.
-    [[nodiscard]] const std::string& note() const { return note_; }
+    /// Says which values and records were missing in what was read so far.  Empty if none were.
+    [[nodiscard]] std::string note() const;
 
   private:
     struct Page;
@@ -174,7 +175,6 @@ class RecordReader {
     Page request_either(const std::string& private_path, const std::string& public_path);
     base::Json request_public(const std::string& path);
     [[nodiscard]] std::string write_query(const RecordSelection& selection) const;
-    void note_undecided(const base::Json& answer);
     /// Visits the records that are not in `keys`, and adds them, until it has `limit` keys. Returns
     /// false if the list has changed meanwhile.
     bool read_pages(const std::string& query, std::int64_t limit, std::set<std::string>& keys,
@@ -192,6 +192,7 @@ class RecordReader {
     bool reads_linked_ = false;       // the selection needs private values of other collections
     std::optional<bool> has_access_;  // to private values; nullopt until the node was asked
     std::string note_;
+    std::int64_t undecided_ = 0;
 };
 
 /// Calls `request` with "" and then with "&after=NEXT", as long as it returns a page with `next`.

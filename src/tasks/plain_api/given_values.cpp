@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "api/handler_checks.hpp"
+#include "api/json_fractions.hpp"
 #include "base/loose_json.hpp"
 #include "client/argument_fields.hpp"
 #include "client/errors.hpp"
@@ -17,7 +18,6 @@
 #include "plain_api/catalog.hpp"
 #include "plain_api/refusal.hpp"
 #include "registers/schema.hpp"
-#include "sheets/cell_values.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace plain_api {
@@ -26,41 +26,6 @@ namespace loose = base::loose;
 using base::Json;
 
 namespace {
-
-/// Returns the size of the string or the number with which the JSON text begins, or else 1.
-std::size_t measure_token(std::string_view text) {
-    std::size_t size = 1;
-    if (text.front() == '"') {
-        while (size < text.size() && text[size] != '"') size += text[size] == '\\' ? 2U : 1U;
-        ++size;
-    } else if (std::string_view{"-0123456789"}.contains(text.front())) {
-        size = text.find_first_not_of("+-.0123456789Ee");
-    }
-    return std::min(size, text.size());
-}
-
-/// Java writes 12345678.5 as 1.23456785E7.  A number that this could round keeps its exponent.
-std::string expand_exponent(std::string_view token) {
-    const auto mantissa = token.substr(0, token.find_first_of("Ee"));
-    const auto digits =
-        std::ranges::count_if(mantissa, [](char c) { return c >= '0' && c <= '9'; });
-    if (mantissa == token || digits > std::numeric_limits<double>::digits10)
-        return std::string{token};
-    const auto number = sheets::Decimal::parse(token);
-    return number ? number->to_general() : std::string{token};
-}
-
-std::string quote_fractions(std::string_view text) {
-    std::string quoted;
-    while (!text.empty()) {
-        const auto token = text.substr(0, measure_token(text));
-        const bool is_fraction = token.size() > 1 && token.front() != '"' &&
-                                 token.find_first_of(".Ee") != std::string_view::npos;
-        quoted += is_fraction ? base::quote_json(expand_exponent(token)) : std::string{token};
-        text.remove_prefix(token.size());
-    }
-    return quoted;
-}
 
 Json omit_null_members(const Json& value) {
     auto rest = value.members() != nullptr ? Json::object() : value;
@@ -76,7 +41,7 @@ Json omit_null_members(const Json& value) {
 Json parse_body(std::string_view body) try {
     if (body.empty()) return Json::object();
     if (!base::is_utf8(body)) throw Refusal{api::bad_request("The body must be JSON in UTF-8.")};
-    auto json = client::parse_user_json(quote_fractions(body), "the body");
+    auto json = client::parse_user_json(api::quote_fractions(body), "the body");
     if (json.members() == nullptr)
         throw Refusal{api::bad_request(R"(The body must be one object, such as {"name":"A"}.)")};
     return json;

@@ -10,6 +10,7 @@
 
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
+#include "api/problems.hpp"
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
@@ -32,8 +33,8 @@ struct RowPage {
     std::vector<Row> rows = {};
 };
 
-std::string read_problem_detail(const http::HttpReply& reply) {
-    return loose::text_or_empty(base::parse_json(reply.body).value_or(Json{}), "detail");
+std::string read_problem(const http::HttpReply& reply, const char* member) {
+    return loose::text_or_empty(base::parse_json(reply.body).value_or(Json{}), member);
 }
 
 /// Each parameter of `query` begins with `&`.
@@ -46,12 +47,12 @@ Json request_list(const Call& call, const Table& table, const std::string& query
 
     const auto reply = call.node.send("GET", public_path);
     // For a filter or an order by a private column, the node advises the path that it has refused.
-    if (reply.status == 400 && read_problem_detail(reply).contains("use /v1/private/"))
+    if (reply.status == 400 && read_problem(reply, "code") == api::kPrivateMember.code)
         pass_on(private_reply);
     auto list = read_or_pass_on(reply);
     if (!api::query_value(query, "q").value_or("").empty()) {
         auto warning =
-            "The private columns were not searched. " + read_problem_detail(private_reply);
+            "The private columns were not searched. " + read_problem(private_reply, "detail");
         if (list.find("warning") != nullptr) warning += ' ' + client::text_of(list, "warning");
         list.set("warning", std::move(warning));
     }
@@ -129,12 +130,14 @@ class CsvFile {
     std::set<std::string> keys_;
 };
 
-api::Response answer_csv(const Call& call, const Table& table, const std::string& query) {
+api::Response answer_csv(const Call& call, const Table& table, std::string query) {
     const auto has = [&](const char* name) { return api::query_value(query, name).has_value(); };
     if (has("limit") || has("after") || has("offset"))
         return api::bad_request("A CSV file has all matching rows, so it takes no `limit`, `after` "
                                 "or `offset`. Use JSON for pages.");
     const Turns::Turn one_file{call.turns, "csv " + call.wallet()};
+    // A file has no place for a count, so it has the undecided rows, with their marks.
+    if (!has("with_undecided")) query += "&with_undecided=true";
     CsvFile file{table};
     // A change can move a record to a page that was read already, but not in the order of the keys.
     if (!file.add_list(call, query) && (has("sort") || has("view")))

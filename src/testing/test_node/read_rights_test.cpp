@@ -139,9 +139,10 @@ TEST_F(ReadingRights, let_no_other_column_or_row_show) {
     EXPECT_EQ(values("carol"), "Eva Tom Zoe");
     EXPECT_EQ(keys("carol", "sort=name"), "CBA");
     EXPECT_EQ(keys("carol", "q=%22tom%22"), "B");
-    EXPECT_EQ(keys("carol", "sort=fee") + keys("carol", "sort=twice"), "ABCABC");
-    for (const char* query : {"q=kiel", "where.town=Kiel", "gt.fee=15", "gt.twice=1"})
-        EXPECT_EQ(keys("carol", query), "") << query;
+    EXPECT_EQ(keys("carol", "sort=twice"), "ABC");
+    for (const char* query : {"q=kiel", "gt.twice=1"}) EXPECT_EQ(keys("carol", query), "") << query;
+    for (const char* query : {"sort=fee", "where.town=Kiel", "gt.fee=15"})
+        EXPECT_THROW(keys("carol", query), client::RefusedError) << query;
     const std::string totals = "/v1/totals/people/private?group=town&of=fee,twice";
     EXPECT_THAT(text("carol", totals), testing::Not(testing::ContainsRegex("Kiel|60")));
 

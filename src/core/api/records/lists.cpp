@@ -104,10 +104,10 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     }
     const auto& query = request.query;
     const auto description = registers::Table::find_listed(state, query.collection);
-    if (auto mistake = complete_query(request, description, queries, view, reader))
-        return bad_request(*mistake);
+    if (auto refusal = complete_query(request, description, queries, view, reader))
+        return std::move(*refusal);
     auto page = queries.list_records(query);
-    if (!page) return problem(400, "Bad Request", page.error());
+    if (!page) return page.error().to_response();
     const auto at = query.at.value_or(queries.height());
     Json::Array records;
     for (auto& [key, text, height, results, erased] : page->rows) {
@@ -147,10 +147,10 @@ Response answer_matching_keys(RecordRequest request, Queries& queries, const eng
                               PrivateReader* reader) {
     const auto& state = queries.block().state;
     const auto description = registers::Table::find_listed(state, request.query.collection);
-    if (auto mistake = complete_query(request, description, queries, view, reader))
-        return bad_request(*mistake);
+    if (auto refusal = complete_query(request, description, queries, view, reader))
+        return std::move(*refusal);
     auto page = queries.list_keys(request.query);
-    if (!page) return bad_request(page.error());
+    if (!page) return page.error().to_response();
     Json::Array keys;
     for (auto& row : page->rows) keys.emplace_back(std::move(row.key));
     auto list = Json::object({{"total", page->total.value()}});

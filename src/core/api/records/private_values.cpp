@@ -99,7 +99,7 @@ Response query_private_record(const Caller& caller, const ledger::RecordKey& key
     } else if (base::is_utf8(key.key) && !key.key.contains('\0')) {
         const auto page =
             queries.list_records({.collection = key.collection, .keys = {key.key}, .at = height});
-        if (!page) return bad_request(page.error());
+        if (!page) return page.error().to_response();
         if (!page->rows.empty()) record.text = page->rows.front().text;
     }
     return answer_private_record(reader, record, queries.block(), height);

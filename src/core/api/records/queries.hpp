@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "api/problems.hpp"
 #include "api/request.hpp"
 #include "engine/view.hpp"
 #include "registers/cell_history.hpp"
@@ -30,6 +31,9 @@ struct CollectionInfo {
 /// SPEC 11, Lists, defines them.
 enum class FilterOperator : std::uint8_t { eq, ne, lt, le, gt, ge, in, empty, refers };
 
+/// With this value, `empty` also accepts each cell whose value is missing.
+inline constexpr std::string_view kEmptyOrMissing = "or_missing";
+
 class PrivateReader;
 class ReadRights;
 
@@ -39,7 +43,6 @@ struct RecordQuery {
         std::string member;
         std::string value;  // a text, or a number, Boolean or list as JSON writes it
         FilterOperator op = FilterOperator::eq;
-        bool needs_value = false;  // a value that the caller lacks does not count as absent
     };
     std::string collection;
     std::vector<std::string> keys = {};  // empty: any key
@@ -64,6 +67,8 @@ struct RecordQuery {
     /// It is set for a caller who reads by `read` rights.  Unless the query has `keys`, it leaves
     /// out the records that none of them matches.
     const ReadRights* partial_rights = nullptr;
+    bool with_undecided = false;  // it keeps the records about which a filter cannot decide
+    std::string caller = {};      // only the same one can continue after a private value
 };
 
 struct RecordPage {
@@ -80,13 +85,22 @@ struct RecordPage {
     std::string unknown_member = {};         // one that the query names, but no record has
     /// Of the whole collection, if it has formulas.  It is not known for an earlier height.
     std::optional<std::int64_t> outdated = {};
-    std::int64_t undecided = 0;  // records that a filter has left out because of a mark
+    std::int64_t undecided = 0;  // records about which a filter cannot decide
 };
 
 // totals_query.hpp defines these.
 struct Totals;
 struct TotalsQuery;
-struct TotalsRefusal;
+
+/// Says what is wrong with a query.
+struct QueryRefusal {
+    std::string detail;
+    std::optional<ProblemType> type = {};  // none: an ordinary bad request
+
+    [[nodiscard]] Response to_response() const {
+        return type ? problem(*type, detail) : problem(400, "Bad Request", detail);
+    }
+};
 
 struct SimilarKey {
     ledger::RecordKey record;
@@ -201,15 +215,14 @@ class Queries {
     virtual std::optional<chain::EntryPosition> find_entry(const base::EntryId& id) = 0;
     /// All collections that have or had records, sorted by name.
     virtual std::vector<CollectionInfo> list_collections() = 0;
-    /// The error is a sentence that says what is wrong with the query.
-    virtual std::expected<RecordPage, std::string> list_records(const RecordQuery& query) = 0;
+    virtual std::expected<RecordPage, QueryRefusal> list_records(const RecordQuery& query) = 0;
     /// The rows have only keys, in the order of their bytes.  Of the members that choose a page,
     /// only `after` counts.
-    virtual std::expected<RecordPage, std::string> list_keys(const RecordQuery& query) = 0;
+    virtual std::expected<RecordPage, QueryRefusal> list_keys(const RecordQuery& query) = 0;
     /// Returns a function that applies the filters to one record in its current form.
     virtual std::function<bool(const base::Json&)> make_record_test(const RecordQuery& query) = 0;
     /// Afterwards, no function of this snapshot can use private values.
-    virtual std::expected<Totals, TotalsRefusal> compute_totals(const TotalsQuery& query) = 0;
+    virtual std::expected<Totals, QueryRefusal> compute_totals(const TotalsQuery& query) = 0;
     /// Returns keys of all collections that look like the text, or are the text.
     virtual std::vector<SimilarKey> find_similar_keys(const std::string& text) = 0;
     /// Newest first, below the position `before`.

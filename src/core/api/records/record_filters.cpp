@@ -7,6 +7,7 @@
 #include <array>
 #include <utility>
 
+#include "api/json_fractions.hpp"
 #include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "contract/formats.hpp"
@@ -53,8 +54,9 @@ std::string suggest_one_of(const std::string& typed, const std::vector<std::stri
 
 /// Checks what does not depend on the collection.
 std::optional<std::string> find_form_mistake(const QueryFilter& filter) {
-    if (filter.op == FilterOperator::empty && filter.value != "true" && filter.value != "false")
-        return "`empty." + filter.member + "` must be true or false.";
+    if (filter.op == FilterOperator::empty && filter.value != "true" && filter.value != "false" &&
+        filter.value != kEmptyOrMissing)
+        return "`empty." + filter.member + "` must be true or false, or or_missing.";
     if (list_filter_values(filter)) return std::nullopt;
     return "`in." + filter.member + R"(` must be a list in JSON, such as ["a","b"] or [1,2].)";
 }
@@ -84,7 +86,7 @@ std::optional<std::string> find_filter_mistake(const std::string& collection,
                                                const QueryFilter& filter,
                                                const registers::Table& description) {
     using enum FilterOperator;
-    const auto& [member, text, op, needs_value] = filter;
+    const auto& [member, text, op] = filter;
     const auto& type = description.type_of(member);
     if (op == refers && description.types.contains(member) && !type.is_private) return std::nullopt;
     if (std::ranges::count(description.members, member) == 0)
@@ -130,7 +132,7 @@ std::vector<QueryFilter> take_filters(ListParameters& parameters) {
 
 std::optional<std::vector<std::string>> list_filter_values(const QueryFilter& filter) {
     if (filter.op != FilterOperator::in) return std::vector{filter.value};
-    const auto list = base::parse_json(filter.value).value_or(Json{});
+    const auto list = base::parse_json(quote_fractions(filter.value)).value_or(Json{});
     if (list.array() == nullptr) return std::nullopt;
     std::vector<std::string> values;
     for (const Json& item : *list.array()) {
@@ -169,7 +171,7 @@ std::optional<std::vector<QueryFilter>> read_conditions(
                                              &OperatorName::in_view);
         const auto value = find_condition_value(condition, today, caller);
         if (name == kOperatorNames.end() || !value) return std::nullopt;
-        filters.push_back({loose::text_or_empty(condition, "member"), *value, name->op, true});
+        filters.push_back({loose::text_or_empty(condition, "member"), *value, name->op});
         if (find_form_mistake(filters.back())) return std::nullopt;
     }
     return filters;
@@ -198,6 +200,13 @@ std::vector<std::string> ContractView::columns() const {
 }
 
 std::string ContractView::group() const { return loose::text_or_empty(view_, "group"); }
+
+std::vector<std::string> ContractView::list_tested() const {
+    std::vector<std::string> members;
+    for (const Json& condition : loose::items_or_none(loose::member_or_null(view_, "where")))
+        members.push_back(loose::text_or_empty(condition, "member"));
+    return members;
+}
 
 bool ContractView::needs_caller() const {
     return std::ranges::any_of(

@@ -46,6 +46,8 @@ class ContractView {
     [[nodiscard]] std::vector<std::string> columns() const;
     /// An empty text, or one for Grouping::parse.
     [[nodiscard]] std::string group() const;
+    /// The members of its conditions.
+    [[nodiscard]] std::vector<std::string> list_tested() const;
     /// Whether it compares with `caller` or `organisation`.
     [[nodiscard]] bool needs_caller() const;
     [[nodiscard]] std::expected<std::vector<RecordQuery::Filter>, std::string> filters(

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "api/access/credentials.hpp"
+#include "api/handler_checks.hpp"
 #include "api/records/list_answers.hpp"
 #include "api/records/lists.hpp"
 #include "api/records/record_filters.hpp"
@@ -33,6 +34,25 @@ std::expected<void, std::string> apply_view(RecordRequest& request, const ledger
     query.filters.insert(query.filters.end(), filters->begin(), filters->end());
     if (!request.sort && !query.at) request.sort = view->sort();
     return {};
+}
+
+/// The conditions and the order of a declared view are not the request's own, and always answer.
+std::optional<Response> refuse_unreadable_columns(const RecordRequest& request,
+                                                  const registers::Table& table,
+                                                  const ReadRights& rights) {
+    std::vector<std::string> columns;
+    for (const auto& filter : request.query.filters)
+        if (filter.op != FilterOperator::empty || filter.value != kEmptyOrMissing)
+            columns.push_back(filter.member);
+    if (const auto& sort = request.sort)
+        columns.push_back(sort->substr(sort->starts_with('-') ? 1 : 0));
+    for (const auto& column : columns)
+        if (table.type_of(column).is_private && std::ranges::count(table.derived, column) == 0 &&
+            rights.is_partial() && !rights.may_open_column(column))
+            return problem(403, "Forbidden",
+                           "You may not read `" + column + "` in any record of " +
+                               request.query.collection + ", so you cannot filter or sort by it.");
+    return std::nullopt;
 }
 
 /// Serves RecordQuery::find_reader for one answer.
@@ -69,6 +89,7 @@ RecordRequest take_conditions(ListParameters& parameters, const NodeRequest& req
     }
     parsed.query.keys = parameters.take_all("key", kListKeysMax);
     parsed.query.only_outdated = parameters.take_flag("outdated");
+    parsed.query.with_undecided = parameters.take_flag("with_undecided");
     parsed.zone = take_zone(parameters);
     if (const auto wallet = parameters.take("as")) {
         if (const auto id = base::id_from_text<base::WalletId>(*wallet))
@@ -88,14 +109,18 @@ void grant_rights(RecordQuery& query, const PrivateReader* reader) {
     query.partial_rights = rights.is_partial() ? &rights : nullptr;
 }
 
-std::optional<std::string> complete_query(RecordRequest& request,
-                                          const registers::Table& description, Queries& queries,
-                                          const engine::View& node, PrivateReader* reader) {
+std::optional<Response> complete_query(RecordRequest& request, const registers::Table& description,
+                                       Queries& queries, const engine::View& node,
+                                       PrivateReader* reader) {
     auto& query = request.query;
     query.today = request.today.value_or(node.now.seconds / contract::kSecondsPerDay);
+    if (reader != nullptr)
+        if (auto refusal = refuse_unreadable_columns(request, description, reader->rights()))
+            return refusal;
+    if (const auto wallet = request.caller.wallet) query.caller = base::text(*wallet);
     if (request.view)
         if (const auto applied = apply_view(request, queries.block().state, node); !applied)
-            return applied.error();
+            return bad_request(applied.error());
     const auto sort = request.sort.value_or("");
     query.descending = sort.starts_with('-');
     query.sort = sort.substr(query.descending ? 1 : 0);
@@ -103,7 +128,7 @@ std::optional<std::string> complete_query(RecordRequest& request,
     if (reader != nullptr || request.reads_linked)
         query.find_reader = LinkedReaders{node, queries, request.caller, request.person,
                                           reader ? "" : query.collection};
-    return find_query_mistake(query, description);
+    return find_query_mistake(query, description).transform(bad_request);
 }
 
 Outcome query_collection(

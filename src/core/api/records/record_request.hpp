@@ -38,10 +38,10 @@ RecordRequest take_conditions(ListParameters& parameters, const NodeRequest& req
 void grant_rights(RecordQuery& query, const PrivateReader* reader);
 
 /// Gives the query its order, the conditions of its view, and the rights of `reader`, which may be
-/// null.  Returns what is wrong with it.
-std::optional<std::string> complete_query(RecordRequest& request,
-                                          const registers::Table& description, Queries& queries,
-                                          const engine::View& node, PrivateReader* reader);
+/// null.  Returns an error if something is wrong with it.
+std::optional<Response> complete_query(RecordRequest& request, const registers::Table& description,
+                                       Queries& queries, const engine::View& node,
+                                       PrivateReader* reader);
 
 /// Makes a query about the collection in the path.  `read` gets a PrivateReader if `is_private`.
 Outcome query_collection(

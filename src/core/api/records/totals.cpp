@@ -80,8 +80,8 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
     const auto& state = queries.block().state;
     const auto& collection = request.query.collection;
     const auto description = registers::Table::find_listed(state, collection);
-    if (auto mistake = complete_query(request, description, queries, view, reader))
-        return bad_request(*mistake);
+    if (auto refusal = complete_query(request, description, queries, view, reader))
+        return std::move(*refusal);
     auto named = query.of;
     if (query.group) named.push_back(query.group->member);
     for (const auto& member : named)
@@ -93,10 +93,7 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
     std::optional<TotalsSources> sources;
     if (request.caller.reads) sources.emplace(query.records, named, queries);
     const auto totals = queries.compute_totals(query);
-    if (!totals) {
-        const auto& [detail, type] = totals.error();
-        return type ? problem(*type, detail) : bad_request(detail);
-    }
+    if (!totals) return totals.error().to_response();
     if (sources)
         for (const auto& member : list_shown_members(query, *totals))
             sources->note(member, *request.caller.reads);

@@ -63,9 +63,4 @@ struct Totals {
     std::int64_t undecided = 0;            // as in RecordPage
 };
 
-struct TotalsRefusal {
-    std::string detail;
-    std::optional<ProblemType> type = {};  // none: an ordinary bad request
-};
-
 }  // namespace api

@@ -32,12 +32,11 @@ std::optional<ReadRule> make_read_rule(const registers::ColumnRight& right,
     ReadRule rule{right, std::move(*filters)};
     for (const auto& member : columns.description.members)
         rule.covered.push_back(right.covers(member));
-    for (auto& filter : rule.filters) {
+    for (const auto& filter : rule.filters) {
         const auto column = columns.find_number(filter.member);
         if (!column || columns.description.find_column(filter.member) != filter.member)
             return std::nullopt;
         rule.tested.push_back(*column);
-        filter.needs_value = false;  // `may_test` knows this, and faster
     }
     return rule;
 }
@@ -182,6 +181,13 @@ std::optional<ReadObstacle> ReadRights::find_obstacle() const {
     if (has_role(reader_)) return find_staff_obstacle().value_or(no_role);
     if (!is_preview_) return no_role;
     return ReadObstacle{"no_role", describe_missing_role("That wallet", reader_, collection_)};
+}
+
+bool ReadRights::may_open_column(const std::string& column) const {
+    const auto number = columns().find_number(column);
+    return number && std::ranges::any_of(rules_, [&](const ReadRule& rule) -> bool {
+               return rule.covered.at(*number);
+           });
 }
 
 bool ReadRights::node_may_read(const ledger::PrivateValue& value) const {

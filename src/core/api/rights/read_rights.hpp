@@ -79,6 +79,8 @@ class ReadRights {
     [[nodiscard]] bool is_partial() const { return by_rules_.common || by_rules_.own; }
     [[nodiscard]] const std::vector<ReadRule>& rules() const { return rules_; }
     [[nodiscard]] const TableRights& columns() const { return columns_.value(); }
+    /// Whether any rule covers the column.
+    [[nodiscard]] bool may_open_column(const std::string& column) const;
     /// Says why the rules open no value of an organisation.
     [[nodiscard]] const std::optional<ReadObstacle>& own_obstacle() const { return own_obstacle_; }
     [[nodiscard]] bool node_may_read(const ledger::PrivateValue& value) const;

@@ -11,15 +11,6 @@ using base::Json;
 using registers::Cause;
 using registers::Cell;
 
-namespace {
-
-/// `ne` accepts a missing value too, but not only that.
-bool asks_for_empty(const Filter& filter) {
-    return filter.accepts(sort_key_of(nullptr)) && !filter.accepts(kContainerSortKey);
-}
-
-}  // namespace
-
 DerivedCells::DerivedCells(LinkedTables& tables, const api::RecordQuery& query,
                            const Json& contract, const std::vector<std::string>& names)
     : tables_{tables},
@@ -92,17 +83,15 @@ std::vector<DerivedCells::Result> DerivedCells::compute_column(
     return cells;
 }
 
-bool DerivedCells::passes(std::int64_t record, const std::vector<Filter>& filters) {
-    bool is_undecided = false;
+Verdict DerivedCells::test(std::int64_t record, const std::vector<Filter>& filters) {
+    auto verdict = Verdict::passes;
     for (const auto& filter : filters) {
-        if (!has(filter.member)) continue;
+        if (!has(filter.member) || verdict == Verdict::fails) continue;
         const auto cell = compute_cell(own_.at(filter.member), record);
-        if (cell.value && !filter.accepts(cell.sort_key)) return false;
-        // The group without a value has the marked records, and its filter must find them.
-        if (!cell.value && (filter.needs_value || !asks_for_empty(filter))) is_undecided = true;
+        verdict = combine(verdict, cell.value ? to_verdict(filter.accepts(cell.sort_key))
+                                              : test_missing(filter));
     }
-    if (is_undecided) ++undecided_;
-    return !is_undecided;
+    return verdict;
 }
 
 }  // namespace read_model

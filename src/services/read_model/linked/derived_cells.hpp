@@ -35,9 +35,7 @@ class DerivedCells final : private registers::DerivedSource {
     std::vector<Result> compute_column(const std::string& name,
                                        const std::optional<RecordIds>& selected);
     /// Applies those of the filters that name derived columns.
-    bool passes(std::int64_t record, const std::vector<Filter>& filters);
-    /// Returns how often `passes` has refused a record only because of a mark.
-    [[nodiscard]] std::int64_t count_undecided() const { return undecided_; }
+    Verdict test(std::int64_t record, const std::vector<Filter>& filters);
 
   private:
     registers::Cell read(const registers::DerivedInput& input, const std::string& key) override;
@@ -55,7 +53,6 @@ class DerivedCells final : private registers::DerivedSource {
     /// orders, so the log of reads learns of all their inputs.
     registers::DerivedEvaluator shown_;
     bool is_showing_ = false;
-    std::int64_t undecided_ = 0;
 };
 
 }  // namespace read_model

@@ -102,7 +102,7 @@ TEST_F(DerivedFees, give_no_partial_result_beyond_the_limit_of_a_request) {
     }
     const auto record = ids.at("plain");
     EXPECT_THROW(cells.value().compute_column("total", RecordIds{record}), TooManyCells);
-    EXPECT_THROW(cells.value().passes(record, {{"total", "total", {}}}), TooManyCells);
+    EXPECT_THROW(cells.value().test(record, {{"total", "total", {}}}), TooManyCells);
 }
 
 }  // namespace

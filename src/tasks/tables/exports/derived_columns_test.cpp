@@ -7,9 +7,11 @@
 #include <chrono>
 #include <string>
 
+#include "base/base64url.hpp"
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "contract/formats.hpp"
+#include "read_model/terms.hpp"
 #include "tables/exports/list_report.hpp"
 #include "tables/record_comparison.hpp"
 #include "test_node/test_node.hpp"
@@ -113,8 +115,13 @@ TEST_F(Billing, derived_columns_serve_lists_filters_orders_views_and_totals) {
                 HasSubstr(R"(["B"])"));
     const std::string sorted = "private/invoices?sort=-balance&limit=2";
     EXPECT_EQ(list(sorted), "A C");
-    EXPECT_EQ(client::text_of(get(sorted), "next"), "2.") << "a cursor has no value";
-    EXPECT_EQ(list(sorted + "&after=2."), "B");
+    const auto next = client::text_of(get(sorted), "next");
+    const base::Json last{"9.00"};
+    EXPECT_FALSE(base::base64url_decode(next.substr(2))
+                     .value()
+                     .contains(read_model::sort_key_of(&last, &registers::kDecimalType)))
+        << "a cursor has no value in plain";
+    EXPECT_EQ(list(sorted + "&after=" + next), "B");
     EXPECT_EQ(add_up("balance"), "78.50, lacking 0, missing 0");
     EXPECT_THAT(base::write_json(get("totals/invoices/private?group=parts&of=amount")),
                 HasSubstr(R"("sum":"100.00"}},"value":2)"));
@@ -125,7 +132,8 @@ TEST_F(Billing, a_reader_who_lacks_an_input_learns_nothing_of_the_result) {
     EXPECT_EQ(list("private/invoices?sort=balance", "balance", "alice"),
               "C=9.00 A=withheld B=withheld");
     EXPECT_EQ(list("private/invoices?ne.balance=0", "", "alice"), "C ?2");
-    EXPECT_EQ(list("private/invoices?empty.balance=true", "", "alice"), "A B");
+    EXPECT_EQ(list("private/invoices?empty.balance=true", "", "alice"), " ?2");
+    EXPECT_EQ(list("private/invoices?empty.balance=or_missing", "", "alice"), "A B");
     EXPECT_EQ(add_up("balance", "alice"), "9.00, lacking 2, missing 0");
     EXPECT_EQ(list("records/invoices?key=A", "paid"), "A=withheld");
     EXPECT_EQ(list("records/invoices?key=A&linked=true", "balance"), "A=withheld");

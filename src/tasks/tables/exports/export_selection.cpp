@@ -46,18 +46,28 @@ std::vector<std::string> read_linked_keys(const Node& node, const ExportSelectio
     return keys;
 }
 
-/// Takes the conditions on private members out of `selection`, and returns the keys of the records
-/// that meet them and the search now, or nothing if there is neither.  A node indexes only present
-/// words and private values.
-std::optional<std::vector<std::string>> read_present_keys(RecordReader& reader,
+/// Takes the conditions on private members out of `selection`, also a view that has one.  Returns
+/// the keys of the records that meet them and the search now, or nothing if there is neither.  A
+/// node indexes only present words and private values.
+std::optional<std::vector<std::string>> read_present_keys(const Node& node, RecordReader& reader,
                                                           RecordSelection& selection,
                                                           const std::string& search) {
-    RecordSelection present{.keys = selection.keys, .search = search};
-    for (const auto& condition : std::exchange(selection.conditions, {})) {
-        const auto* member = reader.collection().find(condition.member);
-        (member && member->is_private ? present : selection).conditions.push_back(condition);
-    }
-    if (present.conditions.empty() && search.empty()) return std::nullopt;
+    const auto& collection = reader.collection();
+    const auto is_private = [&](const std::string& member) {
+        return collection.find(member) != nullptr && collection.find(member)->is_private;
+    };
+    const bool has_private_view =
+        !selection.view.empty() &&
+        std::ranges::any_of(request_view(node, collection.name, selection.view).tested, is_private);
+    if (!has_private_view && search.empty() &&
+        std::ranges::none_of(selection.conditions, is_private, &RecordSelection::Condition::member))
+        return std::nullopt;
+    // Only all conditions together tell which records are undecided.
+    const RecordSelection present{.keys = selection.keys,
+                                  .search = search,
+                                  .conditions = std::exchange(selection.conditions, {}),
+                                  .view = std::exchange(selection.view, {}),
+                                  .with_derived = true};
     std::vector<std::string> keys;
     reader.read(present, [&keys](const ListedRecord& record) { keys.push_back(record.key); });
     return keys;
@@ -80,12 +90,11 @@ ExportTable read_export_table(const Node& node, const ExportSelection& options,
         selection.keys = read_linked_keys(node, options, selection);
         if (selection.keys.empty()) return table;
     }
-    if (auto keys =
-            options.at ? std::nullopt : read_present_keys(reader, selection, options.search)) {
-        if (keys->empty()) return table;
-        selection.keys = std::move(*keys);
-    }
-    reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
+    const auto keys =
+        options.at ? std::nullopt : read_present_keys(node, reader, selection, options.search);
+    if (keys) selection.keys = *keys;
+    if (!keys || !keys->empty())
+        reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
     if (!reader.note().empty()) logging::write_note("note: " + reader.note());
     return table;
 }

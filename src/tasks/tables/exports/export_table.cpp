@@ -300,7 +300,7 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
     rows_.reorder(ordered);
     if (is_descending) std::ranges::reverse(totals.groups);
     return totals;
-} catch (const api::TotalsRefusal& refusal) {
+} catch (const api::QueryRefusal& refusal) {
     if (refusal.type) throw RefusedError{refusal.detail};
     throw UsageError{refusal.detail};
 }

@@ -76,14 +76,15 @@ bool is_whole_list(const client::RecordSelection& selection, const std::string& 
            selection.view.empty() && !selection.only_outdated && (sort.empty() || sort == "key");
 }
 
+/// `is_of_view` says that the node takes this order from the view.
 ExportTable read_sorted_list(const client::Node& node, const std::string& name,
                              client::RecordSelection selection, const std::string& sort,
-                             const ExportLimit& limit) {
+                             bool is_of_view, const ExportLimit& limit) {
     const auto height = client::number_of(node.get("/v1/collections"), "height");
     if (!selection.at && is_whole_list(selection, sort)) selection.at = height;
     // Only the node knows the order in which the screen has rows with equal values.
     bool is_sorted = !selection.at && selection.keys.empty();
-    if (is_sorted) selection.sort = sort;
+    if (is_sorted && !is_of_view) selection.sort = sort;
     client::RecordReader reader{node, client::request_collection(node, name)};
     ExportTable table{reader.collection(), client::request_collection_entry(node, name)};
     std::size_t bytes = 0;
@@ -127,8 +128,8 @@ Report read_list_report(const client::Node& node, const Json& request, const Exp
                    .of = loose::list_texts(request, "of")},
         .sort = loose::text_or_empty(request, "sort"),
         .at = selection.at};
-    if (!request.find("sort") && !selection.view.empty())
-        layout.sort = client::request_view(node, name, selection.view).sort;
+    const bool is_of_view = !request.find("sort") && !selection.view.empty();
+    if (is_of_view) layout.sort = client::request_view(node, name, selection.view).sort;
     if (request.find("labels")) layout.language = loose::text_or_empty(request, "labels");
     layout.totals.zone = request.find("utc_offset")
                              ? lang::UtcOffset{loose::number_or(request, "utc_offset", 0)}
@@ -137,7 +138,7 @@ Report read_list_report(const client::Node& node, const Json& request, const Exp
     if (const auto zone = loose::text_or_empty(request, "time_zone");
         text::find_time_zone(zone) || !request.find("utc_offset"))
         layout.totals.time_zone = zone;
-    auto table = read_sorted_list(node, name, selection, layout.sort, limit);
+    auto table = read_sorted_list(node, name, selection, layout.sort, is_of_view, limit);
     layout.columns = choose_list_columns(table, request);
     limit.check(table.size() * layout.columns.size(), 0);
     return make_report(table, layout, node);
