@@ -133,10 +133,13 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
             wanted.emplace_back(static_cast<std::int32_t>(secret.number),
                                 static_cast<std::uint32_t>(secret.index));
     };
+    statements::Clearings clearings{scope.description};
+    std::set<std::string> clearable;  // keys
     trail.read_entries([&](const Entry& entry) {
         const bool is_needed = foreign.is_chosen(entry.number);
         shown.push_back(choose_entry(name, scope, entry, is_needed, keys));
         if (!discloses) return;
+        if (clearings.may_clear(entry)) clearable.insert(entry.key);
         if (is_needed || scope.must_show(entry.label)) replay.apply(entry).visit_new_secrets(want);
     });
     const auto rows = std::move(replay).finish();
@@ -144,15 +147,21 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
         table->for_each([&](const std::string& /*key*/, const statements::Record& record) {
             record.visit_new_secrets(record.members, want);
         });
+    if (!clearable.empty())
+        trail.read_entries([&](const Entry& entry) {
+            if (clearable.contains(entry.key)) clearings.add(entry);
+        });
     // A withheld entry can have moved a value into the member that was erased.
-    const auto fates = discloses && has_erasures ? read_fates(trail, scope, proven_.time, false)
-                                                 : statements::Fates{scope.retentions};
-    return copy_draft(trail, shown, std::move(wanted), fates);
+    const auto fates = discloses && (has_erasures || clearings.has_any())
+                           ? read_fates(trail, scope, proven_.time, false)
+                           : statements::Fates{scope.retentions};
+    return copy_draft(trail, shown, std::move(wanted), fates, clearings);
 }
 
 archive::Part TrailCopier::copy_draft(const statements::Trail& draft,
                                       const std::vector<bool>& shown, Wanted wanted,
-                                      const statements::Fates& fates) {
+                                      const statements::Fates& fates,
+                                      const statements::Clearings& clearings) {
     std::ranges::sort(wanted);
     auto next = wanted.begin();
     std::vector<std::pair<std::string, std::size_t>> lines;  // with their numbers of `values`
@@ -174,9 +183,12 @@ archive::Part TrailCopier::copy_draft(const statements::Trail& draft,
         if (is_wanted())
             for (const auto entry = Entry::parse(now.count, line); is_wanted(); ++next) {
                 // A node can still have an erased value for some days, but no new file should.
-                const auto fate = fates.explain(entry.key, entry.number,
-                                                entry.digests.at(next->second), proven_.time);
-                if (fate.kind == statements::Fate::Kind::erased) continue;
+                using Kind = statements::Fate::Kind;
+                const auto& place = entry.digests.at(next->second);
+                const auto fate = fates.explain(entry.key, entry.number, place, proven_.time).kind;
+                if (fate == Kind::erased ||
+                    (fate == Kind::expired && clearings.follows(entry, place)))
+                    continue;
                 values.push_back(describe_value(entry, next->second));
                 ++waiting.second;
             }

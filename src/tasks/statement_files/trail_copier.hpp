@@ -17,6 +17,7 @@
 
 #include "archive/zip.hpp"
 #include "statement_files/node_source.hpp"
+#include "statements/clearings.hpp"
 #include "statements/fates.hpp"
 #include "statements/findings.hpp"
 #include "statements/scope.hpp"
@@ -61,7 +62,8 @@ class TrailCopier {
                       const statements::Entry& entry, bool is_needed, std::set<std::string>& keys);
     /// `shown` has an item for each line.
     archive::Part copy_draft(const statements::Trail& draft, const std::vector<bool>& shown,
-                             Wanted wanted, const statements::Fates& fates);
+                             Wanted wanted, const statements::Fates& fates,
+                             const statements::Clearings& clearings);
     void note_authors(const statements::Entry& entry);
 
     NodeSource& node_;

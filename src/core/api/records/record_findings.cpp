@@ -13,6 +13,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "registers/table.hpp"
+#include "statements/clearings.hpp"
 #include "statements/fates.hpp"
 
 namespace api {
@@ -71,36 +72,16 @@ std::vector<statements::Retention> read_retentions(Queries& queries,
     return retentions;
 }
 
-/// Returns, by present name, the last entry in which an action other than a correction has taken
-/// private values out of a member.  That is how a contract without the port ERASE erases.
-std::map<std::string, std::int64_t> find_clearings(const std::vector<statements::Entry>& entries,
-                                                   const registers::Table& description) {
-    std::map<std::string, std::int64_t> clearings;
-    std::map<std::string, int> before;
-    for (const auto& entry : entries) {
-        if (entry.label.is_erasure) continue;
-        std::map<std::string, int> after;
-        for (const auto& place : entry.digests)
-            if (!place.is_reason) ++after[description.current_name(place.member)];
-        if (const auto actions = entry.list_action_names();
-            entry.body.find("value") != nullptr && !actions.empty() &&
-            !registers::is_correction(description, actions))
-            for (const auto& [member, count] : before)
-                if (after[member] < count) clearings[member] = entry.number;
-        before = std::move(after);
-    }
-    return clearings;
-}
-
 /// Writes the member `fates` for the entries of one record.
 class FateWriter {
   public:
     FateWriter(const std::vector<statements::Entry>& entries, bool is_complete,
-               std::vector<statements::Retention> retentions, registers::Table description)
-        : fates_{std::move(retentions)},
-          description_{std::move(description)},
-          clearings_{find_clearings(entries, description_)} {
-        for (const auto& entry : entries) fates_.add(entry, entry.number == 1 && !is_complete);
+               std::vector<statements::Retention> retentions, const registers::Table& description)
+        : fates_{std::move(retentions)}, clearings_{description} {
+        for (const auto& entry : entries) {
+            fates_.add(entry, entry.number == 1 && !is_complete);
+            clearings_.add(entry);
+        }
     }
 
     [[nodiscard]] Json::Array write(const statements::Entry& entry, base::Time now) const {
@@ -113,8 +94,7 @@ class FateWriter {
                  {"fate", kind == Kind::withheld ? "kept" : statements::name_fate(kind)}}));
             if (place.is_reason) continue;
             item.set("member", place.member);
-            if (const auto last = clearings_.find(description_.current_name(place.member));
-                kind == Kind::expired && last != clearings_.end() && last->second > entry.number)
+            if (kind == Kind::expired && clearings_.follows(entry, place))
                 item.set("cleared", true);
         }
         return items;
@@ -122,8 +102,7 @@ class FateWriter {
 
   private:
     statements::Fates fates_;
-    registers::Table description_;
-    std::map<std::string, std::int64_t> clearings_;
+    statements::Clearings clearings_;
 };
 
 Json describe_sign_offs(const statements::SignOffs& sign_offs, const ledger::State& state) {
