@@ -65,6 +65,9 @@ struct Table {
     /// These two return nothing if the column has no such member.
     [[nodiscard]] std::vector<std::string> list_predecessors(const std::string& column) const;
     [[nodiscard]] std::string find_replaced(const std::string& column) const;
+    /// Returns a stored version with the columns of today, and their values in the present types
+    /// where these can read them.
+    [[nodiscard]] base::Json present_form(const base::Json& stored) const;
     /// Keeps only the newest member of each column that the record has, under its present name.
     [[nodiscard]] base::Json join(base::Json record) const;
     /// Joins `before`, `after`, `changed` and `erased` of an item of the change log.  Adds

@@ -84,6 +84,14 @@ Json Table::join(Json record) const {
     return record;
 }
 
+Json Table::present_form(const Json& stored) const {
+    auto record = current_form(join(stored));
+    for (const auto& column : predecessors | std::views::keys)
+        if (const Json* value = record.find(column))
+            record.set(column, read_in_type(*value, type_of(column)).value_or(*value));
+    return record;
+}
+
 Json Table::join_change(Json change) const {
     if (predecessors.empty() && former_names.empty()) return change;
     const auto listed = loose::list_texts(change, "changed");

@@ -94,7 +94,8 @@ std::string write_csv_row(const Json& flat, const std::vector<std::string>& colu
         else if (value.is_null())
             cells.emplace_back();
         else
-            cells.push_back(tables::write_cell(tables::find_files_cell(value).value_or(value)));
+            cells.push_back(registers::escape_mark(
+                tables::write_cell(tables::find_files_cell(value).value_or(value))));
     }
     return csv::write_row(cells);
 }

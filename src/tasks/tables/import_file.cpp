@@ -10,6 +10,7 @@
 
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/cell.hpp"
 #include "registers/schema.hpp"
 #include "tables/layout/link_columns.hpp"
 #include "tables/layout/sheet_extras.hpp"
@@ -225,6 +226,14 @@ std::vector<std::string> ImportFile::cells(std::size_t index) const {
 }
 
 sheets::Cell ImportFile::find_cell(sheets::Row row, std::size_t column) const {
+    auto cell = find_written_cell(row, column);
+    if (registers::read_mark(cell.shown)) return {};
+    cell.shown = registers::unescape_mark(cell.shown);
+    cell.value = registers::unescape_mark(cell.value);
+    return cell;
+}
+
+sheets::Cell ImportFile::find_written_cell(sheets::Row row, std::size_t column) const {
     const auto edit = choices_.edits.find({row.number(), column});
     return edit == choices_.edits.end() ? row[column] : sheets::Cell{edit->second, edit->second};
 }
@@ -307,7 +316,15 @@ std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::No
     std::string joined;
     for (const auto& source : sources_) {
         const auto& field = source.reader.field();
-        auto value = source.reader.read(join_cells(source_row, source, joined), row.warnings);
+        if (registers::read_mark(find_written_cell(source_row, source.columns[0]).shown)) {
+            row.marked_fields.insert(field.path);
+            if (field.is_required && field.is_private) erased.push_back(&field);
+            continue;
+        }
+        const auto cell = join_cells(source_row, source, joined);
+        if (columns_.fields().description().table().predecessors.contains(field.short_path()))
+            row.spellings[field.short_path()] = cell.shown;
+        auto value = source.reader.read(cell, row.warnings);
         if (value && parties != nullptr)
             value = source.reader.identify_party(*value, *parties, row.warnings);
         if (!value) return std::move(value.error());

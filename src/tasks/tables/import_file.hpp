@@ -69,6 +69,9 @@ class ImportFile {
     };
     void survey_columns(const client::Clock& clock);
     std::optional<Question> survey(Source& source) const;
+    /// Returns the cell of the file, or the user's edit of it.
+    [[nodiscard]] sheets::Cell find_written_cell(sheets::Row row, std::size_t column) const;
+    /// The same, but a mark is an empty cell, and a text that looks like one has no apostrophe.
     [[nodiscard]] sheets::Cell find_cell(sheets::Row row, std::size_t column) const;
     /// The result may refer to `joined`.
     [[nodiscard]] sheets::Cell join_cells(sheets::Row row, const Source& source,

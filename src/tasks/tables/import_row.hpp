@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -38,6 +40,9 @@ struct ImportRow {
     /// A required private field whose cell is empty.  An export shows an erased value in this way,
     /// so the row is faulty only if it would change something.
     std::string empty_field;
+    std::set<std::string> marked_fields;  // their cells have a mark, so their values stay
+    /// By column: the text of its cell, if its type has changed.  An old file has the old spelling.
+    std::map<std::string, std::string> spellings;
     std::string exported_revision;  // of its record, if the row comes from an export
     RowStatus status = RowStatus::added;
     std::string record;                // COLLECTION/KEY, if it is known

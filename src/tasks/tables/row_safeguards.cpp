@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/similar_keys.hpp"
@@ -56,6 +57,28 @@ std::vector<ValueChange> select_changed_fields(const ArgumentFields& fields, con
     return changes;
 }
 
+/// Returns a version in the columns and types of today.  An old spelling that the row repeats
+/// counts as the value that the row makes of it.
+Json read_version(const Json& stored, const registers::Table& table, const ImportRow& row) {
+    auto record = table.present_form(stored);
+    for (const auto& [member, before, after] : row.changes)
+        if (const Json* value = record.find(member);
+            value && row.spellings.contains(member) && *value == Json{row.spellings.at(member)})
+            record.set(member, after);
+    return record;
+}
+
+/// A row converts the cells that it repeats, which changes no value.
+void drop_conversions(std::vector<ValueChange>& changes, const Json& present,
+                      const registers::Table& table) {
+    for (auto& change : changes)
+        if (table.replaced.contains(change.member))
+            change.before = base::loose::member_or_null(present, change.member);
+    std::erase_if(changes, [&](const ValueChange& change) {
+        return change.before == change.after || table.find_column(change.member) != change.member;
+    });
+}
+
 /// `exported` is the record as the export had it, or null if the history lacks that revision.
 void refuse_conflict(const Json& exported, const std::vector<ValueChange>& changes,
                      ImportRow& row) {
@@ -101,7 +124,8 @@ void refuse_deleted_record(RecordReader& reader, const std::string& key, ImportR
 void note_versions(const ListedRecord& record, const registers::Table& description,
                    ImportRow& row) {
     if (record.earlier.array() == nullptr) return;
-    const auto add = [&row](std::int64_t height, const Json& whole) {
+    const auto add = [&](std::int64_t height, const Json& stored) {
+        const auto whole = description.present_form(stored);
         auto part = Json::object();
         const auto copy = [&](const std::string& name) {
             if (const Json* value = whole.find(name)) part.set(name, *value);
@@ -112,12 +136,11 @@ void note_versions(const ListedRecord& record, const registers::Table& descripti
     };
     add(record.height, record.value);
     for (const Json& version : *record.earlier.array())
-        if (const Json* value = version.find("value"))
-            add(number_of(version, "height"), description.current_form(*value));
+        if (const Json* value = version.find("value")) add(number_of(version, "height"), *value);
 }
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {
-    const auto changes = select_changed_fields(fields, row);
+    auto changes = select_changed_fields(fields, row);
     const bool is_exported_once = row.status == RowStatus::added && !row.exported_revision.empty();
     if (changes.empty() && !is_exported_once) return;
     const auto slash = row.record.find('/');
@@ -135,11 +158,13 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
         const Json* stored = version.find("value");
         const bool was_current = std::exchange(is_current, false);
         if (is_certain || !stored) return;
-        const auto record = description.current_form(*stored);
+        const auto record = read_version(*stored, description, row);
         const Json* revision = record.find(registers::kRevisionArgument);
         const bool is_exported =
             revision != nullptr && base::write_json(*revision) == row.exported_revision;
         if (was_current) {
+            drop_conversions(changes, record, description);
+            is_certain = changes.empty();
             is_outdated = revision != nullptr && !row.exported_revision.empty() && !is_exported;
             return;
         }

@@ -118,7 +118,10 @@ void ExportSheet::write_json(const ByteSink& sink) const {
         auto object = Json::object();
         for (std::size_t column = 0; column < names.size(); ++column)
             if (Json& cell = (*row.array())[column]; !cell.is_null())
-                object.set(names[column], std::move(cell));
+                object.set(names[column],
+                           cell.string()
+                               ? Json{std::string{registers::unescape_mark(*cell.string())}}
+                               : std::move(cell));
         text += (i == 1 ? "" : ",") + base::write_json(object);
         if (text.size() >= kExportPieceBytes) sink(std::exchange(text, {}));
     }
@@ -349,6 +352,7 @@ ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const
         for (const auto& column : columns) {
             const Json* value = row.find(column);
             cells.push_back(value ? *value : Json{});
+            if (value && value->string()) cells.back() = registers::escape_mark(*value->string());
             if (value == nullptr || !value->is_null()) continue;
             if (const Json* mark = row.find(kMarkPrefix + column)) cells.back() = *mark;
         }

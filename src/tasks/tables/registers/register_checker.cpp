@@ -127,7 +127,9 @@ void RegisterChecker::check_new(ImportRow& row) const {
 
 void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const {
     const auto current = describe_current_record(record);
-    auto correction = make_correction(update_, current, row.action, paths_);
+    auto blank = paths_;
+    for (const auto& path : row.marked_fields) blank.erase(path);
+    auto correction = make_correction(update_, current, row.action, blank);
     if (!correction) return refuse(row, correction.error());
     warn_of_emptied_cells(row, current);
     auto difference = compare_records(current, correction->after, correction->after);
@@ -150,7 +152,14 @@ void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const 
     row.changes = std::move(difference.changes);
     note_versions(record, description_, row);
     row.only_assigns = difference.is_certain;
-    row.restores_erased = restores_erased_value(current, correction->after);
+    row.restores_erased = restores_erased_value(current, correction->after) ||
+                          std::ranges::any_of(row.changes, [&](const ValueChange& change) {
+                              // After a change of type, an erased cell is absent.
+                              const auto cause = record.missing.find(change.member);
+                              return change.before.is_null() && !change.after.is_null() &&
+                                     cause != record.missing.end() &&
+                                     cause->second == registers::Cause::erased;
+                          });
 }
 
 /// An export of this revision had the value, so the user has emptied its cell.
@@ -160,8 +169,9 @@ void RegisterChecker::warn_of_emptied_cells(ImportRow& row, const Json& current)
     for (const auto& field : columns_.fields().fields()) {
         const auto columns = columns_.columns_of(field.path);
         const Json* stored = current.find(field.short_path());
-        if (field.is_private && !columns.empty() && !find_given_value(field, row.action) &&
-            stored != nullptr && !stored->array() && !stored->members() && *stored != Json{""})
+        if (field.is_private && !columns.empty() && !row.marked_fields.contains(field.path) &&
+            !find_given_value(field, row.action) && stored != nullptr && !stored->array() &&
+            !stored->members() && *stored != Json{""})
             row.warnings.push_back({"keeps_private",
                                     field.path + " is private, so an empty cell keeps its value. "
                                                  "To remove the value, erase it.",
