@@ -35,6 +35,22 @@ bool has_lost_original(const FilterValue& copy, const base::WalletId& wallet,
         [&](const std::string& name) { return original->collections.contains(name); });
 }
 
+/// Whether a `read` right has opened the original, and no longer does so for its record.  Rights
+/// that wait for the acceptance of a manager decide nothing.
+bool is_closed_by_rights(const FilterValue& copy, const SavedView& view, api::Queries& queries,
+                         const engine::View& node) {
+    if (!copy.original) return false;
+    api::Caller caller;
+    caller.wallet = view.owner;
+    const auto& name = copy.record.collection.empty() ? view.collection : copy.record.collection;
+    const api::PrivateReader reader{node, caller, name, &queries};
+    if (reader.refuse() || !reader.rights().is_partial()) return false;
+    const auto original = node.tip->digests.find(*copy.original);
+    if (original && !original->organisations.empty() && reader.rights().own_obstacle())
+        return false;
+    return !reader.may_show_in({name, copy.record.key}, *copy.original);
+}
+
 std::string spell_filter_value(const Json& value) {
     return value.string() != nullptr ? *value.string() : base::write_json(value);
 }
@@ -72,11 +88,12 @@ class OriginalSearch {
                std::ranges::count(choices_, text) == 0;
     }
 
-    [[nodiscard]] std::optional<base::ValueId> find(const Json& value) const {
+    /// Returns the value with its original, if it has one.
+    [[nodiscard]] FilterValue find(const Json& value) const {
         for (const auto& place : places_)
             for (const auto& member : place.members)
-                if (auto id = find_in(place, member, value)) return id;
-        return std::nullopt;
+                if (auto found = find_in(place, member, value)) return std::move(*found);
+        return {value};
     }
 
   private:
@@ -86,9 +103,8 @@ class OriginalSearch {
         std::vector<std::string> members;
     };
 
-    [[nodiscard]] std::optional<base::ValueId> find_in(const Place& place,
-                                                       const std::string& member,
-                                                       const Json& value) const {
+    [[nodiscard]] std::optional<FilterValue> find_in(const Place& place, const std::string& member,
+                                                     const Json& value) const {
         const auto& block = queries_.block();
         api::PrivateReader reader{node_, caller_, place.collection, &queries_};
         api::RecordRequest request{{.collection = place.collection,
@@ -104,7 +120,9 @@ class OriginalSearch {
         const auto record = place.description.current_form(base::parse_json(row.text).value());
         const auto* digest = contract::digest_in(base::loose::member_or_null(record, member));
         if (digest == nullptr) return std::nullopt;
-        return block.digests.find_id({place.collection, row.key}, *digest, queries_.height());
+        const ledger::RecordKey key{place.collection, row.key};
+        const auto id = block.digests.find_id(key, *digest, queries_.height());
+        return id ? std::optional{FilterValue{value, id, key}} : std::nullopt;
     }
 
     api::Queries& queries_;
@@ -122,14 +140,17 @@ void drop_forgotten(SavedView& view) {
             view.name.clear();
 }
 
-SavedView renew_originals(SavedView view, api::Queries& queries, const engine::View& node) {
+SavedView renew_originals(SavedView view, api::Queries& queries, const engine::View& node,
+                          bool checks_rights) {
     for (auto& filter : view.filters)
         for (auto& copy : filter.values) {
-            if (!has_lost_original(copy, view.owner, node)) continue;
+            if (!has_lost_original(copy, view.owner, node) &&
+                !(checks_rights && is_closed_by_rights(copy, view, queries, node)))
+                continue;
             const OriginalSearch search{view, filter, queries, node};
             // A change of type can have made the text a choice.
             const bool is_secret = search.may_be_secret(copy.value);
-            copy.original = is_secret ? search.find(copy.value) : std::nullopt;
+            copy = is_secret ? search.find(copy.value) : FilterValue{copy.value};
             if (is_secret && !copy.original) copy.value = Json{};
         }
     drop_forgotten(view);
@@ -144,9 +165,9 @@ void find_originals(SavedView& view, const std::vector<FilterValue>& earlier, ap
         const OriginalSearch search{view, filter, queries, node};
         for (auto& copy : filter.values) {
             if (!search.may_be_secret(copy.value)) continue;
-            copy.original = search.find(copy.value);
+            copy = search.find(copy.value);
             const auto known = std::ranges::find(earlier, copy.value, &FilterValue::value);
-            if (!copy.original && known != earlier.end()) copy.original = known->original;
+            if (!copy.original && known != earlier.end()) copy = *known;
             // The user has picked it from a record, so it was erased while the page was open.
             if (!copy.original && filter.op == "in" && search.is_stored_column())
                 copy.value = Json{};
@@ -164,9 +185,10 @@ bool has_lost_originals(const SavedViews& views, const engine::View& node) {
     });
 }
 
-void follow_erasures(SavedViews& views, api::Queries& queries, const engine::View& node) {
+void follow_erasures(SavedViews& views, api::Queries& queries, const engine::View& node,
+                     const std::optional<base::WalletId>& asker) {
     std::erase_if(views, [&](const SavedView& view) { return has_revoked_owner(view, node); });
-    for (auto& view : views) view = renew_originals(view, queries, node);
+    for (auto& view : views) view = renew_originals(view, queries, node, view.owner == asker);
 }
 
 }  // namespace own_views

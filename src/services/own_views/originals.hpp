@@ -22,10 +22,13 @@ namespace own_views {
 void find_originals(SavedView& view, const std::vector<FilterValue>& earlier, api::Queries& queries,
                     const engine::View& node);
 
-/// Says whether `follow_erasures` would change anything.  It needs no read model.
+/// Says whether `follow_erasures` would change anything without an asker.  It needs no read model.
 bool has_lost_originals(const SavedViews& views, const engine::View& node);
 /// Replaces lost originals, or forgets their copies.  Removes the views of revoked wallets.
 /// If a query throws, each view is either done or unchanged.
-void follow_erasures(SavedViews& views, api::Queries& queries, const engine::View& node);
+/// Which records a `read` right opens can change with each block and each day, so that is checked
+/// only for the views of `asker`, before she sees them.
+void follow_erasures(SavedViews& views, api::Queries& queries, const engine::View& node,
+                     const std::optional<base::WalletId>& asker);
 
 }  // namespace own_views

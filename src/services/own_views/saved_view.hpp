@@ -7,12 +7,14 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "ledger/state.hpp"
 
 namespace own_views {
 
 struct FilterValue {
     base::Json value;
     std::optional<base::ValueId> original = {};  // see originals.hpp
+    ledger::RecordKey record = {};  // of the original; empty in a file of an earlier release
     bool operator==(const FilterValue&) const = default;
 };
 

@@ -21,10 +21,15 @@ constexpr std::size_t kViewFileBytesMax = 32U << 20U;
 
 Json write_view_entry(const SavedView& view) {
     Json::Array originals;
-    for (const auto& one : view.list_values())
+    Json::Array records;
+    for (const auto& one : view.list_values()) {
         originals.emplace_back(one.original ? one.original->hex() : "");
+        records.push_back(
+            Json::object({{"collection", one.record.collection}, {"key", one.record.key}}));
+    }
     return Json::object({{"originals", std::move(originals)},
                          {"owner", view.owner.hex()},
+                         {"records", std::move(records)},
                          {"view", view.to_json()}});
 }
 
@@ -34,10 +39,16 @@ std::optional<SavedView> read_view_entry(const Json& entry) {
         owner ? SavedView::parse(*owner, loose::member_or_null(entry, "view")) : std::nullopt;
     const auto originals = loose::list_texts(entry, "originals");
     if (!view || originals.size() != view->list_values().size()) return std::nullopt;
-    auto next = originals.begin();
-    for (auto& filter : view->filters)
-        for (auto& one : filter.values)
-            if (const auto id = base::id_from_hex<base::ValueId>(*next++)) one.original = *id;
+    auto records = loose::items_or_none(loose::member_or_null(entry, "records"));
+    records.resize(originals.size());
+    for (std::size_t next = 0; auto& filter : view->filters)
+        for (auto& one : filter.values) {
+            if (const auto id = base::id_from_hex<base::ValueId>(originals[next]))
+                one.original = *id;
+            one.record = {loose::text_or_empty(records[next], "collection"),
+                          loose::text_or_empty(records[next], "key")};
+            ++next;
+        }
     return view;
 }
 

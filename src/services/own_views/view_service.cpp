@@ -46,7 +46,7 @@ api::Response answer_own_views(ViewStore& store, api::OwnViewRequest what,
     if (!wallet)
         return api::problem(403, "Forbidden", "A view belongs to a person. Log in with a wallet.");
     if (auto refusal = api::refuse_without_private_values(node)) return *refusal;
-    store.apply_erasures(queries, node);
+    store.apply_erasures(queries, node, wallet);
     if (what == api::OwnViewRequest::save)
         if (auto refusal = save_requested(store, request, queries, node)) return *refusal;
     if (what == api::OwnViewRequest::remove) {

@@ -68,11 +68,12 @@ bool ViewStore::awaits_erasures(const engine::View& node) {
     return has_lost_originals(load(node), node);
 }
 
-void ViewStore::apply_erasures(api::Queries& queries, const engine::View& node) {
+void ViewStore::apply_erasures(api::Queries& queries, const engine::View& node,
+                               const std::optional<base::WalletId>& asker) {
     const std::scoped_lock lock{mutex_};
     auto views = load(node);
     try {
-        follow_erasures(views, queries, node);
+        follow_erasures(views, queries, node, asker);
     } catch (...) {
         // The time of a query is limited, so the next one continues.
         replace(std::move(views), node);

@@ -25,7 +25,8 @@ class ViewStore {
     void remove(const base::WalletId& owner, const std::string& id, const engine::View& node);
 
     bool awaits_erasures(const engine::View& node);
-    void apply_erasures(api::Queries& queries, const engine::View& node);
+    void apply_erasures(api::Queries& queries, const engine::View& node,
+                        const std::optional<base::WalletId>& asker = {});
 
     void warn(const std::string& problem) const;
 

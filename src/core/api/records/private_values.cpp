@@ -179,6 +179,15 @@ bool PrivateReader::may_show(const ledger::ValueId& id) const {
     return value && rights_.role_opens(*value);
 }
 
+bool PrivateReader::may_show_in(const ledger::RecordKey& key, const ledger::ValueId& id) const {
+    const auto value = view_.tip->digests.find(id);
+    return value && opens(key, *value);
+}
+
+bool PrivateReader::opens(const ledger::RecordKey& key, const ledger::PrivateValue& value) const {
+    return partial_ ? partial_->may_show(key, value) : rights_.role_opens(value);
+}
+
 void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& tip,
                         base::Height height) {
     for (const auto digest : contract::find_digests(record.text))
@@ -268,7 +277,7 @@ Json PrivateReader::describe(const ledger::RecordKey& key,
                              const std::optional<ledger::ValueId>& id) const {
     const auto value = id ? view_.tip->digests.find(*id) : std::nullopt;
     if (!value) return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
-    const bool is_allowed = partial_ ? partial_->may_show(key, *value) : rights_.role_opens(*value);
+    const bool is_allowed = opens(key, *value);
     auto item = Json::object({{"missing", "deleted"}});
     const bool is_removed = value->is_removed_at(view_.tip->header().iat);
     std::optional<private_data::Item> stored;

@@ -34,6 +34,8 @@ class PrivateReader {
     [[nodiscard]] const ReadRights& rights() const { return rights_; }
     /// Whether the roles of both open this value.  It may have moved here from another collection.
     [[nodiscard]] bool may_show(const ledger::ValueId& id) const;
+    /// Whether the caller may read this value, which this record has or had.
+    [[nodiscard]] bool may_show_in(const ledger::RecordKey& key, const ledger::ValueId& id) const;
     /// Whether the published view has the record.  Requires: the reader is that of such a view.
     [[nodiscard]] bool publishes(const ledger::RecordKey& key) const {
         return partial_.value().publishes(key);
@@ -65,6 +67,7 @@ class PrivateReader {
 
   private:
     [[nodiscard]] const base::Json* find_added(std::string_view digest) const;
+    [[nodiscard]] bool opens(const ledger::RecordKey& key, const ledger::PrivateValue& value) const;
     void note_added(const ledger::RecordKey& key, std::string_view text) const;
     void add_item(const ledger::RecordKey& key, std::string_view digest,
                   const std::optional<ledger::ValueId>& id);
