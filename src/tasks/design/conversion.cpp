@@ -112,6 +112,11 @@ void require_finishable(const std::string& source, const Edit& edit) {
 
 }  // namespace
 
+std::string write_unconverted_case(const lang::MemberRules& old) {
+    // A member with a default always exists.
+    return old.value ? " || revision > 1" : " || exists(" + old.name + ')';
+}
+
 std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
     auto& text = edited.text();
     auto old = edited.describe(edit.member.name);
@@ -140,8 +145,11 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
     // A new member must be optional, so a check takes over.
     if (!old.is_optional)
         text.add_after(edited.list_members().back(),
-                       fmt::format("check exists({}), {};", next.name,
+                       fmt::format("check exists({}){}, {};", next.name,
+                                   write_unconverted_case(rules),
                                    base::quote_json(require_label(edit.value))));
+    for (const auto& [check, condition] : edited.list_checks("exists(" + old.name + ')'))
+        text.insert_before(condition.last + 1, write_unconverted_case(rules));
     edited.replace_in_title(old.name, '{' + next.name + '}');
     rename_uses(text, {edit.collection, edited.declared().singular, old.name, next.name, false});
     rename_derived_input(edited, old.name, next.name);

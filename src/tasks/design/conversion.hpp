@@ -24,6 +24,9 @@ namespace design {
 /// label for the old member.  `edit.value` is the message for a record that lacks a required value.
 /// Throws tables::ImportError, also if the last step would not compile.
 std::string begin_conversion(EditedCollection& edited, const Edit& edit);
+/// Returns what follows `check exists(NEW)` until the old member is removed.  It accepts a record
+/// that is not converted yet, because not all who may change the record may convert it.
+std::string write_unconverted_case(const lang::MemberRules& old);
 
 struct CellRemark {
     std::size_t index = 0;

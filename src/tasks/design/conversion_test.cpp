@@ -75,7 +75,7 @@ TEST(Conversion, gives_the_place_and_the_uses_of_a_member_to_its_successor) {
     kind_2?: string("saw", "toy") label "Kind";  // in one word
     kind?: string(1..60) was sort replaced by kind_2 label "Old";
     room)",
-          R"(check exists(kind_2), "It is required";)", R"(check kind_2 != "toy";)",
+          R"(check exists(kind_2) || exists(kind), "It is required";)", R"(check kind_2 != "toy";)",
           R"(where kind_2 == "saw" sort -kind_2 group group show group, kind_2;)",
           R"(tools.kind_2: "Art";)"})
         EXPECT_THAT(source, HasSubstr(part));

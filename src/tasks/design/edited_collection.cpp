@@ -109,6 +109,18 @@ Member EditedCollection::describe(const std::string& name) const {
             .is_private = is_private};
 }
 
+std::vector<std::pair<TokenRange, TokenRange>> EditedCollection::list_checks(
+    const std::string& condition) const {
+    std::vector<std::pair<TokenRange, TokenRange>> checks;
+    for (const auto item : list_items()) {
+        if (!text_.is(item.first, "check")) continue;
+        const auto comma = text_.find(item, ",");
+        const TokenRange tokens{item.first + 1, (comma != 0 ? comma : item.last) - 1};
+        if (text_.spell(tokens) == condition) checks.emplace_back(item, tokens);
+    }
+    return checks;
+}
+
 std::size_t EditedCollection::find_label(TokenRange member) const {
     auto rule = text_.find({find_member_name(text_, member) + 2, member.last}, "label");
     while (rule != 0 && text_.at(rule + 1).kind != lang::Token::Kind::text)

@@ -38,6 +38,9 @@ class EditedCollection {
     /// Returns the type of a member, also of `owner` or a sign-off.  A list or a record has the
     /// kind `file`.
     [[nodiscard]] Member describe(const std::string& name) const;
+    /// Returns the statements `check CONDITION`, each with the tokens of its condition.
+    [[nodiscard]] std::vector<std::pair<TokenRange, TokenRange>> list_checks(
+        const std::string& condition) const;
     /// Returns the word before the label of a member, or 0.
     [[nodiscard]] std::size_t find_label(TokenRange member) const;
     /// Returns the statements of `labels` about a member, each with its language.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "design/conversion.hpp"
 #include "design/file_survey.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/member_uses.hpp"
@@ -31,6 +32,15 @@ void remove_from_view_columns(EditedCollection& edited, const std::string& name)
                 text.replace({index - 2, index}, text.spell({index - 2, index - 2}));
         }
     }
+}
+
+/// While a required column is converted, its check also accepts the old member.
+void require_successor(EditedCollection& edited, const std::string& name) {
+    const auto& rules = edited.find_rules(name);
+    const auto required = "exists(" + rules.successor + ')';
+    for (const auto& [check, condition] :
+         edited.list_checks(required + write_unconverted_case(rules)))
+        edited.text().replace(condition, required);
 }
 
 }  // namespace
@@ -101,6 +111,7 @@ void declare_removed(EditedCollection& edited, const std::string& name) {
 void remove_member(EditedCollection& edited, const std::string& name) {
     auto& text = edited.text();
     if (!edited.is_derived(name)) {
+        require_successor(edited, name);
         declare_removed(edited, name);
         remove_from_rights(edited, name);
     }
@@ -108,11 +119,8 @@ void remove_member(EditedCollection& edited, const std::string& name) {
     text.remove(edited.find_member(name));
     for (const auto& [entry, language] : edited.list_labels(name)) text.remove(entry);
     // After a change of type, this check keeps the member required.
-    for (const auto item : edited.list_items())
-        if (text.is(item.first, "check") &&
-            text.spell({item.first + 1, item.first + 4}) == "exists(" + name + ')' &&
-            (text.is(item.first + 5, ",") || item.first + 5 == item.last))
-            text.remove(item);
+    for (const auto& [check, condition] : edited.list_checks("exists(" + name + ')'))
+        text.remove(check);
     edited.replace_in_title(name, {});
     remove_from_view_columns(edited, name);
 }

@@ -41,7 +41,8 @@ TEST(FoundFaults, an_erased_cell_of_a_required_column_needs_no_value_after_a_cha
     auto& fee = declared.column("fee");
     fee.type = Type::decimal;
     fee.name = product.begin_conversion(fee);
-    EXPECT_NE(product.update(act, {}, "fee"), std::nullopt) << "it has a value to convert";
+    EXPECT_EQ(product.update(act, {}), std::nullopt) << "it need not be converted yet";
+    EXPECT_NE(product.create({"alice", "alpha", "R2"}, {}), std::nullopt);
     ASSERT_EQ(product.call(act, "erase_item", Json::object({{"erased", Json::Array{"fee"}}})),
               std::nullopt);
     EXPECT_EQ(product.update(act, {}), std::nullopt);
