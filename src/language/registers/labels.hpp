@@ -15,6 +15,7 @@ struct Label {
 };
 
 /// Returns the labels of a contract whose subjects begin with `prefix`, sorted by their language.
+/// A derived column that only repeats a choice, such as `meter.tariff`, has the labels of that.
 std::vector<Label> list_labels(const base::Json& contract, const std::string& prefix);
 /// Returns the texts of these labels for one language, by the rest of their subjects.
 std::map<std::string, std::string> choose_labels(const base::Json& contract,

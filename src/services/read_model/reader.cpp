@@ -8,6 +8,7 @@
 
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
+#include "read_model/choice_search.hpp"
 #include "read_model/erased_cells.hpp"
 #include "read_model/histories.hpp"
 #include "read_model/linked/derived_cells.hpp"
@@ -72,8 +73,14 @@ Result Reader::read_linked(const api::RecordQuery& query,
     auto collection = open_collection(query);
     LinkedTables tables{*this, query, std::bind_front(&Reader::open_collection, this)};
     if (query.searches_titles)
-        collection.find_by_titles =
-            std::bind_front(find_by_titles, std::ref(tables), query.collection);
+        collection.searches.emplace_back(
+            std::bind_front(find_by_titles, std::ref(tables), query.collection));
+    if (!query.search.empty()) {
+        const ChoiceSearch choices{registers::find_owning_contract(block_.state, query.collection),
+                                   query.collection};
+        collection.searches.emplace_back(
+            std::bind_front(&ChoiceSearch::find, choices, std::cref(collection)));
+    }
     std::optional<DerivedCells> derived;
     if (const auto entry = read_collection_entry(database_, collection.id);
         query.today && entry.find("derived") != nullptr) {

@@ -385,8 +385,8 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
     const bool is_whole = search.starts_with('"') && search.ends_with('"');
     for (const auto& term : terms) {
         auto found = find_term(collection, selected, term, is_whole);
-        if (collection.find_by_titles)
-            found = unite(found, intersect(selected, collection.find_by_titles(term, is_whole)));
+        for (const auto& find : collection.searches)
+            found = unite(found, intersect(selected, find(term, is_whole)));
         selected = std::move(found);
     }
     const auto is_derived = [&](const Filter& one) { return collection.is_derived(one.member); };

@@ -40,8 +40,8 @@ struct Collection {
     Members members = read_members(database, id);
     registers::Table description = read_description(database, id);
     DerivedCells* derived = nullptr;  // if it is set, `description` includes these columns
-    /// Returns further matches of a search, if it is set.
-    std::function<RecordIds(const text::SearchTerm&, bool is_whole)> find_by_titles = {};
+    /// Each returns further matches of a search.
+    std::vector<std::function<RecordIds(const text::SearchTerm&, bool is_whole)>> searches = {};
     mutable std::int64_t undecided = 0;    // records of the last selection
     std::shared_ptr<RowRules> rules = {};  // null unless the caller reads by `read` rights
     mutable std::map<std::string, RecordIds> known_missing = {};  // of `list_missing`

@@ -54,6 +54,25 @@ void add_derived_choices(FormulaScope& scope) {
                     scope.choices[collection + '.' + column.name] = std::move(texts);
 }
 
+/// A lookup has the labels of the choices that it repeats.
+void add_lookup_labels(FormulaScope& scope) {
+    for (int level = 1; level <= lang::kDerivedChainMax; ++level)
+        for (const auto& [collection, columns] : scope.tables)
+            for (const auto& column : columns) {
+                if (column.level != level) continue;
+                const lang::Term* read = &*column.formula;
+                while (read->operation == lang::Operation::follow) read = &read->parts.at(1);
+                const auto source = read->collection + '.' + read->text;
+                if (read->operation != lang::Operation::column || !scope.choices.contains(source))
+                    continue;
+                for (const auto& choice : scope.choices.at(source))
+                    if (const auto label = scope.labels.find(source + '=' + choice);
+                        label != scope.labels.end())
+                        scope.labels.emplace(collection + '.' + column.name + '=' + choice,
+                                             label->second);
+            }
+}
+
 }  // namespace
 
 FormulaScope FormulaScope::of_source(lang::File file, const std::string& language) {
@@ -73,6 +92,7 @@ FormulaScope FormulaScope::of_source(lang::File file, const std::string& languag
                 subject += (step.kind == lang::Token::Kind::text ? '=' : '.') + step.text;
             if (subject.starts_with('.')) scope.labels[subject.substr(1)] = label.text;
         }
+    add_lookup_labels(scope);
     return scope;
 }
 

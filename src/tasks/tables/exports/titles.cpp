@@ -106,6 +106,10 @@ TextMap LabelledCollection::label_choices(const std::string& path) const {
     TextMap labels;
     for (const auto& choice : description_.type_of(path).choices)
         labels[choice] = label_choice(path, choice);
+    // The type of a lookup has no choices.
+    if (std::ranges::count(description_.derived, path) > 0)
+        for (const auto& [subject, label] : labels_)
+            if (subject.starts_with(path + '=')) labels[subject.substr(path.size() + 1)] = label;
     return select_distinct_labels(std::move(labels));
 }
 
