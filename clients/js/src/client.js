@@ -238,7 +238,7 @@ export class Client {
   /**
    * Returns one page of the versions of a record, the newest first.
    * @template [V=T.Json]
-   * @param {string} collection @param {string} key @param {T.ReadOptions & T.PageOptions} options
+   * @param {string} collection @param {string} key @param {T.HistoryOptions} options
    * @returns {Promise<T.Page & {versions: T.Version<V>[]}>}
    */
   async history(collection, key, {private: isPrivate, signal, ...query} = {}) {

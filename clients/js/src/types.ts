@@ -202,7 +202,7 @@ export type FilterValue = string | number | boolean;
 /** A value that the member must have, or conditions that it must all meet. */
 export type Filter = FilterValue | {
   eq?: FilterValue; ne?: FilterValue; lt?: FilterValue; le?: FilterValue; gt?: FilterValue;
-  ge?: FilterValue; in?: FilterValue[]; empty?: boolean; refers?: string;
+  ge?: FilterValue; in?: FilterValue[]; empty?: boolean | "or_missing"; refers?: string;
 };
 export interface PageOptions extends Abortable { limit?: number; after?: string; stale?: boolean }
 export interface ListOptions extends ReadOptions, PageOptions {
@@ -224,8 +224,10 @@ export interface ListOptions extends ReadOptions, PageOptions {
   outdated?: boolean;
   /** Says for each record which of its sign-offs hold. */
   sign_offs?: boolean;
-  /** Says for each record which private members a correction has emptied. */
+  /** Gives each record its CellStates. */
   emptied?: boolean;
+  /** Keeps the records about which a filter cannot decide. */
+  with_undecided?: boolean;
 }
 export interface TotalsOptions extends ListOptions {
   /** MEMBER, or `month:MEMBER` or `year:MEMBER` for a date, or for a time in `utc_offset`. */
@@ -289,12 +291,18 @@ export interface DerivedMark {
   missing: "withheld" | "erased" | "not_delivered" | "outdated" | "invalid" | "division_by_zero" |
     "not_converted" | "too_large" | "too_many";
 }
-export interface Row<T> {
-  key: string; value: T; height: number; sign_offs?: Record<string, Signature>; emptied?: string[];
+/** With the option `emptied`, the node tells the erased cells of a record from the empty ones. */
+export interface CellStates {
+  /** These members are `[]`, and are merely empty. */
+  emptied?: string[];
+  missing?: Record<string, "erased" | "not_converted">;
+}
+export interface Row<T> extends CellStates {
+  key: string; value: T; height: number; sign_offs?: Record<string, Signature>;
   /** The node computes these for each reader, and no proof covers them.  An empty one is null. */
   derived?: Record<string, FilterValue | null | DerivedMark>;
 }
-export interface Version<T> {
+export interface Version<T> extends CellStates {
   height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
   name?: string; organisation?: string; changed: string[]; from_snapshot?: boolean;
   sign_offs?: Record<string, Signature>; fates?: Fate[];
@@ -304,7 +312,8 @@ export interface Version<T> {
 export interface Author { wallet: string; name: string; organisation?: string; held?: true }
 /** A private reason that the caller cannot read is sealed. */
 export interface WritingAction { name: string; reason?: Json }
-export interface ChangeLogOptions extends ReadOptions, PageOptions {
+export interface HistoryOptions extends ReadOptions, PageOptions { emptied?: boolean }
+export interface ChangeLogOptions extends HistoryOptions {
   /** Days such as 2027-03-31, or times such as 2027-03-31T12:00:00Z.  Both are included. */
   from?: string; until?: string; utc_offset?: number;
   collection?: string[]; wallet?: string; organisation?: string; action?: string;

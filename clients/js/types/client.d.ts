@@ -88,10 +88,10 @@ export class Client {
     /**
      * Returns one page of the versions of a record, the newest first.
      * @template [V=T.Json]
-     * @param {string} collection @param {string} key @param {T.ReadOptions & T.PageOptions} options
+     * @param {string} collection @param {string} key @param {T.HistoryOptions} options
      * @returns {Promise<T.Page & {versions: T.Version<V>[]}>}
      */
-    history<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, ...query }?: T.ReadOptions & T.PageOptions): Promise<T.Page & {
+    history<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, ...query }?: T.HistoryOptions): Promise<T.Page & {
         versions: T.Version<V>[];
     }>;
     /**

@@ -304,7 +304,7 @@ export type Filter = FilterValue | {
     gt?: FilterValue;
     ge?: FilterValue;
     in?: FilterValue[];
-    empty?: boolean;
+    empty?: boolean | "or_missing";
     refers?: string;
 };
 export interface PageOptions extends Abortable {
@@ -334,8 +334,10 @@ export interface ListOptions extends ReadOptions, PageOptions {
     outdated?: boolean;
     /** Says for each record which of its sign-offs hold. */
     sign_offs?: boolean;
-    /** Says for each record which private members a correction has emptied. */
+    /** Gives each record its CellStates. */
     emptied?: boolean;
+    /** Keeps the records about which a filter cannot decide. */
+    with_undecided?: boolean;
 }
 export interface TotalsOptions extends ListOptions {
     /** MEMBER, or `month:MEMBER` or `year:MEMBER` for a date, or for a time in `utc_offset`. */
@@ -420,16 +422,21 @@ export interface Fate {
 export interface DerivedMark {
     missing: "withheld" | "erased" | "not_delivered" | "outdated" | "invalid" | "division_by_zero" | "not_converted" | "too_large" | "too_many";
 }
-export interface Row<T> {
+/** With the option `emptied`, the node tells the erased cells of a record from the empty ones. */
+export interface CellStates {
+    /** These members are `[]`, and are merely empty. */
+    emptied?: string[];
+    missing?: Record<string, "erased" | "not_converted">;
+}
+export interface Row<T> extends CellStates {
     key: string;
     value: T;
     height: number;
     sign_offs?: Record<string, Signature>;
-    emptied?: string[];
     /** The node computes these for each reader, and no proof covers them.  An empty one is null. */
     derived?: Record<string, FilterValue | null | DerivedMark>;
 }
-export interface Version<T> {
+export interface Version<T> extends CellStates {
     height: number;
     iat: number;
     value?: T;
@@ -459,7 +466,10 @@ export interface WritingAction {
     name: string;
     reason?: Json;
 }
-export interface ChangeLogOptions extends ReadOptions, PageOptions {
+export interface HistoryOptions extends ReadOptions, PageOptions {
+    emptied?: boolean;
+}
+export interface ChangeLogOptions extends HistoryOptions {
     /** Days such as 2027-03-31, or times such as 2027-03-31T12:00:00Z.  Both are included. */
     from?: string;
     until?: string;
