@@ -150,7 +150,7 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
               <Empty icon="table" title={t.audit.noRecord} />
             </>
           );
-        const {value, titles, sign_offs: signatures, emptied, derived} = row;
+        const {value, titles, sign_offs: signatures, emptied, missing, derived} = row;
         const record = {
           collection,
           key: id,
@@ -162,7 +162,7 @@ function EarlierRecord({found, id}: {found: Found; id: string}): VNode {
             <Head found={found} title={record.title} />
             <section>
               <MemberFacts
-                {...{collection, members, value, titles, signatures, emptied, derived}}
+                {...{collection, members, value, titles, signatures, emptied, missing, derived}}
               />
             </section>
             <SignOffs {...{record, members, value, titles, signatures}} offers={[]} />

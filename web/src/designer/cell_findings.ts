@@ -3,7 +3,7 @@
 import type {Schema} from "jotchain/types";
 import type {Question} from "../import/preview";
 import {describeRemark} from "../import/remarks";
-import {targetOf} from "../registers/schema";
+import {targetOf} from "../registers/properties";
 import {findTitles} from "../registers/titles";
 import {describeCollection, entriesOf, textsOf} from "../state/descriptions";
 import {listAllRecords} from "../state/records";

@@ -9,9 +9,10 @@ import {Steps} from "../import/progress";
 import {describeFailure} from "../import/remarks";
 import {isChange, isUnsaved} from "../import/row";
 import {mayAdminister, showOrganisation} from "../members/common";
+import {isRequiredByCheck} from "../registers/columns";
 import {findContract} from "../registers/contract_words";
 import {propertyOf} from "../registers/properties";
-import {describeCollection, memberOf, textsOf} from "../state/descriptions";
+import {describeCollection} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
@@ -73,13 +74,13 @@ type WorkProps = {
 };
 
 function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
-  const {schema, replaced, entry} = describeCollection(conversion.collection);
+  const {schema, replaced} = describeCollection(conversion.collection);
   const successor = replaced.get(conversion.column.name)!;
   const check = useCheck(
     conversion,
     survey,
     propertyOf(schema, successor),
-    textsOf(memberOf(entry, "checks")).includes(`exists(${successor})`),
+    isRequiredByCheck(conversion.collection, successor),
   );
   function start(): void {
     if (check.isReady) onRun(() => conversion.run(survey, check.data!));

@@ -6,11 +6,10 @@ import {fileLimits} from "jotchain/file_values";
 import type {Json, Schema} from "jotchain/types";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
-import {isPrivate, plainSchema} from "../registers/properties";
+import {isRequiredByCheck} from "../registers/columns";
+import {isPrivate, plainSchema, targetOf} from "../registers/properties";
 import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
-import {
-  findTarget, isEmptyList, isShownAsPrivate, orderMembers, targetOf,
-} from "../registers/schema";
+import {findTarget, isEmptyList, isShownAsPrivate, orderMembers} from "../registers/schema";
 import {NO_SCOPE, type Scope, labelIn, pathIn} from "../registers/scope";
 import {typeOf} from "../registers/types";
 import {
@@ -69,7 +68,7 @@ export class Draft {
     this.scope = place.scope ?? NO_SCOPE;
     this.path = place.path ?? (this.name ? [this.name] : []);
     this.type = typeOf(this.schema, this.name, this.scope);
-    this.isOptional = !!place.isOptional;
+    this.isOptional = !!place.isOptional && !this.#isRequiredByCheck();
     this.isPrivate = place.isPrivate || isShownAsPrivate(declared);
     this.isHidden = isPrivate(declared) &&
       (isSealed(initial) || isEmptyList(initial) || initial === null);
@@ -110,6 +109,13 @@ export class Draft {
     if (!this.scope.verb) return true;
     const {number, replaced} = describeCollection(this.scope.name);
     return !(number && this.isNewKey) && !replaced.has(this.place) && !this.isFixed;
+  }
+
+  /** A record that lacks the value may go on without one, as after an erasure. */
+  #isRequiredByCheck(): boolean {
+    const {verb, name} = this.scope;
+    return (verb === "create" || (verb === "update" && this.initial !== undefined)) &&
+      isRequiredByCheck(name, this.place);
   }
 
   #lacksRight(): boolean {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A user can type a name into a reference and go on before its suggestions have arrived.
-import {targetOf} from "../registers/schema";
+import {targetOf} from "../registers/properties";
 import {findTitles, ignoreUnknown, searchWithTitles} from "../registers/titles";
 import {VALUES_ONLY, readRecords} from "../state/records";
 import {cleanText} from "../texts/unicode";

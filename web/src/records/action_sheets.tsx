@@ -24,7 +24,7 @@ import "../texts/en_transfer";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
-import {listErasable} from "./actions";
+import {hasBecomePublic, listErasable} from "./actions";
 import {isSame} from "./differences";
 import {deletionDay} from "./history";
 import {
@@ -238,6 +238,7 @@ function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
   const names = [...new Set(records.flatMap((record) => listErasable(offer.called, record)))].sort(
     (a, b) => rankIn(scope, [a]) - rankIn(scope, [b]),
   );
+  const isPublic = (name: string): boolean => hasBecomePublic(collection, name);
   async function submit(form: HTMLFormElement): Promise<boolean> {
     const erased = new FormData(form).getAll("erased");
     if (!erased.length) throw new Error(t.records.nothingTicked);
@@ -273,7 +274,9 @@ function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
         {names.map((name) => (
           <label class="tickbox">
             <input type="checkbox" name="erased" value={name} defaultChecked />
-            {labelIn(scope, [name])}
+            {isPublic(name)
+              ? t.records.onlyEarlier(labelIn(scope, [name]))
+              : labelIn(scope, [name])}
           </label>
         ))}
       </fieldset>

@@ -6,9 +6,9 @@ import {READERS} from "jotchain/schema";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import {REASON, findReason} from "../forms/reason";
 import {revisionOf} from "../forms/revisions";
-import {isPrivate, propertiesOf, propertyOf} from "../registers/properties";
+import {isPrivate, propertiesOf, propertyOf, targetOf} from "../registers/properties";
 import {
-  createsRecord, findCollection, findSubject, listArguments, targetOf, unwrapParams,
+  createsRecord, findCollection, findSubject, listArguments, unwrapParams,
 } from "../registers/schema";
 import {
   type Verb, describeAction, describeCollection, entriesOf, isOfCertificate, memberOf, textsOf,
@@ -71,6 +71,12 @@ export function listErasable(
   // The contract erases the predecessors of a member with it.
   const earlier = all.flatMap((name) => textsOf(memberOf(memberOf(entry, "predecessors"), name)));
   return all.filter((name) => !earlier.includes(name));
+}
+
+/** An erasure of such a column leaves its present value, and ends only the earlier private ones. */
+export function hasBecomePublic(collection: string, column: string): boolean {
+  const member = propertiesOf(describeCollection(collection).schema).get(column);
+  return !!member && !listArguments(member).some((one) => one.isPrivate);
 }
 
 /** Whether the function takes the id and the members of the record, as `update_book` does. */

@@ -10,6 +10,7 @@ import {isReadable} from "../registers/derived";
 import {findHolder} from "../registers/derived_values";
 import {type Member, isRevision, isSignOff} from "../registers/members";
 import {type Titles, readTitles} from "../registers/titles";
+import {applyStates} from "../state/cells";
 import {describeCollection, memberOf} from "../state/descriptions";
 import {network} from "../state/network";
 import {linkToRecord} from "../state/router";
@@ -68,8 +69,8 @@ function Cell({member, row}: {member: Member; row: TitledRow}): VNode {
         <SignOffCell name={member.name} row={row} />
       </div>
     );
-  const isEmptied = row.emptied?.includes(member.name);
-  const value = isEmptied ? undefined : membersOf(findHolder(member, row)).get(member.name);
+  const holder = findHolder(member, {...row, value: applyStates(row.value, row)});
+  const value = membersOf(holder).get(member.name);
   const isCounted =
     member.scope.isDescribed &&
     member.members.length > 0 &&

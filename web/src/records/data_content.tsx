@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the page with all data about a person, its erasure and its export say alike.
-import type {Collection} from "jotchain/types";
+import type {CellStates, Collection} from "jotchain/types";
 import type {VNode} from "preact";
 import {type Member, isRevision, listMembers} from "../registers/members";
 import {isAuthor} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
+import {applyStates} from "../state/cells";
 import {isOfCertificate} from "../state/descriptions";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";
@@ -18,14 +19,14 @@ import {FOLLOWED_MAX, type ReferenceSearch, type Referrer} from "./references";
 const CERTIFICATE_MEMBERS = ["record", "members", "state", "expires"];
 
 export function listShown(
-  {collection, value}: {collection: string; value: unknown},
+  {collection, value, ...states}: CellStates & {collection: string; value: unknown},
   collections: Collection[],
 ): (Member & {value: unknown})[] {
   const scope = scopeOfCollection(collection);
   const only = isOfCertificate(collection)
     ? CERTIFICATE_MEMBERS
     : traitsOf(collection).readableMembers;
-  const values = membersOf(value);
+  const values = membersOf(applyStates(value, states));
   const members = listMembers(collection, collections);
   return listParts({members, scope, path: []}, Object.fromEntries(values))
     .filter((member) =>

@@ -10,6 +10,7 @@ import {FETCH_SECONDS} from "../files/content";
 import {describeDownloadFailure} from "../files/words";
 import {ZIP_BYTES_MAX, ZIP_PARTS_MAX, writeZip} from "../files/zip_writer";
 import {joinColumns} from "../registers/columns";
+import {applyStates} from "../state/cells";
 import {describeCollection, entriesOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {mayRead, maySeeReads, network} from "../state/network";
@@ -127,7 +128,7 @@ class DataExport {
       this.leftOut.add(t.allowed.hiddenTitle(labelOf(collection)));
     const defaults = Object.fromEntries(describeCollection(collection).defaults);
     const versions = own.map((version) => {
-      const joined = joinColumns(collection, version.value);
+      const joined = joinColumns(collection, applyStates(version.value, version));
       const value = isObject(joined) ? {...defaults, ...joined} : joined;
       return {version, members: listShown({collection, value}, this.search.collections)};
     });

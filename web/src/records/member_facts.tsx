@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {CellStates} from "jotchain/types";
 import type {VNode} from "preact";
 import {isConcealed} from "../registers/concealed";
 import {showFormula} from "../registers/derived";
 import {type Member, findMember, isRevision, isSignOff} from "../registers/members";
 import {scopeOfCollection} from "../registers/scope";
 import type {Titles} from "../registers/titles";
+import {applyStates} from "../state/cells";
 import {entriesOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_forms";
@@ -13,7 +15,7 @@ import {membersOf} from "./differences";
 import {type Signatures, UnsignedMark} from "./findings";
 import {FullValue} from "./member_value";
 
-type Props = {
+type Props = CellStates & {
   collection: string;
   members: Member[];
   value?: unknown;
@@ -21,8 +23,6 @@ type Props = {
   derived?: unknown;
   titles?: Titles;
   signatures?: Signatures;
-  /** These members are `[]`, but were not erased. */
-  emptied?: string[];
   /** Selects the members.  By default, it leaves out the revision, sign-offs and concealed ones. */
   shows?: (member: Member) => boolean;
 };
@@ -34,8 +34,7 @@ const isOrdinary = (member: Member): boolean =>
 export function MemberFacts(props: Props): VNode {
   const {collection, members, value, titles, shows = isOrdinary} = props;
   const scope = scopeOfCollection(collection);
-  const values = membersOf(value);
-  for (const name of props.emptied ?? []) values.delete(name);
+  const values = membersOf(applyStates(value, props));
   for (const [name, result] of entriesOf(props.derived))
     if (result !== null) values.set(name, result);
   const names = new Set([...members.map(({name}) => name), ...values.keys()]);

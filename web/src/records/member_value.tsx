@@ -42,7 +42,8 @@ export function listParts(
 function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: string}): VNode {
   const {schema, target, isOwner, isPrivate} = member;
   if (isOwner) return <Affiliation id={value} />;
-  if (!target && !member.type.show && !schema.enum) return <Value value={value} />;
+  if (!target && !member.type.show && !schema.enum)
+    return <Value value={showValue(member, value)} />;
   const text = <bdi>{showDirections(showValue(member, value, titles))}</bdi>;
   if (schema.enum)
     return (

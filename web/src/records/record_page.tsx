@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One record of any collection: its members, what refers to it, its actions and its history.
-import type {Collection, Row, Version} from "jotchain/types";
+import type {CellStates, Collection, Row, Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {describeNeed} from "../forms/missing_rights";
 import {StoredReaders, listFurtherReaders} from "../forms/readers";
@@ -10,6 +10,7 @@ import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type Member, toCurrentForm} from "../registers/members";
 import {fitsStep, identifyStep, joinSteps, listSteps} from "../registers/rights";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
+import {applyStates} from "../state/cells";
 import {findChange} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
 import {maySeeReads, me, nameOrganisation} from "../state/network";
@@ -50,7 +51,7 @@ type Props = {
   add?: (row: Row<unknown>) => RecordAdditions;
 };
 /** A deleted record has its last value, unless the node's history begins later. */
-type Found = {
+type Found = CellStates & {
   value?: unknown;
   stored?: unknown;
   derived?: unknown;
@@ -58,7 +59,6 @@ type Found = {
   titles?: Titles;
   isDeleted?: boolean;
   signatures?: Signatures;
-  emptied?: string[];
   /** The history of the deleted record has nothing left to erase. */
   isErased?: boolean;
 };
@@ -80,7 +80,8 @@ async function readFound(
     };
   const versions = await readRemaining(collection, id);
   if (!versions.length) return null;
-  const value = toCurrentForm(collection, versions.find((one) => one.value !== undefined)?.value);
+  const last = versions.find((one) => one.value !== undefined);
+  const value = toCurrentForm(collection, last && applyStates(last.value, last));
   return {
     value,
     height: versions[0].height,

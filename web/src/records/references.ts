@@ -10,6 +10,7 @@ import {
   toCurrentForm,
   withInnerReferences,
 } from "../registers/members";
+import {applyStates} from "../state/cells";
 import {certificateKinds, describeCollection, memberOf} from "../state/descriptions";
 import {readRecords} from "../state/records";
 import {client} from "../state/session";
@@ -191,7 +192,7 @@ export class ReferenceSearch {
           collection,
           key,
           height: versions[0].height,
-          value: toCurrentForm(collection, last.value),
+          value: toCurrentForm(collection, applyStates(last.value, last)),
           stored: toCurrentForm(collection, written[0].stored),
           isDeleted: versions[0].value === undefined,
           doubt: last === written[0] ? undefined : "former",

@@ -55,6 +55,18 @@ export const listConverted = (collection: string, older: unknown, newer: unknown
     .map(([column]) => column)
     .filter((column) => !describeCollection(collection).removed.includes(column));
 
+/**
+ * After a change of type, a check keeps a column required.  Until the conversion ends, it accepts a
+ * record that has only the old member.
+ */
+export function isRequiredByCheck(collection: string, column: string): boolean {
+  const required = `exists(${column})`;
+  const checks = textsOf(memberOf(describeCollection(collection).entry, "checks"));
+  const old = [...describeCollection(collection).replaced].find(([, next]) => next === column)?.[0];
+  const open = [`${required} || exists(${old})`, `${required} || revision > 1`];
+  return checks.some((check) => check === required || (!!old && open.includes(check)));
+}
+
 /** Takes the number from a name that a change of type has made. */
 export function withoutNumber(collection: string, name: string): string {
   const stem = name.replace(/(_\d+)+$/, "");

@@ -40,3 +40,7 @@ export function plainSchema(schema: Schema): Schema {
     return {type: "string"};
   }
 }
+
+/** Returns the collection that a `ref` refers to. */
+export const targetOf = ({format}: Schema): string | undefined =>
+  /^ref:([^:]*)/.exec(String(format))?.[1];

@@ -8,7 +8,7 @@ import type {LedgerFunction, Schema} from "jotchain/types";
 import {describeAction, memberOf} from "../state/descriptions";
 import {collections, mayCall} from "../state/network";
 import {template} from "../state/template";
-import {isPrivate, plainSchema, propertiesOf, propertyOf} from "./properties";
+import {isPrivate, plainSchema, propertiesOf, propertyOf, targetOf} from "./properties";
 import {NO_SCOPE, type Scope, rankIn} from "./scope";
 
 export const isEmptyList = (value: unknown) => Array.isArray(value) && value.length === 0;
@@ -45,9 +45,6 @@ const hasLength = (schema: Schema, length: number) =>
   schema.minLength === length && schema.maxLength === length;
 
 export const isWallet = (schema: Schema) => hasLength(schema, 43);
-
-/** Returns the collection that a `ref` refers to. */
-export const targetOf = ({format}: Schema) => /^ref:([^:]*)/.exec(String(format))?.[1];
 
 const hasDateName = (name: string) =>
   /^(day|date|.*_date)$/.test(name) || template.value.dates.includes(name);

@@ -5,11 +5,14 @@ import {
   type Verb,
   describeAction,
   describeCollection,
+  itemsOf,
+  memberOf,
   singularOf,
   textOf,
 } from "../state/descriptions";
 import {givenLabels, inWords, labelOf} from "../texts/format";
 import {withoutNumber} from "./columns";
+import {propertyOf, targetOf} from "./properties";
 
 /** The members of a collection, or the arguments of an action. */
 export type Scope = {
@@ -21,6 +24,8 @@ export type Scope = {
   /** For a generated action.  Its argument `record` has the members of the collection. */
   verb?: Verb;
 };
+
+const LOOKUP_DEPTH_MAX = 16;
 
 export const NO_SCOPE: Scope = {name: "", order: [], isDescribed: false};
 
@@ -51,8 +56,29 @@ export function labelIn(scope: Scope, path: string[], target?: string): string {
   return name === target ? labelOf(target) : inWords(withoutNumber(scope.name, name));
 }
 
-export const labelChoice = (scope: Scope, path: string[], choice: string): string =>
-  givenLabels.value.get(`${scope.name}.${pathIn(scope, path)}=${choice}`) ?? choice;
+/** Returns COLLECTION.COLUMN of the stored column that a lookup such as `meter.tariff` repeats. */
+function findLookedUp(collection: string, formula: string, depth = 0): string {
+  const [first, ...rest] = formula.split(".");
+  const {entry, schema} = describeCollection(collection);
+  if (rest.length > 0)
+    return findLookedUp(targetOf(propertyOf(schema, first)) ?? "", rest.join("."), depth);
+  const derived = itemsOf(memberOf(entry, "derived")).find(
+    (one) => memberOf(one, "name") === first,
+  );
+  return derived && depth < LOOKUP_DEPTH_MAX
+    ? findLookedUp(collection, textOf(memberOf(derived, "formula")), depth + 1)
+    : `${collection}.${first}`;
+}
+
+export function labelChoice(scope: Scope, path: string[], choice: string): string {
+  const column = pathIn(scope, path);
+  const labels = givenLabels.value;
+  return (
+    labels.get(`${scope.name}.${column}=${choice}`) ??
+    labels.get(`${findLookedUp(scope.name, column)}=${choice}`) ??
+    choice
+  );
+}
 
 export const hintIn = (scope: Scope, path: string[]): string =>
   scope.verb ? textOf(describeCollection(scope.name).hints.get(pathIn(scope, path))) : "";

@@ -27,7 +27,8 @@ export function showValue(member: Member, value: unknown, titles?: Titles): stri
   if (typeof value !== "string") return "";
   if (member.target) return titles?.get(`${member.target}/${value}`) ?? value;
   if (member.isOwner) return nameOrganisation(value);
-  if (member.schema.enum) return labelChoice(member.scope, member.path, value);
+  if (member.schema.enum || (member.isDerived && !member.type.show))
+    return labelChoice(member.scope, member.path, value);
   return member.type.show?.(value) ?? value;
 }
 

@@ -22,7 +22,7 @@ function noteMissing<T extends Page>(page: T) {
   return page;
 }
 
-/** For these two findings, the node reads the history of each record that they concern. */
+/** Leaves out what the node finds in the history of each record. */
 export const VALUES_ONLY: ListOptions = {emptied: undefined, sign_offs: undefined};
 
 /** Says for whom and for which day the node computes a list. */
@@ -33,7 +33,7 @@ export const readerOptions = (collection: string): ListOptions =>
 export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
   client.list<V>(collection,
     {...readerOptions(collection),
-      emptied: describeCollection(collection).hasPrivate || undefined,
+      emptied: true,
       sign_offs: describeCollection(collection).signs.length > 0 || undefined, ...options})
     .then(noteMissing);
 
@@ -52,7 +52,7 @@ export function listVersions<V>(
   collection: string, key: string, options: PageOptions & {private?: boolean} = {},
 ): Promise<{versions: Version<V>[]; next?: string}> {
   if (!fitsInPath(key)) return findListedVersion<V>(collection, key, options);
-  return client.history<V>(collection, key, {private: mayReadAny(collection), ...options})
+  return client.history<V>(collection, key, {private: mayReadAny(collection), emptied: true, ...options})
     .then(noteMissing);
 }
 

@@ -90,7 +90,11 @@ function findBounds({member}: Grouping, value: string): object {
 function whereOfGroup({options: {where}}: ShownList, by: Grouping, value: unknown): Group["where"] {
   const {name} = by.member;
   const condition =
-    value === null ? {empty: true} : by.period ? findBounds(by, String(value)) : {eq: value};
+    value === null
+      ? {empty: "or_missing"}
+      : by.period
+        ? findBounds(by, String(value))
+        : {eq: value};
   return {...where, [name]: {...Object(where?.[name]), ...condition}};
 }
 

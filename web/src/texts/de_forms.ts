@@ -145,6 +145,8 @@ const texts: FormTexts = {
       `Alle Stellen entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
       `Verlauf und in früheren Ständen, sodass Sie sie nach einem Irrtum neu eingeben können.`,
     untick: "Wählen Sie ab, was Sie aufbewahren müssen",
+    onlyEarlier: (label) =>
+      `${label}: nur die früheren privaten Werte. Die Spalte ist jetzt öffentlich, ihr Wert bleibt.`,
     eraseTicked: "Daten löschen",
     nothingTicked: "Nichts ist ausgewählt.",
     erased: (key) => `Daten von ${key} gelöscht`,

@@ -144,6 +144,8 @@ const texts = {
       `All offices remove the private values from their computers on ${day}. Until then the ` +
       `history and earlier days show them, so you can enter them again after a mistake.`,
     untick: "Untick what you must keep",
+    onlyEarlier: (label: string) =>
+      `${label}: only its earlier private values. The column is public now, so its value stays.`,
     eraseTicked: "Erase the data",
     nothingTicked: "Nothing is ticked.",
     erased: (key: string) => `Erased data of ${key}`,

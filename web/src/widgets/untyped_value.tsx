@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {isSealed} from "jotchain/disclosures";
 import type {VNode} from "preact";
+import {ERASED} from "../state/cells";
 import {me, members, nameOrganisation} from "../state/network";
 import {missingValues} from "../state/records";
 import {t} from "../texts";
@@ -16,7 +17,7 @@ function describeSealed(digest: string): string {
   return item.missing === "deleted" ? t.private.deleted : t.private.notDelivered(item.by ?? "");
 }
 
-/** Shows any value of a record.  An erased private value is `[]`, so it needs `isPrivate`. */
+/** Shows any value of a record.  A `[]` inside a private member is an erased part, so it needs `isPrivate`. */
 export function Value({value, isPrivate}: {value: unknown; isPrivate?: boolean}): VNode | null {
   if (isSealed(value)) return <span class="sealed">{describeSealed(value[0]["..."])}</span>;
   if (value === undefined || value === null) return null;
@@ -26,7 +27,8 @@ export function Value({value, isPrivate}: {value: unknown; isPrivate?: boolean})
     return <bdi title={member?.id}>{showDirections(member?.name ?? String(value))}</bdi>;
   }
   const isList = Array.isArray(value);
-  if (isList && isPrivate && !value.length) return <span class="sealed">{t.private.erased}</span>;
+  if (value === ERASED || (isList && isPrivate && !value.length))
+    return <span class="sealed">{t.private.erased}</span>;
   return (
     <>
       {Object.entries(value).map(([name, part], index) => (
