@@ -64,6 +64,20 @@ TEST_F(Statement, has_private_values_only_if_a_reader_orders_them) {
     EXPECT_EQ(found.lacking.at(Fate::Kind::withheld), 24);
 }
 
+TEST_F(Statement, leaves_out_a_value_that_a_handwritten_action_has_cleared) {
+    node.user("founder").register_source(R"(contract marks version 1;
+        collection grades: { grade: private string(1..9) };
+        action set_grade(id: string(1..9), grade: private string(1..9)) { grades[id] = { grade }; }
+        action erase_grade(id: string(1..9)) { grades[id] = { grade: none }; })");
+    const auto& admin = node.user("founder");
+    admin.submit(R"([{"action":"set_grade","id":"A","grade":"1.3"},
+                     {"action":"set_grade","id":"B","grade":"2.0"}])");
+    admin.submit(R"([{"action":"erase_grade","id":"A"}])");
+    order.collections = {"grades"};
+    admin.make_statement(order, path);
+    EXPECT_EQ(verify(path).value().findings.collections.at(0).disclosed, 1);
+}
+
 TEST_F(Statement, accounts_for_an_erased_value) {
     node.user("bob").submit(R"([{"action":"erase_people","id":"P0001","erased":["phone"]}])");
     const auto found = make_and_verify();
