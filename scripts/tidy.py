@@ -45,6 +45,15 @@ MAY_PRINT = "log store/system_disk"  # the second one ends the process with a me
 OS_CALLS = re.compile(r"(?<![\w.>:])(::close|close(?=\(\w*(?:fd|descriptor|socket|pipe))|::fork|fork(?=\(\))|"
                       r"(?:std)?(?:::)?(?:fsync|fdatasync|syncfs|renameat2|vfork|posix_spawnp?|popen|system|"
                       r"exec[lv]p?e?|waitpid))\(")
+# Only these know the stored shape of a private value, because they seal, open or prove one.  All others get the state of
+# a cell from registers/cell.hpp and registers/cell_history.hpp.
+PRIVATE_SHAPE = re.compile(r'"\.\.\.\\?"|\bdigest_in\(')
+KNOWS_PRIVATE_SHAPE = (
+    "private_data statements certificates registers/cell registers/cell_history registers/schema "
+    "registers/library_types lang/cursor workbench/private_values records/read_notes records/totals "
+    "read_model/record_index linked/cell_reader attachments/file_value own_views/originals client/argument_fields "
+    "registers/correction tables/dry_runner node/action_log")
+PRINTS_DOTS = "cli/man_page records/state"  # in a text for people
 TOPICS_MAX = 32  # in one folder; a header, its source and its test are one topic
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
 COLUMNS = 100
@@ -208,6 +217,9 @@ def check(root):
                 out += [f"{name}:{number}: only a template may know {word}. Read it from a description or from "
                         "template.json. If the word has a general meaning here, add it to GENERAL_NAMES."
                         for word in re.findall(r'(?<!\\)"(\w+)"', line.partition("// ")[0]) if word in reserved]
+            if (not test and layer != "protocol" and PRIVATE_SHAPE.search(line.partition("// ")[0])
+                    and not is_in(name, module, f"{KNOWS_PRIVATE_SHAPE} {PRINTS_DOTS}")):
+                out.append(f"{name}:{number}: do not decide by the shape of a private value. Use registers/cell.hpp.")
             if pure and not test and STATE.match(line):
                 out.append(f"{name}:{number}: {module} is pure and cannot keep state: {line.strip()}")
     for module, (_, uses, _) in modules.items():
@@ -264,6 +276,8 @@ def self_test():
         "src/app/node/files/p.cpp": ['#include "node/loop.hpp"', "files is below loop"],
         "programs/jotchain/cli/q.cpp": ['#include "programs/jotchain/commands/a.hpp"', "cli is below commands"],
         "src/app/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
+        "src/app/node/shape.cpp": ['if (cell.find("...")) return;', "the shape of a private value"],
+        "src/app/node/shape_too.cpp": ["return contract::digest_in(cell);", "the shape of a private value"],
         "src/app/node/closes.cpp": ["::close(file);", "only os may call ::close"],
         "src/app/node/closes_too.cpp": ["close(descriptor_);", "only os may call close"],
         "src/app/node/syncs.cpp": ["check(fdatasync(file));", "only os may call fdatasync"],

@@ -27,10 +27,7 @@ std::size_t count_column_digests(const Table& table, const Json& record,
 /// Otherwise `[]` is an ordinary list, or a part of one.
 bool may_have_been_private(const Table& table, const std::string& name) {
     const auto column = table.find_column(name);
-    if (table.predecessors.contains(column)) return true;
-    return std::ranges::any_of(table.types, [&](const auto& one) {
-        return one.second.is_private && (one.first + '.').starts_with(column + '.');
-    });
+    return table.predecessors.contains(column) || table.has_private_part(column);
 }
 
 }  // namespace

@@ -50,6 +50,12 @@ bool requires_member(const Json& schema, const std::string& name) {
         [&name](const Json& one) { return one.string() != nullptr && *one.string() == name; });
 }
 
+bool has_private_part(const Json& schema) {
+    return schema.find("...") != nullptr ||
+           std::ranges::any_of(loose::members_or_none(schema), has_private_part,
+                               &base::JsonMember::value);
+}
+
 Json change_members(Json schema, const MemberChange& change) {
     if (list_member_schemas(schema).empty()) return schema;
     auto members = Json::object();

@@ -15,6 +15,9 @@ const base::Json::Object& list_member_schemas(const base::Json& schema);
 const base::Json& find_member_schema(const base::Json& schema, std::string_view name);
 bool requires_member(const base::Json& schema, const std::string& name);
 
+/// Whether the schema is that of a private value, or has a part that is.
+bool has_private_part(const base::Json& schema);
+
 /// Returns the schema of an object in which `change` has replaced that of each member.  Only those
 /// members are required for which it leaves `is_required` true.
 using MemberChange = std::function<void(const std::string& name, base::Json&, bool& is_required)>;

@@ -115,6 +115,13 @@ const MemberType& Table::type_of(const std::string& path) const {
     return found == types.end() ? kUnknown : found->second;
 }
 
+bool Table::has_private_part(const std::string& member) const {
+    return std::ranges::any_of(types, [&](const auto& part) {
+        return part.second.is_private &&
+               (part.first == member || part.first.starts_with(member + '.'));
+    });
+}
+
 std::vector<std::string> Table::stored_names(const std::string& member) const {
     auto names =
         former_names.contains(member) ? former_names.at(member) : std::vector<std::string>{};

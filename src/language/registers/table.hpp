@@ -53,6 +53,8 @@ struct Table {
 
     /// The kind is `other` if the path is not described.
     [[nodiscard]] const MemberType& type_of(const std::string& path) const;
+    /// Whether the member or one of its parts is private.
+    [[nodiscard]] bool has_private_part(const std::string& member) const;
     /// Returns the names under which a member can be stored.  The first one in a record counts.
     [[nodiscard]] std::vector<std::string> stored_names(const std::string& member) const;
     /// Returns the name that a member has now, if this is a former one.

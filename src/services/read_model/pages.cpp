@@ -11,7 +11,6 @@
 #include <charconv>
 #include <utility>
 
-#include "contract/disclosure.hpp"
 #include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
 #include "read_model/outdated.hpp"
@@ -227,7 +226,7 @@ bool has_incomparable_value(const base::Json& record, const RecordQuery& query,
         if (!form.is_converted(filter.member) || filter.op == api::FilterOperator::empty ||
             filter.op == api::FilterOperator::refers || is_missing(sort_key_of(value)))
             return false;
-        return contract::digest_in(*value) != nullptr ||
+        return registers::count_digests(*value) > 0 ||
                !registers::read_in_type(*value, description.type_of(filter.member));
     });
 }

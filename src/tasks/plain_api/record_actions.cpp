@@ -129,7 +129,7 @@ class ColumnChanges {
         if (write_.fields.description().describe_field(path).is_always_stored)
             refuse_field(name, name + " cannot be empty.");
         const auto* field = write_.fields.find(path);
-        const bool has_private_part = base::write_json(schema).contains(R"("...":)");
+        const bool has_private_part = registers::has_private_part(schema);
         if (contract::plain_schema(schema) || (has_private_part && schema.find("items"))) {
             whole_.set(name, Json::Array{});
         } else if (field != nullptr) {

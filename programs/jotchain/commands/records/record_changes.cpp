@@ -9,10 +9,9 @@
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "contract/contract.hpp"
-#include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "programs/jotchain/cli/io.hpp"
-#include "registers/cell.hpp"
+#include "registers/cell_history.hpp"
 
 namespace programs {
 
@@ -28,7 +27,7 @@ std::string show_changed_value(const Json& value, client::PartyNames* people = n
 std::string show_changed_file(const Json& file) {
     const Json* secret = file.find(contract::kFileSecretMember);
     const Json& details = secret != nullptr ? *secret : file;
-    if (contract::digest_in(details) != nullptr) return base::write_json(file);
+    if (registers::count_digests(details) > 0) return base::write_json(file);
     if (Missing::from_marker(details)) return "file " + show_changed_value(details);
     if (details.find("name") == nullptr) return "file (erased)";
     const auto show = [&details](const char* name) {

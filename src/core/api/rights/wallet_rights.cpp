@@ -24,13 +24,6 @@ using base::Json;
 
 namespace {
 
-bool has_private_part(const registers::Table& description, const std::string& member) {
-    return std::ranges::any_of(description.types, [&](const auto& part) {
-        return part.second.is_private &&
-               (part.first == member || part.first.starts_with(member + '.'));
-    });
-}
-
 Json describe_reading(const ReadRights& rights, const registers::Table& description) {
     auto obstacle = rights.find_obstacle();
     auto item = Json::object({{"access", obstacle ? "none" : "all"}});
@@ -39,7 +32,7 @@ Json describe_reading(const ReadRights& rights, const registers::Table& descript
         for (const auto& rule : rights.rules()) {
             Json::Array columns;
             for (const auto& member : description.members)
-                if (rule.right.covers(member) && has_private_part(description, member))
+                if (rule.right.covers(member) && description.has_private_part(member))
                     columns.emplace_back(member);
             rules.push_back(Json::object({{"columns", columns}, {"where", rule.right.where}}));
         }

@@ -29,11 +29,6 @@ bool is_among(const std::string& name, const MemberNames& names) {
     return std::ranges::count(names, name) > 0;
 }
 
-bool has_private_part(const Json& type) {
-    return std::ranges::any_of(list_schema_members(&type),
-                               [](const auto& part) { return part.second.is_private; });
-}
-
 struct StoredMember {
     Json type;
     MemberNames names;  // the present one, then those after `was`

@@ -38,13 +38,6 @@ const Json& find_record_schema(const ArgumentFields& fields) {
     return registers::find_member_schema(fields.schema().document(), kRecordArgument);
 }
 
-/// An update keeps such a member if its action lacks it.
-bool holds_private_values(const Json& schema) {
-    return schema.find("...") != nullptr ||
-           std::ranges::any_of(loose::members_or_none(schema), holds_private_values,
-                               &base::JsonMember::value);
-}
-
 /// No step leads to an empty cell.
 bool has_state_steps(const ArgumentFields& update, const ArgumentField& field) {
     return registers::Rights::parse(update.description().collection_entry())
@@ -52,7 +45,7 @@ bool has_state_steps(const ArgumentFields& update, const ArgumentField& field) {
 }
 
 bool is_unknown_or_erased(const Json& value) {
-    return contract::digest_in(value) != nullptr || value == Json{Json::Array{}};
+    return contract::digest_in(value) != nullptr || registers::is_cleared(value);
 }
 
 /// Also removes the objects that become empty.
@@ -80,7 +73,7 @@ Json copy_stored_members(const ArgumentFields& update, const Json& current, cons
                    (find_given_value(field, given) != nullptr ||
                     (!field.is_private && field.steps.size() > 2 && blank.contains(field.path)));
         });
-        if (!holds_private_values(member.value) ||
+        if (!registers::has_private_part(member.value) ||
             (is_given ? !is_unknown_or_erased(*stored)
                       : registers::requires_member(schema, member.name)))
             record.set(member.name, *stored);
@@ -92,7 +85,7 @@ Json predict_record(const ArgumentFields& update, Json current, const Json& reco
     for (const auto& [name, schema] : registers::list_member_schemas(find_record_schema(update))) {
         if (const Json* value = record.find(name))
             current.set(name, *value);
-        else if (!holds_private_values(schema))
+        else if (!registers::has_private_part(schema))
             current.erase(name);
     }
     if (record.find(contract::kRemoveFilesMember) != nullptr)
@@ -134,8 +127,9 @@ void repeat_private_values(const ArgumentFields& update, const Json& current, Js
     const auto removed = loose::list_texts(record, contract::kRemoveFilesMember);
     for (const auto& [name, schema] : registers::list_member_schemas(find_record_schema(update)))
         if (const Json* stored = current.find(name);
-            stored != nullptr && *stored != Json{Json::Array{}} && holds_private_values(schema) &&
-            record.find(name) == nullptr && std::ranges::count(removed, name) == 0)
+            stored != nullptr && *stored != Json{Json::Array{}} &&
+            registers::has_private_part(schema) && record.find(name) == nullptr &&
+            std::ranges::count(removed, name) == 0)
             record.set(name, *stored);
     action.set(kRecordArgument, std::move(record));
 }
