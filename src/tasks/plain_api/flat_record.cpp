@@ -6,7 +6,7 @@
 
 #include "base/loose_json.hpp"
 #include "csv/table.hpp"
-#include "tables/exports/export_table.hpp"
+#include "registers/cell_text.hpp"
 #include "tables/record_comparison.hpp"
 
 namespace plain_api {
@@ -88,14 +88,11 @@ std::string write_csv_row(const Json& flat, const std::vector<std::string>& colu
     std::vector<std::string> cells;
     cells.reserve(columns.size());
     for (const auto& column : columns) {
-        const Json& value = loose::member_or_null(flat, column);
-        if (const auto cause = find_missing_cause(flat, column))
-            cells.push_back(registers::write_mark(*cause));
-        else if (value.is_null())
-            cells.emplace_back();
-        else
-            cells.push_back(registers::escape_mark(
-                tables::write_cell(tables::find_files_cell(value).value_or(value))));
+        const auto cause = find_missing_cause(flat, column);
+        const auto cell = registers::write_cell(cause ? registers::Missing{*cause}.to_marker()
+                                                      : loose::member_or_null(flat, column),
+                                                registers::CellStyle::marked);
+        cells.push_back(cell.is_null() ? "" : tables::write_cell(cell));
     }
     return csv::write_row(cells);
 }

@@ -9,10 +9,10 @@
 #include "api/access/role_advice.hpp"
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
-#include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
 #include "read_model/tally.hpp"
 #include "read_model/terms.hpp"
+#include "registers/cell_text.hpp"
 #include "registers/table.hpp"
 #include "tables/record_comparison.hpp"
 
@@ -21,6 +21,7 @@ namespace tables {
 using namespace client;
 using base::Json;
 using registers::Cause;
+using registers::Missing;
 
 namespace {
 
@@ -28,17 +29,7 @@ namespace {
 constexpr const char* kKeyOfRow = "(key)";
 /// A row has a member with this prefix for each column that is erased or not converted.
 constexpr const char* kMissingPrefix = "(missing)";
-/// With this one, it has the mark of each derived column without a result.
-constexpr const char* kMarkPrefix = "(mark)";
 constexpr std::size_t kExportPieceBytes = 192 << 10;
-
-/// Returns the name of a file, or the marker of its secret, or null if it was erased.
-Json find_file_cell(const Json& file) {
-    const Json* details = contract::find_file_details(file);
-    if (details == nullptr) return {};
-    const Json* name = details->find("name");
-    return name != nullptr ? *name : *details;
-}
 
 /// Returns the declared members that are one column even if no record has a value.  Files,
 /// sign-offs and other objects are not, and neither is a member that a change of type replaces.
@@ -51,6 +42,12 @@ std::vector<std::string> list_plain_members(const registers::Table& description)
                description.find_column(member) != member;
     });
     return members;
+}
+
+/// Returns null if the cell is empty, or if its value is missing.
+const Json* find_known_value(const Json& row, const std::string& column) {
+    const Json* value = row.find(column);
+    return value == nullptr || Missing::from_marker(*value) ? nullptr : value;
 }
 
 std::vector<std::string> write_export_cells(const Json& row) {
@@ -68,23 +65,6 @@ std::ptrdiff_t rank_column(const registers::Table& description, const std::strin
     if (name == "id") return 0;
     if (name == "name") return 1;
     return name == "by" || name.ends_with("_by") ? 3 : 2;
-}
-
-std::optional<Json> find_files_cell(const Json& value) {
-    const auto is_file = [](const Json& one) {
-        return one.find(contract::kFileRootMember) != nullptr;
-    };
-    if (is_file(value)) return find_file_cell(value);
-    const auto* items = value.array();
-    if (items == nullptr || items->empty() || !std::ranges::all_of(*items, is_file))
-        return std::nullopt;
-    std::string names;
-    for (const Json& item : *items) {
-        auto cell = find_file_cell(item);
-        if (cell.members() != nullptr) return cell;
-        if (!cell.is_null()) names += (names.empty() ? "" : ", ") + write_cell(cell);
-    }
-    return names;
 }
 
 sheets::NumberColumn make_number_column(const registers::MemberType& type) {
@@ -171,15 +151,14 @@ void ExportTable::add_derived_cells(Json& row, const Json& cells) {
     for (const auto& [name, item] : base::loose::members_or_none(cells)) {
         columns_.insert(name);
         const auto cell = registers::read_derived_cell(item);
-        if (!cell) row.set(kMarkPrefix + name, registers::write_mark(cell.error()));
-        if (!item.is_null()) row.set(name, cell.value_or(Json{}));
+        if (!item.is_null()) row.set(name, cell ? *cell : Missing{cell.error()}.to_marker());
         if (cell && description_.type_of(name).is_private) has_private_values_ = true;
     }
 }
 
 void ExportTable::add_cells(Json& row, const std::string& column, const Json& value) {
-    if (const auto cell = find_files_cell(value)) return add_cells(row, column, *cell);
-    const auto missing = registers::Missing::from_marker(value);
+    if (const auto cell = registers::find_files_cell(value)) return add_cells(row, column, *cell);
+    const auto missing = Missing::from_marker(value);
     if (value.members() && !missing) {
         for (const auto& [name, member] : *value.members())
             add_cells(row, column.empty() ? name : column + '.' + name, member);
@@ -198,22 +177,20 @@ void ExportTable::add_cells(Json& row, const std::string& column, const Json& va
     if (type.is_private && !missing && !is_gone && !value.is_null() &&
         readable_columns_.insert(name).second)
         unreadable_columns_.erase(name);
-    if (is_gone) return;
-    if (missing)
-        row.set(name, {});
-    else if (value.array() != nullptr)
-        row.set(name, registers::describe_markers(value));
-    else if (!value.is_null())
-        row.set(name, description_.is_declared
-                          ? registers::read_in_type(value, type).value_or(value)
-                          : value);
+    if (is_gone || value.is_null()) return;
+    const bool has_type = description_.is_declared && !missing;
+    row.set(name, has_type ? registers::read_in_type(value, type).value_or(value) : value);
 }
 
 std::string ExportTable::key_of(const Json& row) { return write_cell(*row.find(kKeyOfRow)); }
 
+bool ExportTable::is_derived(const std::string& column) const {
+    return std::ranges::count(description_.derived, column) > 0;
+}
+
 bool ExportTable::is_misfit(const Json& row, const std::string& column) const {
-    const Json* value = row.find(column);
-    return description_.is_declared && value != nullptr && !value->is_null() &&
+    const Json* value = find_known_value(row, column);
+    return description_.is_declared && value != nullptr &&
            !registers::read_in_type(*value, description_.type_of(column));
 }
 
@@ -249,8 +226,8 @@ void ExportTable::sort(const std::string& order) {
     std::vector<std::string> keys;
     std::vector<std::size_t> sorted;
     for (std::size_t i = 0; i < rows_.size(); ++i) {
-        keys.push_back(
-            read_model::sort_key_of(rows_.read(i).find(column), description_.type_of(column).kind));
+        keys.push_back(read_model::sort_key_of(find_known_value(rows_.read(i), column),
+                                               description_.type_of(column).kind));
         sorted.push_back(i);
     }
     std::ranges::stable_sort(sorted, {},
@@ -270,7 +247,8 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
     const auto read = [&](const Json& row, const std::string& column) {
         const Json* value = is_misfit(row, column) ? nullptr : row.find(column);
         sort_key = read_model::sort_key_of(value, description_.type_of(column).kind);
-        return value && value->is_null() ? std::nullopt : read_model::Tally::SortKey{sort_key};
+        return value && Missing::from_marker(*value) ? std::nullopt
+                                                     : read_model::Tally::SortKey{sort_key};
     };
     const auto is_missing = [&](const Json& row, const std::string& column) {
         const auto key = key_of(row);
@@ -283,8 +261,10 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
         const auto row = rows_.read(index);
         const auto group = tally.add_records(read(row, grouped), static_cast<std::int64_t>(index));
         for (std::size_t i = 0; i < query.of.size(); ++i) {
-            if (const Json* mark = row.find(kMarkPrefix + query.of[i]))
-                tally.add_mark(group, i, registers::read_mark(*mark->string()).value());
+            if (const auto missing =
+                    Missing::from_marker(base::loose::member_or_null(row, query.of[i]));
+                missing && is_derived(query.of[i]))
+                tally.add_mark(group, i, missing->cause);
             else
                 tally.add_value(group, i, read(row, query.of[i]));
             if (is_missing(row, query.of[i])) tally.add_missing(group, i);
@@ -349,13 +329,10 @@ ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const
     for (std::size_t i = 0; i < rows_.size(); ++i) {
         const auto row = rows_.read(i);
         Json::Array cells;
-        for (const auto& column : columns) {
-            const Json* value = row.find(column);
-            cells.push_back(value ? *value : Json{});
-            if (value && value->string()) cells.back() = registers::escape_mark(*value->string());
-            if (value == nullptr || !value->is_null()) continue;
-            if (const Json* mark = row.find(kMarkPrefix + column)) cells.back() = *mark;
-        }
+        for (const auto& column : columns)
+            cells.push_back(registers::write_cell(
+                base::loose::member_or_null(row, column),
+                is_derived(column) ? registers::CellStyle::marked : registers::CellStyle::blank));
         sheet.rows.add(std::move(cells));
     }
     for (const auto& column : columns)

@@ -27,10 +27,6 @@ sheets::NumberColumn make_number_column(const registers::MemberType& type);
 /// first, and those with ids of wallets last.
 std::ptrdiff_t rank_column(const registers::Table& description, const std::string& name);
 
-/// Returns the cell of a file or of a list of files, which has only names.  Returns nullopt for
-/// other values.
-std::optional<base::Json> find_files_cell(const base::Json& value);
-
 /// The cells of an export, from the command or from the web application.
 struct ExportSheet {
     std::string name;  // of the collection
@@ -92,6 +88,7 @@ class ExportTable {
     static std::string key_of(const base::Json& row);
 
   private:
+    [[nodiscard]] bool is_derived(const std::string& column) const;
     /// Whether the value is from before a change of type, and the present type cannot read it.
     [[nodiscard]] bool is_misfit(const base::Json& row, const std::string& column) const;
     void check_column(const std::string& name) const;
@@ -101,7 +98,7 @@ class ExportTable {
     client::ListedCollection collection_;
     base::Json entry_;
     registers::Table description_;
-    /// Objects whose members are the columns.  A private value that is not known is null.
+    /// Objects whose members are the columns.  A value that is not known is a marker.
     ScratchRows rows_;
     std::set<std::string> columns_;
     // A `read` right can open a column in some rows only.  One such row makes it readable.

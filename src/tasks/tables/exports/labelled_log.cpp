@@ -21,6 +21,7 @@
 #include "contract/formats.hpp"
 #include "registers/action_description.hpp"
 #include "registers/cell.hpp"
+#include "registers/cell_text.hpp"
 #include "registers/labels.hpp"
 #include "tables/exports/request_checks.hpp"
 #include "tables/exports/titles.hpp"
@@ -309,7 +310,7 @@ class LabelledWording final : public LogWording {
 
     /// An object becomes `address.street: Elm Row, address.town: Ostervik`.
     std::string write_parts(const std::string& path, const Json& value, bool is_inner = false) {
-        const auto part = find_files_cell(value).value_or(value);
+        const auto part = registers::find_files_cell(value).value_or(value);
         if (!has_own_members(part)) return (is_inner ? path + ": " : "") + write_part(part);
         std::vector<std::string> parts;
         for (const auto& [name, inner] : *part.members())

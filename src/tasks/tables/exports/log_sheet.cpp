@@ -11,6 +11,7 @@
 #include "client/records.hpp"
 #include "contract/contract.hpp"
 #include "registers/cell.hpp"
+#include "registers/cell_text.hpp"
 #include "registers/period.hpp"
 #include "tables/record_comparison.hpp"
 
@@ -23,11 +24,8 @@ namespace {
 
 constexpr std::size_t kChangesPreparedTogether = 1'000;
 
-/// A value that cannot be shown becomes its reason in parentheses.
 Json make_log_cell(const Json& value) {
-    if (const auto missing = registers::Missing::from_marker(value))
-        return '(' + missing->describe() + ')';
-    return registers::describe_markers(find_files_cell(value).value_or(value));
+    return registers::write_cell(value, registers::CellStyle::worded);
 }
 
 /// A record that is no object has the member `value`, as in lists.

@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: Apache-2.0
+// Writes a cell for a file of rows.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "base/json.hpp"
+
+namespace registers {
+
+/// Says what takes the place of a missing value.
+enum class CellStyle : std::uint8_t {
+    blank,   // nothing
+    marked,  // its mark, such as `#withheld`
+    worded,  // words, such as `(private)`; such a file is never imported
+};
+
+/// Returns the cell of a file or of a list of files, which has only names.  Returns nullopt for
+/// other values.
+std::optional<base::Json> find_files_cell(const base::Json& value);
+
+/// `value` can be a marker, or contain some.  The result is null for an empty cell.
+base::Json write_cell(const base::Json& value, CellStyle style);
+
+}  // namespace registers
