@@ -146,12 +146,25 @@ bool run_edit_choice(const Step& step) {
     const bool retires = step.dice.chance("retires", 50);
     story.push_back(
         fmt::format("the admin {} a choice of {}", retires ? "retires" : "renames", column->name));
+    const auto label = fmt::format("good{}x", step.number);
     product.edit({.verb = retires ? Verb::retire_choice : Verb::rename_choice,
-                  .member = {.name = column->name, .label = fmt::format("good{}", step.number)},
+                  .member = {.name = column->name, .label = label},
                   .value = "passed"});
+    if (!retires && !product.has_disguise()) check_search(step.world, *column, "passed", label);
     for (const auto& record : model.list_records(model.today))
         check_answer(step.world, "a misspelt choice", Expected::refused,
                      product.update(draw_act_with_reason(step, record), {{column->id, "pased"}}));
+    return true;
+}
+
+bool run_take_right(const Step& step) {
+    auto& [model, story, product] = step.world;
+    auto& columns = model.declared.columns;
+    if (std::ranges::count(columns, Opening::trainee, &Column::opening) == 0) return false;
+    story.emplace_back("the admin takes the right of trainees away");
+    product.edit({.verb = Verb::take_right, .right = {"read", {"trainee"}}});
+    for (auto& column : columns)
+        if (column.opening == Opening::trainee) column.opening = Opening::none;
     return true;
 }
 
@@ -166,7 +179,13 @@ bool run_add_view(const Step& step) {
     if (column->type == Type::choice) condition = {column->name, "eq", {"passed"}};
     if (column->type == Type::date) condition = {column->name, "lt", {}, "today", kViewDays};
     if (column->is_number()) condition = {column->name, "gt", {"0"}};
-    story.push_back("the admin adds a view of " + column->name);
+    // Only a view of a column that has kept its type can be sure that no cell of it is unclear.
+    if (!column->is_required && column->former_names.empty() && step.dice.chance("is empty", 40)) {
+        condition = {column->name, "empty"};
+        model.declared.column(column->id).views_empty = true;
+    }
+    story.push_back(
+        fmt::format("the admin adds a view where {} is {}", column->name, condition.relation));
     design::ViewChoices view{.needs_attention = true, .published = {"id"}};
     for (const auto& other : model.declared.list_columns()) {
         if (!step.dice.chance("publishes " + other.id, 60)) continue;
@@ -240,15 +259,11 @@ void rename_and_watch_visits(const Step& step) {
 }
 
 std::vector<StepKind> list_design_steps() {
-    return {{"add a column", 3, run_add},
-            {"rename a column", 3, run_rename},
-            {"remove a column", 2, run_remove},
-            {"change a default", 2, run_change_default},
-            {"set a formula", 2, run_set_formula},
-            {"add a check", 1, run_add_check},
-            {"edit a choice", 2, run_edit_choice},
-            {"add a view", 2, run_add_view},
-            {"add a sign-off", 1, run_add_sign_off},
+    return {{"add a column", 3, run_add},          {"rename a column", 3, run_rename},
+            {"remove a column", 2, run_remove},    {"change a default", 2, run_change_default},
+            {"set a formula", 2, run_set_formula}, {"add a check", 1, run_add_check},
+            {"edit a choice", 2, run_edit_choice}, {"take a right away", 2, run_take_right},
+            {"add a view", 3, run_add_view},       {"add a sign-off", 1, run_add_sign_off},
             {"change a type", 4, run_convert}};
 }
 

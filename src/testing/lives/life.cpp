@@ -5,6 +5,7 @@
 
 #include <exception>
 #include <functional>
+#include <iterator>
 
 #include "lives/checks/checks.hpp"
 #include "lives/steps.hpp"
@@ -30,6 +31,8 @@ void run_steps(World& world, const Plan& plan, Outcome& outcome, bool checks) {
     const Dice dice{plan.seed};
     auto kinds = list_record_steps();
     for (const auto& kind : list_design_steps()) kinds.push_back(kind);
+    // These have values in plain, and so differ between two worlds.
+    if (checks) std::ranges::copy(list_reader_steps(), std::back_inserter(kinds));
     if (!checks)
         std::erase_if(kinds,
                       [](const StepKind& kind) { return kind.name == std::string{"audit"}; });

@@ -129,6 +129,16 @@ void Model::write(const Act& act, const Values& values) {
     append(act, std::move(next));
 }
 
+void Model::empty_cell(const Act& act, const std::string& id) {
+    auto next = find(act.key);
+    next.cells.erase(id);
+    cleared.insert(id);
+    next.signatures.clear();
+    next.writers.insert(act.user);
+    recompute(next);
+    append(act, std::move(next));
+}
+
 void Model::remove(const Act& act) {
     append(act, {.key = act.key, .owner = act.organisation, .writers = find(act.key).writers});
 }
@@ -160,7 +170,8 @@ void Model::hand_over(const Act& act, const std::string& to) {
 void Model::move_value(const Act& act, const std::string& from, const std::string& to) {
     auto next = find(act.key);
     next.cells[to] = next.cell(from);
-    next.cells.erase(from);
+    next.cells[from] = {.is_moved = true};
+    cleared.insert(from);
     next.signatures.clear();
     next.writers.insert(act.user);
     recompute(next);
@@ -170,7 +181,8 @@ void Model::move_value(const Act& act, const std::string& from, const std::strin
 void Model::erase(const Act& act, const std::string& id) {
     auto next = find(act.key);
     if (const auto cell = next.cell(id); cell.secret) {
-        next.cells[id] = {.text = cell.text, .is_erased = true};
+        next.cells[id] = {.text = cell.text, .is_erased = true, .is_unclear = cell.is_skipped};
+        cleared.insert(id);
         if (!declared.column(id).is_removed && !cell.is_skipped) next.signatures.clear();
     }
     // Users are told that the reasons go too.  A value that has moved belongs to its new column.

@@ -37,7 +37,10 @@ struct Cell {
     std::string author = {};
     std::size_t sign_offs_declared = 0;  // when the author wrote it
     bool is_skipped = false;  // it was empty at a change of type, so the next write drops it
+    bool is_moved = false;  // a handwritten action has taken its value, which counts as an erasure
+    bool is_unclear = false;  // it was erased after a change of type had found it empty
 
+    [[nodiscard]] bool is_gone() const { return is_erased || is_moved; }
     [[nodiscard]] std::string show() const { return is_erased ? "" : text; }
 };
 
@@ -77,6 +80,9 @@ struct Model {
     Values serials = {{"T1", "1"}, {"T2", "2"}};  // of the tools
     int unique_numbers = 0;
     std::map<std::string, int> skipped_numbers = {};  // by organisation
+    std::set<std::string> cleared = {};  // the ids of the columns that have had a cell taken away
+    std::string exported_file = {};
+    std::optional<std::size_t> saved_secret = {};  // in a filter of kPartialUser
     int today = 0;
     std::int64_t height = 0;  // the next version is in this block or just before it
 
@@ -104,6 +110,8 @@ struct Model {
 
     /// Creates the record, or changes these values of it.
     void write(const Act& act, const Values& values);
+    /// Takes a private value out of its cell by a correction.
+    void empty_cell(const Act& act, const std::string& id);
     void remove(const Act& act);
     void sign(const Act& act, const std::string& sign_off);
     void unsign(const Act& act, const std::string& sign_off);

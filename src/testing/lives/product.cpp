@@ -146,7 +146,7 @@ Refusal Product::create(const Act& act, const Values& values) const {
     return submit(act, "create_item", Json::object({{"record", record}}));
 }
 
-Refusal Product::update(const Act& act, const Values& changes, const std::string& replaced) const {
+Refusal Product::update(const Act& act, const Values& changes, const std::string& cleared) const {
     const auto old = request_record("items", act.key);
     auto record = Json::object({{"id", act.key}});
     for (const auto& column : declared_.list_columns())
@@ -154,7 +154,7 @@ Refusal Product::update(const Act& act, const Values& changes, const std::string
             value != nullptr && !column.is_private && !column.is_computed())
             record.set(column.name, *value);
     set_values(record, act.key, changes);
-    if (!replaced.empty()) record.set(replaced, Json::Array{});
+    if (!cleared.empty()) record.set(cleared, Json::Array{});
     return submit(
         act, "update_item",
         Json::object({{"record", record}, {"revision", client::number_of(old, "revision")}}));

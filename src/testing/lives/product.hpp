@@ -36,6 +36,8 @@ class Product {
   public:
     /// `declared` must outlive it.  It tells the present names and types of the columns.
     explicit Product(const Register& declared, Disguise disguise = {});
+    /// The node then has other private values than the model.
+    [[nodiscard]] bool has_disguise() const { return disguise_ != nullptr; }
 
     /// Returns the admin, who may read all values.
     [[nodiscard]] const test_node::User& admin() const { return node_.user("founder"); }
@@ -46,8 +48,8 @@ class Product {
 
     Refusal create(const Act& act, const Values& values) const;
     /// Sends the changes with the other public values, as a form does.  It clears the private
-    /// member `replaced`, as the conversion of a type does.
-    Refusal update(const Act& act, const Values& changes, const std::string& replaced = {}) const;
+    /// member `cleared`, as the conversion of a type does.
+    Refusal update(const Act& act, const Values& changes, const std::string& cleared = {}) const;
     Refusal import_row(const Act& act, const Values& values) const;
     /// `verb` is `sign` or `unsign`.
     Refusal sign(const Act& act, const std::string& verb, const std::string& sign_off) const;

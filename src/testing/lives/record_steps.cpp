@@ -162,6 +162,26 @@ bool run_update(const Step& step) {
     return record && correct(step, *record, false);
 }
 
+/// The other steps clear a private cell with a private null, which keeps a digest.
+bool run_empty_cell(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto record = draw_record(step);
+    if (!record || !model.passes_checks(*record)) return false;
+    auto columns = model.declared.list_columns();
+    std::erase_if(columns, [&](const Column& one) {
+        return !one.is_private || one.is_required || record->cell(one.id).show().empty();
+    });
+    if (columns.empty()) return false;
+    const auto column = step.dice.pick("column", columns, &Column::id);
+    const auto act = draw_act_with_reason(step, *record);
+    tell(step, act, "empties " + column.name + " of");
+    if (!check_answer(step.world, "the emptying of a cell", expect_change(model, *record),
+                      product.update(act, {}, column.name)))
+        return false;
+    model.empty_cell(act, column.id);
+    return true;
+}
+
 bool run_import(const Step& step) {
     const auto record = draw_record(step);
     if (!record || step.dice.chance("is new", 40)) return add_record(step, true);
@@ -396,6 +416,7 @@ bool run_audit(const Step& step) {
 std::vector<StepKind> list_record_steps() {
     return {{"create", 6, run_create},
             {"update", 10, run_update},
+            {"empty a cell", 8, run_empty_cell},
             {"import", 4, run_import},
             {"repeat values", 4, run_repeat},
             {"pay", 10, run_pay},

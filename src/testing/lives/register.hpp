@@ -44,7 +44,8 @@ struct Column {
     int factor = 0;
     std::string name = id;
     std::vector<std::string> former_names = {};
-    bool has_view = false;  // it calls for attention, and its name is the id of the column
+    bool has_view = false;     // it calls for attention, and its name is the id of the column
+    bool views_empty = false;  // its view has the records without a value
     std::vector<std::string> choices = {"passed", "failed"};
     Opening opening = Opening::none;
     bool is_for_cashier = false;

@@ -26,6 +26,7 @@ struct StepKind {
 /// The first one creates a record.
 std::vector<StepKind> list_record_steps();
 std::vector<StepKind> list_design_steps();
+std::vector<StepKind> list_reader_steps();
 
 /// Returns an act of someone who may change the record.  It has a reason if it needs one.
 Act draw_act_with_reason(const Step& step, const Version& record);

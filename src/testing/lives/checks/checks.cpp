@@ -30,6 +30,7 @@ void check_node(const World& world) {
     check_views(world);
     check_published_views(world);
     check_partial_reader(world);
+    check_cell_states(world);
     if (model.today > 0) {
         const int day = story.size() % 2 == 0 ? 0 : model.today - 1;
         check_export(model, read_export(product, day, true));

@@ -51,6 +51,10 @@ void check_rows(const Model& model, const Table& table);
 void check_totals(const Model& model, const Table& table);
 void check_workbook_choices(const Model& model, const Statement& statement);
 
+// cell_states.cpp: each way of reading says rightly whether a cell is empty, erased or withheld.
+
+void check_cell_states(const World& world);
+
 // derived.cpp: that also holds for derived columns, which have no result if an input is gone.
 
 void check_derived(const Model& model, const Table& table);
@@ -61,6 +65,9 @@ void check_derived(const Model& model, const Table& table);
 inline constexpr int kViewDays = 7;
 bool is_in_view(const Model& model, const Column& column, const Version& record);
 void check_views(const World& world);
+/// A search for the label of a choice must find the records that have the choice.
+void check_search(const World& world, const Column& column, const std::string& choice,
+                  const std::string& label);
 
 // published.cpp: a stranger gets the published columns of those records, and nothing else.
 

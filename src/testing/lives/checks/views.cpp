@@ -13,10 +13,21 @@ namespace lives {
 
 bool is_in_view(const Model& model, const Column& column, const Version& record) {
     const auto text = record.cell(column.id).show();
+    if (column.views_empty) return text.empty() && !record.cell(column.id).is_gone();
     if (column.type == Type::choice) return text == "passed";
     // All numbers of a life are above zero.
     return !text.empty() &&
            (column.type != Type::date || text < write_day(model.today + kViewDays));
+}
+
+void check_search(const World& world, const Column& column, const std::string& choice,
+                  const std::string& label) {
+    const auto& admin = world.product.admin();
+    const auto page = admin.node.get_signed_in("/v1/private/items?limit=0&q=" + label, &admin.key);
+    if (client::number_of(page, "total") !=
+        std::ranges::count(world.model.list_records(world.model.today), choice,
+                           [&](const Version& record) { return record.cell(column.id).show(); }))
+        throw BrokenPromise{"a search misses the label of a choice", label};
 }
 
 void check_views(const World& world) {
