@@ -37,7 +37,11 @@ def test_the_data_directory_gives_the_same_answers(recorded: Recorded) -> None:
         same = {name: old[name] for name in ("wallet", "way", "collection") if name in old}
         assert any(contains(new, same) for new in reads), old
     assert contains(read_published(node), facts["published"])
-    assert contains([call(node, path, facts["keys"]["valid"])[1] for path in PLAIN_READS], facts["plain"])
+    position = facts["plain"][1].pop("next")  # its spelling changes when the read model is rebuilt
+    record, page, payments = (call(node, path, facts["keys"]["valid"])[1] for path in PLAIN_READS)
+    assert contains([record, page, payments], facts["plain"])
+    for after in position, page["next"]:
+        assert call(node, f"{PLAIN_READS[1]}&after={after}", facts["keys"]["valid"])[1]["records"][0]["_key"] == "M006"
     assert call(node, PLAIN_READS[0], facts["keys"]["revoked"])[0] == 401
     assert contains(call(node, "/v1/own-views", Wallet("founder").log_in(node))[1], facts["filters"])
     assert contains(call(node, "/v1/private/members", Wallet("grace").log_in(node))[1], facts["trainee"])

@@ -1,4 +1,6 @@
 """The register of an association, which record_register.py writes: what its recording and its tests share."""
+import csv
+import itertools
 import json
 import os
 import pathlib
@@ -25,10 +27,21 @@ def set_clock(now):
     ENV.update({"CLOCK_AHEAD": str(shift)} if "CLOCK_AHEAD" in ENV else clock_ahead(shift), TZ="UTC")
 
 
+def correct_histories(answers):
+    """The recorded histories count the mere rename of `town` to `city` as a change, which it is not."""
+    for command, versions in answers:
+        if command[0] != "history" or not isinstance(versions, list):
+            continue
+        for version, before in itertools.pairwise(versions):
+            if {"town", "city"} <= {*version["changed"]} and version["value"]["city"] == before["value"]["town"]:
+                version["changed"] = [name for name in version["changed"] if name not in ("town", "city")]
+
+
 def open_register(release, name, folder):
     """Returns the node and the facts of a release, in a new folder within FOLDER and at the time of its recording."""
     os.chdir(unpack(release, folder, name))
     facts = json.loads(pathlib.Path("facts.json").read_text()) | {"release": release}
+    correct_histories(facts.get("answers", []))
     set_clock(facts["time"] + 60)
     return Node(f"{folder.relative_to(FOLDER)}/home"), facts
 
@@ -79,6 +92,22 @@ def read_without_signers(path):
     return re.sub(rb'((?:"[^"]*"|[^"\r\n])*?)(?:[,;](?:"[^"]*"|[^",;\r\n]*)){%d}(\r?\n)' % added, rb"\1\2", content)
 
 
+def read_without_rename(path):
+    """Returns the rows of a recorded change log, in which one column replaces the two of the rename."""
+    rows = read_rows(path)
+    towns = {(row["key"], row["block"]): row["old"] for row in rows if row["member"] == "town" and not row["new"]}
+    for row in rows:
+        if row["member"] == "city" and not row["old"]:
+            row["old"] = towns.get((row["key"], row["block"]), "")
+    renamed = {(row["key"], row["block"]) for row in rows if row["member"] == "city"} & towns.keys()
+    return [row for row in rows if (row["key"], row["block"]) not in renamed
+            or (row["member"] != "town" and (row["member"] != "city" or row["old"] != row["new"]))]
+
+
+def read_rows(path):
+    return list(csv.DictReader(path.read_text().splitlines(keepends=True)))
+
+
 def check_register(node, facts):
     """Starts the node without mining, and compares its answers and exports with those of the release."""
     node.start("--member", "--alone", mine=False)
@@ -88,6 +117,9 @@ def check_register(node, facts):
     for name, command in facts["exports"].items():
         old, new = pathlib.Path(name), pathlib.Path(f"{node.home.name}_{name}")
         node.cli(*command, "--out", new)
+        if command[0] == "change-log":
+            assert read_rows(new) and read_rows(new) == read_without_rename(old), name
+            continue
         read = read_without_signers if facts["release"] == "62f6275" else pathlib.Path.read_bytes
         read = read_workbook if old.suffix == ".xlsx" else read
         assert read(old) and read(new) == read(old), name
