@@ -230,6 +230,7 @@ void Import::identify_rows(const std::string& wallet, const RunningNumbers& numb
 
 void Import::refuse_outdated_rows(DryRunner& runner, bool is_preview) {
     for (auto* row : select_rows(&ImportRow::is_unsaved)) {
+        row->restores_erased = row->restores_erased || fills_cleared_column(runner, *row);
         if (row->restores_erased && !settings_.restores_erased)
             row->refuse({"restores_erased",
                          "The row would bring back a value that was erased or emptied. Remove the "

@@ -36,6 +36,13 @@ bool may_be_same_value(const Json& earlier, const Json& value) {
                               });
 }
 
+/// `value` is from a history.
+bool is_emptied_or_erased(const Json& value) {
+    if (const auto missing = registers::Missing::from_marker(value))
+        return missing->cause == registers::Cause::erased;
+    return value.is_null() || registers::is_cleared(value);
+}
+
 bool has_changed_values(const Json& record, const std::vector<ValueChange>& changes,
                         const auto& is_same) {
     return std::ranges::all_of(changes, [&](const ValueChange& change) {
@@ -137,6 +144,27 @@ void note_versions(const ListedRecord& record, const registers::Table& descripti
     add(record.height, record.value);
     for (const Json& version : *record.earlier.array())
         if (const Json* value = version.find("value")) add(number_of(version, "height"), *value);
+}
+
+bool fills_cleared_column(DryRunner& runner, const ImportRow& row) {
+    const auto slash = row.record.find('/');
+    if (row.status != RowStatus::corrected || slash == std::string::npos) return false;
+    const auto& table = runner.describe(row.record.substr(0, slash));
+    std::set<std::string> filled;
+    for (const auto& [member, before, after] : row.changes)
+        if (before.is_null() && !after.is_null() && table.predecessors.contains(member))
+            filled.insert(member);
+    bool was_cleared = false;
+    const auto find_last_values = [&](const Json& version) {
+        const auto record = table.join(base::loose::member_or_null(version, "value"));
+        for (const auto& [column, value] : base::loose::members_or_none(record))
+            if (filled.erase(column) > 0 && is_emptied_or_erased(value)) was_cleared = true;
+    };
+    std::ranges::for_each(row.versions, find_last_values);
+    if (row.versions.empty() && !filled.empty())
+        runner.reader(row.record.substr(0, slash))
+            .read_history(row.record.substr(slash + 1), find_last_values);
+    return was_cleared;
 }
 
 void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, ImportRow& row) {

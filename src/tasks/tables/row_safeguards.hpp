@@ -12,6 +12,10 @@ namespace tables {
 void note_versions(const client::ListedRecord& record, const registers::Table& description,
                    ImportRow& row);
 
+/// Whether the row fills a cell that was erased or emptied before a change of its type.  The record
+/// then lacks the member, so only its versions tell.
+bool fills_cleared_column(DryRunner& runner, const ImportRow& row);
+
 /// Makes the row faulty if an earlier version of its record has all values that the row changes.
 /// If it has only some, the row gets a warning.
 /// A private value that cannot be read counts as equal.  A row of an export also becomes faulty if

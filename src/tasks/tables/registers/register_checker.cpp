@@ -152,14 +152,7 @@ void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const 
     row.changes = std::move(difference.changes);
     note_versions(record, description_, row);
     row.only_assigns = difference.is_certain;
-    row.restores_erased = restores_erased_value(current, correction->after) ||
-                          std::ranges::any_of(row.changes, [&](const ValueChange& change) {
-                              // After a change of type, an erased cell is absent.
-                              const auto cause = record.missing.find(change.member);
-                              return change.before.is_null() && !change.after.is_null() &&
-                                     cause != record.missing.end() &&
-                                     cause->second == registers::Cause::erased;
-                          });
+    row.restores_erased = restores_erased_value(current, correction->after);
 }
 
 /// An export of this revision had the value, so the user has emptied its cell.
