@@ -105,7 +105,8 @@ Json Table::join_change(Json change) const {
         // A column that was only renamed keeps the name that it had after this change.
         const auto shown_name = earlier.empty() ? to : column;
         if (earlier.empty() && (from == to || from.empty() || to.empty())) continue;
-        const bool has_changed = current_name(from) != current_name(to) || changed.contains(to);
+        const bool has_changed = changed.contains(to) ||
+                                 (changed.contains(from) && current_name(from) != current_name(to));
         for (const auto& name : names) changed.erase(name);
         if (has_changed) changed.insert(shown_name);
         for (const char* side : {"before", "after"})
@@ -114,7 +115,7 @@ Json Table::join_change(Json change) const {
                 keep_newest_member(record, names, shown_name);
                 change.set(side, std::move(record));
             }
-        if (std::ranges::count(removed, column) == 0 && !to.empty() &&
+        if (has_changed && std::ranges::count(removed, column) == 0 && !to.empty() &&
             std::ranges::count(earlier, from) > 0 && std::ranges::count(earlier, to) == 0)
             converted.emplace_back(column);
     }

@@ -8,6 +8,7 @@
 #include "api/handler_checks.hpp"
 #include "api/records/lists.hpp"
 #include "ledger/organisations/held_keys.hpp"
+#include "registers/cell_history.hpp"
 #include "registers/table.hpp"
 
 namespace api {
@@ -53,6 +54,10 @@ Json::Array changed_members(const registers::Table& table, const RecordVersion* 
     const auto after = value_of(&newer);
     const auto has_member = [&](const Json& record, const std::string& name, const Json& value) {
         if (const Json* same = record.find(name)) return *same == value;
+        // Each write drops the members that the contract has removed.
+        if (&record == &after && !after.is_null() && registers::is_cleared(value) &&
+            std::ranges::count(table.removed, name) > 0)
+            return true;
         return std::ranges::any_of(table.stored_names(table.current_name(name)),
                                    [&](const std::string& other) {
                                        return record.find(other) && *record.find(other) == value;
