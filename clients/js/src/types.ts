@@ -253,6 +253,8 @@ export interface GroupTotals {
   count: number; members: Record<string, MemberTotals>;
   /** How many records are in this group because the caller cannot read their value. */
   lacking?: number;
+  /** How many are in it because their cell is erased or not converted. */
+  missing?: number;
 }
 export interface Totals {
   height: number; final: number; count: number; members: Record<string, MemberTotals>;

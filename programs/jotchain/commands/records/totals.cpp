@@ -84,6 +84,11 @@ void print_totals(const Json& answer, const std::string& group,
             print_error(fmt::format("warning: {} records count as (empty), because you cannot read "
                                     "the private value that makes their group.",
                                     number_of(one, "lacking")));
+        if (one.find("missing"))
+            print_error(
+                fmt::format("warning: Records that count as (empty), because the value that "
+                            "makes their group is erased or not converted: {}.",
+                            number_of(one, "missing")));
     }
     add_totals_rows("all", answer, members, rows);
     print_totals_rows(rows);

@@ -103,6 +103,7 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
         auto& item = groups.emplace_back(describe_group(group, query.of));
         item.set("value", reveal_group_value(group, collection, queries, reader));
         if (group.lacking > 0) item.set("lacking", group.lacking);
+        if (group.missing > 0) item.set("missing", group.missing);
     }
     if (query.group) answer.set("groups", std::move(groups));
     if (has_periods && query.time_zone.empty()) answer.set("utc_offset", query.zone.minutes);

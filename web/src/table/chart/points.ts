@@ -48,7 +48,8 @@ export function listPoints(
     }
     points.push(measureGroup(group, measure));
   }
-  // A record whose group the user cannot read could belong to any of them.
-  if (groups.some(({lacking}) => lacking)) for (const point of points) point.isIncomplete = true;
+  // A record whose group is unknown could belong to any of them.
+  if (groups.some(({lacking, missing}) => lacking || missing))
+    for (const point of points) point.isIncomplete = true;
   return points.length > POINTS_MAX ? undefined : points;
 }
