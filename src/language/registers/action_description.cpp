@@ -20,6 +20,17 @@ std::size_t find_described_position(const Json& list, const std::string& name) {
     return found == texts.end() ? SIZE_MAX : static_cast<std::size_t>(found - texts.begin());
 }
 
+/// Until a conversion ends, its check also accepts a record that is not converted.
+bool is_required_by_check(const Json& entry, const Table& table, const std::string& member) {
+    const auto required = "exists(" + member + ')';
+    const auto old = table.find_replaced(member);
+    return std::ranges::any_of(loose::list_texts(entry, "checks"), [&](const std::string& check) {
+        return check == required ||
+               (!old.empty() && (check == required + " || exists(" + old + ')' ||
+                                 check == required + " || revision > 1"));
+    });
+}
+
 }  // namespace
 
 ActionDescription::ActionDescription(Json contract, std::string action)
@@ -79,6 +90,7 @@ FieldDescription ActionDescription::describe_field(const std::string& path) cons
     field.is_key = std::ranges::count(key(), member) > 0;
     field.is_number = field.is_key && described.find("number") != nullptr;
     field.is_always_stored = requires_member(loose::member_or_null(described, "schema"), member);
+    field.needs_value = field.is_always_stored || is_required_by_check(described, *table_, member);
     field.position = find_described_position(
         loose::part_or_null(described, {described.find("order") != nullptr ? "order" : "members"}),
         member);

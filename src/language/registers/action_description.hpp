@@ -24,6 +24,7 @@ struct FieldDescription {
     bool is_key = false;
     bool is_number = false;         // a running number, which the contract gives if it is absent
     bool is_always_stored = false;  // each record has this member
+    bool needs_value = false;       // that, or a check keeps it required after a change of type
     std::size_t position = SIZE_MAX;
     std::string hint = {};
     base::Json default_value = {};               // null unless it is a literal

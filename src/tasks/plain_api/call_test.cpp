@@ -154,6 +154,35 @@ TEST(PlainApi, names_the_field_of_a_wrong_value) {
     EXPECT_EQ(office.expect(200, "GET", kFirst)["revision"], "1");
 }
 
+void add_person_and_convert(const Office& office, const std::string& column) {
+    office.expect(201, "POST", kPeople, kPerson);
+    office.node.user("founder").change_register("club", {{.verb = design::Edit::Verb::convert,
+                                                          .collection = "people",
+                                                          .member = {.name = column,
+                                                                     .label = "Old",
+                                                                     .kind = design::Kind::integer,
+                                                                     .is_private = true},
+                                                          .value = "It is missing"}});
+}
+
+TEST(PlainApi, empties_a_column_that_waits_for_its_conversion) {
+    const Office office;
+    add_person_and_convert(office, "town");
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"town":"Kiel","town_2":null})")["town"],
+              "Kiel");
+    const auto answer = office.expect(200, "PATCH", kFirst, R"({"town_2":null})");
+    EXPECT_EQ(answer["town"], "null");
+    EXPECT_EQ(answer["_missing"], "absent");
+}
+
+TEST(PlainApi, keeps_a_column_required_while_its_type_changes) {
+    const Office office;
+    add_person_and_convert(office, "name");
+    office.expect(422, "PATCH", kFirst, R"({"name_2":null})");
+    office.expect(409, "PATCH", kFirst, R"({"name":null})");
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"name":null,"name_2":7})")["name_2"], "7");
+}
+
 TEST(PlainApi, reads_numbers_as_programs_write_their_floats) {
     const Office office;
     office.expect(201, "POST", kPeople, kPerson);

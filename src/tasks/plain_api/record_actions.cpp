@@ -98,7 +98,7 @@ class ColumnChanges {
         if (cause && registers::is_only_unread(*cause) && (given.is_null() || !old.is_null()))
             refuse_field(name, name + " has a value that you cannot read, which this change would "
                                       "remove. Leave the column out.");
-        if (given == old) return;
+        if (given == old && !has_unconverted_value(name)) return;
         const Json& schema = registers::find_member_schema(schema_, name);
         if (given.is_null()) return clear(name, schema);
         auto value = read_value(name, schema, given);
@@ -124,16 +124,23 @@ class ColumnChanges {
     }
 
   private:
+    /// A body that repeats the old member is a record that was read, and empties nothing.
+    [[nodiscard]] bool has_unconverted_value(const std::string& name) const {
+        const auto replaced = write_.table.description.find_replaced(name);
+        return find_missing_cause(flat_, name) == registers::Cause::not_converted &&
+               loose::member_or_null(write_.body, replaced).is_null();
+    }
+
     void clear(const std::string& name, const Json& schema) {
         const auto path = kRecordArgument + ('.' + name);
-        if (write_.fields.description().describe_field(path).is_always_stored)
+        if (write_.fields.description().describe_field(path).needs_value)
             refuse_field(name, name + " cannot be empty.");
         const auto* field = write_.fields.find(path);
+        if (field != nullptr) update_.blank.insert(path);
         const bool has_private_part = registers::has_private_part(schema);
         if (contract::plain_schema(schema) || (has_private_part && schema.find("items"))) {
             whole_.set(name, Json::Array{});
         } else if (field != nullptr) {
-            update_.blank.insert(path);
             return;
         } else if (has_private_part) {
             refuse_field(name, name + " has private fields, so it cannot be removed as a whole.");

@@ -14,6 +14,7 @@
 #include "tables/exports/list_report.hpp"
 #include "tables/exports/log_sheet.hpp"
 #include "tables/import.hpp"
+#include "tables/registers/typed_action.hpp"
 #include "test_node/test_node.hpp"
 
 namespace test_node {
@@ -92,6 +93,15 @@ class CellStates : public testing::Test {
                                       {"record", record},
                                       {"revision", client::member_of(stored, "revision")}})}));
     }
+    /// Takes arguments as `jotchain submit` does.
+    void correct(const std::vector<std::string>& arguments) const {
+        std::optional<tables::PartialUpdate> partial;
+        client::FileArguments files{false};
+        const auto given =
+            tables::read_named_action(clerk.node, "update_meter", arguments, false, partial, files);
+        auto action = tables::complete_update(clerk.node, clerk.key, partial.value(), given, false);
+        clerk.submit(base::write_json(Json::Array{std::move(action)}));
+    }
     void edit(design::Edit change) const {
         change.collection = "meters";
         node.user("founder").change_register("grid", {change});
@@ -140,6 +150,58 @@ TEST_F(CellStates, an_old_file_undoes_no_erasure_and_no_correction_after_a_chang
         update(clerk, "M3", R"("deposit":[],"deposit_2":9)");
         edit({.verb = Verb::remove, .member = {.name = "deposit"}});
     }
+}
+
+TEST_F(CellStates, an_emptied_cell_stays_protected_and_unchanged_after_a_change_of_type) {
+    update(clerk, "M1", R"("deposit":[])");
+    erase("M1", "deposit");
+    erase("M2", "deposit");
+    begin_conversion("deposit");
+    const std::string file = "id,district,tenant,deposit\nM1,north,Al Lee,7";
+    EXPECT_THAT(check_import(file), testing::ElementsAre("restores_erased"));
+    update(clerk, "M3", R"("deposit":[],"deposit_2":9)");
+    edit({.verb = Verb::remove, .member = {.name = "deposit"}});
+    const auto table =
+        registers::Table::parse(client::request_collection_entry(clerk.node, "meters"));
+    client::RecordReader reader{clerk.node, client::request_collection(clerk.node, "meters"),
+                                &clerk.key};
+    for (const char* key : {"M1", "M2"}) {
+        update(clerk, key, R"("fee":"1.00")");
+        Json::Array versions;
+        reader.read_history(key, [&](Json version) { versions.push_back(std::move(version)); });
+        const auto joined = table.join_change(
+            Json::object({{"after", client::member_of(versions[0], "value")},
+                          {"before", client::member_of(versions[1], "value")},
+                          {"changed", client::member_of(versions[0], "changed")}}));
+        EXPECT_THAT(client::texts_of(joined, "changed"), testing::ElementsAre("fee", "revision"));
+        EXPECT_THAT(client::texts_of(joined, "converted"), testing::IsEmpty());
+    }
+    EXPECT_THAT(check_import(file), testing::ElementsAre("restores_erased"));
+}
+
+TEST_F(CellStates, emptying_a_column_includes_the_member_that_it_replaces) {
+    begin_conversion("deposit");
+    correct({"id=M1", "deposit_2="});
+    EXPECT_EQ(list("alice", "empty.deposit_2=true"), "M1??");
+}
+
+TEST_F(CellStates, a_required_column_cannot_be_emptied_after_a_change_of_type) {
+    begin_conversion("tenant");
+    EXPECT_THROW(correct({"id=M1", "tenant="}), client::RefusedError);
+    EXPECT_THROW(correct({"id=M1", "tenant_2="}), client::RefusedError);
+    for (const char* id : {"id=M1", "id=M2", "id=M3"}) correct({id, "tenant=", "tenant_2=5"});
+    edit({.verb = Verb::remove, .member = {.name = "tenant"}});
+    EXPECT_THROW(correct({"id=M1", "tenant_2="}), client::RefusedError);
+    EXPECT_EQ(list("alice", "where.tenant_2=5"), "M1M2M3");
+}
+
+TEST_F(CellStates, the_group_without_a_value_counts_its_erased_cells) {
+    update(clerk, "M1", R"("tariff":[])");
+    erase("M2", "tariff");
+    EXPECT_THAT(get("alice", "totals/meters/private?group=tariff"),
+                HasSubstr(R"({"count":2,"members":{},"missing":1,"value":null})"));
+    EXPECT_THAT(get("alice", "totals/meters/private?group=tariff&where.id=M1"),
+                Not(HasSubstr("missing")));
 }
 
 TEST_F(CellStates, an_erased_cell_opens_no_row_after_a_change_of_type) {

@@ -28,6 +28,33 @@ bool is_private_value(const ArgumentField& field) {
     return field.is_private && !takes_files(field);
 }
 
+[[noreturn]] void refuse_removal(const std::string& action, const std::string& path) {
+    refuse_arguments(action,
+                     path + " cannot be removed by an update. Give it a value, or leave it out.");
+}
+
+/// While the type of a column changes, its value can be in the old member.  So emptying the column
+/// includes that member, and a required column keeps it until the new one has a value.
+std::set<std::string> list_blank_fields(const PartialUpdate& update, const Json& current,
+                                        const Json& given) {
+    const auto is_given = [&](const ArgumentField& field) {
+        return find_given_value(field, given) != nullptr;
+    };
+    auto blank = update.blank;
+    for (const auto& [column, member] : update.fields.description().table().replaced) {
+        const auto* next = update.fields.find(column);
+        const auto* old = update.fields.find(member);
+        if (next == nullptr || old == nullptr) continue;
+        if (blank.contains(next->path) && !is_given(*old) &&
+            !registers::has_gap(current.find(member)))
+            blank.insert(old->path);
+        if (next->about.needs_value && blank.contains(old->path) && !is_given(*next) &&
+            registers::has_gap(current.find(column)))
+            refuse_removal(update.fields.action(), member);
+    }
+    return blank;
+}
+
 /// No preview follows, so a name must be exact.  Throws RefusedError.
 std::string identify_typed_party(const ArgumentField& field, const std::string& text,
                                  PartyNames& parties, const Clock& clock) {
@@ -65,10 +92,8 @@ Json read_named_action(const Node& node, const std::string& name,
     for (auto& [path, text] : files.replace_paths(fields, texts)) {
         const auto* field = fields.find(path);
         if (field && update && text.empty() && !field->is_required) {
-            if ((is_private_value(*field) && field->steps.size() != 2) ||
-                field->about.is_always_stored)
-                refuse_arguments(name, path + " cannot be removed by an update. Give it a value, " +
-                                           "or leave it out.");
+            if ((is_private_value(*field) && field->steps.size() != 2) || field->about.needs_value)
+                refuse_removal(name, path);
             update->blank.insert(field->path);
             continue;
         }
@@ -100,13 +125,14 @@ Json complete_update(const Node& node, jose::Signer& signer, const PartialUpdate
 
 Json complete_update(const PartialUpdate& update, const ListedRecord& record, const Json& given) {
     auto current = describe_current_record(record);
+    const auto blank = list_blank_fields(update, current, given);
     // An empty cell of an import keeps a private value, but FIELD= empties it.
     std::vector<const ArgumentField*> emptied;
     for (const auto& field : update.fields.fields())
-        if (update.blank.contains(field.path) && is_private_value(field) &&
+        if (blank.contains(field.path) && is_private_value(field) &&
             current.erase(field.short_path()))
             emptied.push_back(&field);
-    auto correction = make_correction(update.fields, current, given, update.blank);
+    auto correction = make_correction(update.fields, current, given, blank);
     if (!correction) refuse_arguments(update.fields.action(), correction.error());
     for (const auto* field : emptied) field->set_in(correction->action, Json::Array{});
     return std::move(correction->action);
