@@ -360,6 +360,9 @@ ListedView RecordReader::prepare(const RecordSelection& selection) {
         check_member(op == "refers" ? member.substr(0, member.find('.')) : member);
     auto view = selection.view.empty() ? ListedView{}
                                        : request_view(node_, collection_.name, selection.view);
+    for (const auto& member : view.tested)
+        if (const auto* known = collection_.find(member); known && known->is_private)
+            check_member(member);
     needs_caller_ = view.needs_caller;
     const bool has_private_inputs =
         selection.with_derived &&
