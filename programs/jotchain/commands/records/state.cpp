@@ -152,7 +152,8 @@ void add_state(cli::CommandLine& line) {
          .details =
              "The output is JSON. To see private values, you need the role reads_COLLECTION. A "
              "value that cannot be shown is {\"...\":REASON}, where the reason is `private`, `not "
-             "delivered by NAME`, `erased` or `deleted`.",
+             "delivered by NAME`, `erased` or `deleted`. A derived column has causes such as "
+             "`withheld`.",
          .example = "jotchain state students --search zoe --where department=CS --sort name"});
     auto& options = command.make_options<StateOptions>();
     command.add_text("collection", options.collection,
