@@ -30,9 +30,10 @@ register(1, 'fee?: private string(1..9); zone: private string("north", "south");
 anna = sign_in(node, ANNA)
 anna.submit_and_follow({"action": "set_roles", "wallet": ANNA.id, "give": ["reads_meters"], "take": []})
 anna.submit_and_follow(
-    {"action": "create_meter", "record": {"id": "M1", "note": "gate 4", "tariff": "night", "fee": "7", "zone": "north"}},
-    {"action": "create_reading", "record": {"id": "R1", "meter": "M1"}},
-    {"action": "erase_meter", "id": "M1", "erased": ["fee"]})
+    {"action": "create_meter",
+     "record": {"id": "M1", "note": "gate 4", "tariff": "night", "fee": "7", "zone": "north"}},
+    {"action": "create_reading", "record": {"id": "R1", "meter": "M1"}})
+anna.submit_and_follow({"action": "erase_meter", "id": "M1", "erased": ["fee"]})
 register(2, NEW_MEMBERS + 'fee?: private string(1..9) replaced by fee_2;'
          'zone?: private string("north", "south") replaced by zone_2;' + REQUIRED.format(" || exists(zone)"))
 anna.submit_and_follow({"action": "update_meter", "revision": 2,
