@@ -6,6 +6,7 @@ import {READERS} from "jotchain/schema";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import {REASON, findReason} from "../forms/reason";
 import {revisionOf} from "../forms/revisions";
+import {columnOf} from "../registers/columns";
 import {isPrivate, propertiesOf, propertyOf, targetOf} from "../registers/properties";
 import {
   createsRecord, findCollection, findSubject, listArguments, unwrapParams,
@@ -74,7 +75,8 @@ export function listErasable(
 }
 
 /** An erasure of such a column leaves its present value, and ends only the earlier private ones. */
-export function hasBecomePublic(collection: string, column: string): boolean {
+export function hasBecomePublic(collection: string, name: string): boolean {
+  const column = columnOf(collection, name);
   const member = propertiesOf(describeCollection(collection).schema).get(column);
   return !!member && !listArguments(member).some((one) => one.isPrivate);
 }
