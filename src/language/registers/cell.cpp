@@ -62,6 +62,13 @@ bool is_only_unread(Cause cause) {
     std::unreachable();
 }
 
+Cell read_marked_cell(Json value) {
+    if (auto missing = Missing::from_marker(value)) return std::unexpected{std::move(*missing)};
+    return value;
+}
+
+Json write_marked_cell(Cell cell) { return cell ? std::move(*cell) : cell.error().to_marker(); }
+
 Cell read_derived_cell(const Json& item) {
     if (item.find("missing") == nullptr) return item;
     return std::unexpected{
@@ -70,24 +77,29 @@ Cell read_derived_cell(const Json& item) {
 
 Json write_derived_cell(Cell cell) {
     if (cell) return std::move(*cell);
-    return Json::object({{"missing", std::string{name_cause(cell.error())}}});
+    return Json::object({{"missing", std::string{name_cause(cell.error().cause)}}});
 }
 
 std::optional<Missing> Missing::from_item(const Json& item) {
     if (item.find("missing") == nullptr) return std::nullopt;
     const auto code = loose::text_or_empty(item, "missing");
     if (code == "deleted") return Missing{Cause::expired};
-    if (code == "not_delivered")
-        return Missing{Cause::not_delivered, loose::text_or_empty(item, "by")};
-    return Missing{Cause::withheld, {}, loose::list_texts(item, "organisations")};
+    Missing missing{code == "not_delivered" ? Cause::not_delivered : Cause::withheld};
+    if (missing.cause == Cause::not_delivered)
+        missing.by = loose::text_or_empty(item, "by");
+    else
+        missing.organisations = loose::list_texts(item, "organisations");
+    return missing;
 }
 
 std::optional<Missing> Missing::from_marker(const Json& value) {
     const auto* name = loose::member_or_null(value, kMarkerMember).string();
     const auto cause = name != nullptr ? parse_cause(*name) : std::nullopt;
     if (!cause) return std::nullopt;
-    return Missing{*cause, loose::text_or_empty(value, "by"),
-                   loose::list_texts(value, "organisations")};
+    Missing missing{*cause};
+    missing.by = loose::text_or_empty(value, "by");
+    missing.organisations = loose::list_texts(value, "organisations");
+    return missing;
 }
 
 Json Missing::to_marker() const {

@@ -33,18 +33,18 @@ std::string_view name_cause(Cause cause);
 std::optional<Cause> parse_cause(std::string_view name);
 /// Whether the value exists, so that another reader or another node may have it.
 bool is_only_unread(Cause cause);
-
-/// A value as a record spells it.  Null is an empty cell.
-using Cell = std::expected<base::Json, Cause>;
-/// These two convert an item of the member `derived` of a row.
-Cell read_derived_cell(const base::Json& item);
-base::Json write_derived_cell(Cell cell);
+/// The plain API and derived columns call an expired value erased.
+inline Cause count_expiry_as_erasure(Cause cause) {
+    return cause == Cause::expired ? Cause::erased : cause;
+}
 
 /// A missing value with the details that a person needs.
 struct Missing {
-    Cause cause = Cause::withheld;
-    std::string by = {};                          // who has not delivered it
-    std::vector<std::string> organisations = {};  // that may read it, if it is restricted
+    Missing(Cause why) : cause{why} {}
+
+    Cause cause;
+    std::string by;                          // who has not delivered it
+    std::vector<std::string> organisations;  // that may read it, if it is restricted
 
     /// Reads an item of the member `private` of an answer.  Returns nullopt if it has a value.
     static std::optional<Missing> from_item(const base::Json& item);
@@ -54,7 +54,20 @@ struct Missing {
     [[nodiscard]] base::Json to_marker() const;
     /// Returns words such as `only for ostervik`.  No code may decide anything by them.
     [[nodiscard]] std::string describe() const;
+
+    bool operator==(const Missing&) const = default;
 };
+
+/// A value as a record spells it.  Null is an empty cell.  A list or an object has a marker for
+/// each part that is missing.
+using Cell = std::expected<base::Json, Missing>;
+/// These two convert a member of a record with markers.
+Cell read_marked_cell(base::Json value);
+base::Json write_marked_cell(Cell cell);
+/// These two convert an item of the member `derived` of a row.
+Cell read_derived_cell(const base::Json& item);
+base::Json write_derived_cell(Cell cell);
+
 /// Whether the value is a marker or a digest, or contains one.
 bool has_missing_part(const base::Json& value);
 /// Returns `{"...":WORDS}`, which is what commands print for a missing value.

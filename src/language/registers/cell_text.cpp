@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "contract/file_schema.hpp"
-#include "registers/cell.hpp"
 
 namespace registers {
 
@@ -52,9 +51,10 @@ std::optional<Json> find_files_cell(const Json& value) {
     return names;
 }
 
-Json write_cell(const Json& value, CellStyle style) {
-    if (const auto missing = Missing::from_marker(value)) return write_missing(*missing, style);
-    auto shown = find_files_cell(value).value_or(value);
+Json write_cell(Cell cell, CellStyle style) {
+    if (!cell) return write_missing(cell.error(), style);
+    auto names = find_files_cell(*cell);
+    auto shown = std::move(names ? *names : *cell);
     if (shown.string() == nullptr) return describe_markers(std::move(shown));
     return style == CellStyle::worded ? shown : Json{escape_mark(*shown.string())};
 }

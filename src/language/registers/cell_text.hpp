@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "base/json.hpp"
+#include "registers/cell.hpp"
 
 namespace registers {
 
@@ -20,7 +21,7 @@ enum class CellStyle : std::uint8_t {
 /// other values.
 std::optional<base::Json> find_files_cell(const base::Json& value);
 
-/// `value` can be a marker, or contain some.  The result is null for an empty cell.
-base::Json write_cell(const base::Json& value, CellStyle style);
+/// The result is null for an empty cell.
+base::Json write_cell(Cell cell, CellStyle style);
 
 }  // namespace registers

@@ -171,7 +171,7 @@ std::optional<Value> Evaluator::read_derived(const Expr& member) {
                                         [&] { charge(member, kStepsPerDerivedInput); });
     if (!result)
         fail_at(member, describe(member) + " has no result: " +
-                            std::string{registers::name_cause(result.error())});
+                            std::string{registers::name_cause(result.error().cause)});
     if (result->is_null()) return std::nullopt;
     return Value::of_json(*result, column->type);
 }

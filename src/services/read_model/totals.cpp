@@ -181,7 +181,7 @@ class TotalsReader {
             if (value)
                 tally_.add_value(group_of(record), member, sort_key);
             else
-                tally_.add_mark(group_of(record), member, value.error());
+                tally_.add_mark(group_of(record), member, value.error().cause);
     }
 
     std::uint32_t& group_of(std::int64_t record) {

@@ -116,7 +116,7 @@ Json add_derived_cells(Json record, const Json& derived) {
     for (const auto& [name, json] : base::loose::members_or_none(derived))
         if (const auto cell = registers::read_derived_cell(json);
             record.members() && !json.is_null())
-            record.set(name, cell ? *cell : registers::Missing{cell.error()}.to_marker());
+            record.set(name, registers::write_marked_cell(cell));
     return record;
 }
 

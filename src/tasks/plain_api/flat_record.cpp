@@ -24,8 +24,7 @@ struct ColumnFlattener {
 
     Json flatten(const Json& value, const std::string& path) {
         if (const auto missing = registers::Missing::from_marker(value)) {
-            // This API has one word for both.
-            cause = missing->cause == Cause::expired ? Cause::erased : missing->cause;
+            cause = registers::count_expiry_as_erasure(missing->cause);
             return {};
         }
         if (is_cleared(value, path)) return {};
@@ -89,7 +88,7 @@ std::string write_csv_row(const Json& flat, const std::vector<std::string>& colu
     cells.reserve(columns.size());
     for (const auto& column : columns) {
         const auto cause = find_missing_cause(flat, column);
-        const auto cell = registers::write_cell(cause ? registers::Missing{*cause}.to_marker()
+        const auto cell = registers::write_cell(cause ? registers::Cell{std::unexpected{*cause}}
                                                       : loose::member_or_null(flat, column),
                                                 registers::CellStyle::marked);
         cells.push_back(cell.is_null() ? "" : tables::write_cell(cell));

@@ -12,6 +12,7 @@
 #include "contract/file_schema.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/cell_history.hpp"
+#include "registers/cell_text.hpp"
 
 namespace programs {
 
@@ -62,10 +63,9 @@ std::string show_changed_value(const Json& value, client::PartyNames* people) {
         if (value.array() != nullptr) return '[' + client::join(parts) + ']';
         if (value.members() != nullptr) return '{' + client::join(parts) + '}';
     }
-    const auto missing = Missing::from_marker(value);
-    if (!missing) return base::write_json(registers::describe_markers(value));
-    const auto text = base::quote_json(missing->describe());
-    return '(' + text.substr(1, text.size() - 2) + ')';
+    const auto cell = registers::read_marked_cell(value);
+    const auto text = base::write_json(registers::write_cell(cell, registers::CellStyle::worded));
+    return cell ? text : text.substr(1, text.size() - 2);
 }
 
 void print_changed_member(const std::string& name, const Json* before, const Json* after,

@@ -91,7 +91,8 @@ void expect_derived(const DerivedCases& cases) {
         const auto* column = columns.find("courses", fmt::format("d{}", i++));
         ASSERT_NE(column, nullptr) << formula;
         const auto result = evaluator.evaluate(*column, "1");
-        auto shown = result ? base::write_json(*result) : std::string{name_cause(result.error())};
+        auto shown =
+            result ? base::write_json(*result) : std::string{name_cause(result.error().cause)};
         std::erase(shown, '"');
         EXPECT_EQ(shown, expected) << formula;
     }

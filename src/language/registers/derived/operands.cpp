@@ -153,7 +153,7 @@ Operand Operand::of_literal(const lang::Term& literal) {
 }
 
 Operand Operand::of_cell(const Cell& cell, TermType type, lang::UtcOffset offset) {
-    if (!cell) return of_mark(cell.error());
+    if (!cell) return of_mark(cell.error().cause);
     const auto* spelt = cell->string();
     if (cell->is_null() || (spelt != nullptr && spelt->empty())) return of_empty_cell(type);
     if (type.is(TermType::Kind::text) && spelt != nullptr) return {.text = *spelt};

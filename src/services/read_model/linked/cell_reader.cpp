@@ -200,8 +200,7 @@ Cell CellReader::open_digest(std::int64_t record, const std::string& digest) {
     const auto item = reader_->describe_value({name_, key_of(record)}, digest, request_.at, {});
     const auto missing = registers::Missing::from_item(item);
     if (!missing) return *item.find("value");
-    // The API of derived columns has one word for both.
-    return std::unexpected{missing->cause == Cause::expired ? Cause::erased : missing->cause};
+    return std::unexpected{registers::count_expiry_as_erasure(missing->cause)};
 }
 
 RecordIds CellReader::list_present_referring(const std::string& index,

@@ -151,7 +151,7 @@ void ExportTable::add_derived_cells(Json& row, const Json& cells) {
     for (const auto& [name, item] : base::loose::members_or_none(cells)) {
         columns_.insert(name);
         const auto cell = registers::read_derived_cell(item);
-        if (!item.is_null()) row.set(name, cell ? *cell : Missing{cell.error()}.to_marker());
+        if (!item.is_null()) row.set(name, registers::write_marked_cell(cell));
         if (cell && description_.type_of(name).is_private) has_private_values_ = true;
     }
 }
@@ -331,7 +331,7 @@ ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const
         Json::Array cells;
         for (const auto& column : columns)
             cells.push_back(registers::write_cell(
-                base::loose::member_or_null(row, column),
+                registers::read_marked_cell(base::loose::member_or_null(row, column)),
                 is_derived(column) ? registers::CellStyle::marked : registers::CellStyle::blank));
         sheet.rows.add(std::move(cells));
     }

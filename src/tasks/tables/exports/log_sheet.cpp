@@ -25,7 +25,7 @@ namespace {
 constexpr std::size_t kChangesPreparedTogether = 1'000;
 
 Json make_log_cell(const Json& value) {
-    return registers::write_cell(value, registers::CellStyle::worded);
+    return registers::write_cell(registers::read_marked_cell(value), registers::CellStyle::worded);
 }
 
 /// A record that is no object has the member `value`, as in lists.
