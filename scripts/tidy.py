@@ -49,7 +49,7 @@ OS_CALLS = re.compile(r"(?<![\w.>:])(::close|close(?=\(\w*(?:fd|descriptor|socke
 # a cell from registers/cell.hpp and registers/cell_history.hpp.
 PRIVATE_SHAPE = re.compile(r'"\.\.\.\\?"|\bdigest_in\(')
 KNOWS_PRIVATE_SHAPE = (
-    "private_data statements certificates registers/cell registers/cell_history registers/schema "
+    "private_data statements certificates registers/cell registers/cell_history registers/row registers/schema "
     "registers/library_types lang/cursor workbench/private_values records/read_notes records/totals "
     "read_model/record_index linked/cell_reader attachments/file_value own_views/originals client/argument_fields "
     "registers/correction tables/dry_runner node/action_log")
