@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <ranges>
 
 namespace api {
 
@@ -54,6 +55,16 @@ std::optional<std::string> query_value(std::string_view query, std::string_view 
     auto values = query_values(query, name);
     if (!values || values->empty()) return std::nullopt;
     return std::move(values->front());
+}
+
+std::string omit_query_parameter(std::string_view query, std::string_view name) {
+    std::string rest;
+    for (const auto part : std::views::split(query, '&')) {
+        const std::string_view parameter{part.begin(), part.end()};
+        if (!parameter.empty() && parameter.substr(0, parameter.find('=')) != name)
+            rest.append("&").append(parameter);
+    }
+    return rest;
 }
 
 }  // namespace api

@@ -91,6 +91,8 @@ base::Result<std::vector<std::string>> split_path(std::string_view path);
 base::Result<std::vector<std::string>> query_values(std::string_view query, std::string_view name);
 /// The decoded value of the first parameter with this name.
 std::optional<std::string> query_value(std::string_view query, std::string_view name);
+/// Returns the other parameters, each after a `&`.
+std::string omit_query_parameter(std::string_view query, std::string_view name);
 
 inline constexpr std::size_t kHttpHeaderBytesMax = 16 * 1024;
 inline constexpr std::size_t kHttpConnectionsMax = 256;

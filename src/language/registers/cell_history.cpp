@@ -46,6 +46,10 @@ std::size_t count_digests(const Json& value) {
 
 bool is_cleared(const Json& value) { return value.array() != nullptr && value.array()->empty(); }
 
+bool is_removed_value(const Json& value, const MemberType& type) {
+    return is_cleared(value) && !type.is(kListType) && !type.is(kAnyType);
+}
+
 bool has_gap(const Json* value) {
     if (value == nullptr || is_cleared(*value)) return true;
     return std::ranges::any_of(loose::items_or_none(*value),

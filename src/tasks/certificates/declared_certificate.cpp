@@ -146,9 +146,10 @@ ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& 
         if (!records.contains(key)) continue;
         const Json& stored = loose::member_or_null(records.at(key).stored, member);
         add_disclosed_digests(stored, digests);
-        auto value = show_member_value(loose::member_or_null(records.at(key).value, member));
-        const Json empty{Json::Array{}};  // This is also an erased private value.
-        if (!value.is_null() && value != empty && stored != empty)
+        if (stored.is_null() || registers::is_cleared(stored)) continue;
+        const auto& cell = records.at(key).cells.column(member).cell;
+        auto value = show_member_value(registers::write_marked_cell(cell));
+        if (!value.is_null() && !registers::is_cleared(value))
             content.values.set(path, std::move(value));
     }
     return content;

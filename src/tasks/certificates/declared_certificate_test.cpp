@@ -55,10 +55,11 @@ TEST(DeclaredCertificate, shows_a_renamed_member_and_a_file_without_its_key) {
     const SourceRecords records{
         {{"tools", "T1"},
          {"T1", json_of(secret + kSealed + "}}"),
-          json_of(secret +
-                  std::string{R"({"key":"k","name":"a.pdf","sha256":"h","type":"t"}}})"})}},
+          registers::Row{json_of(
+              secret + std::string{R"({"key":"k","name":"a.pdf","sha256":"h","type":"t"}}})"})}}},
         {{"makers", "M1"},
-         {"M1", json_of(R"({"title":)" + kSealed + '}'), json_of(R"({"title":"Acme"})")}}};
+         {"M1", json_of(R"({"title":)" + kSealed + '}'),
+          registers::Row{json_of(R"({"title":"Acme"})")}}}};
     const auto content = declare_tool().show(kIssuedTool, records);
     EXPECT_EQ(content.values,
               json_of(R"({"maker.name":"Acme","report":{"name":"a.pdf","sha256":"h"}})"));
@@ -99,8 +100,10 @@ TEST(DeclaredCertificate, reads_any_description) {
         const DeclaredCertificate declared{
             Json::object({{"collections", Json::object({{"tools", entry}})}}), "tools"};
         const auto tool = json_of(R"({"code":1,"maker":"M1"})");
-        EXPECT_EQ(declared.show(kIssuedTool, {{{"tools", "T1"}, {"T1", tool, tool}}}).values,
-                  json_of(R"({"code":1})"));
+        EXPECT_EQ(
+            declared.show(kIssuedTool, {{{"tools", "T1"}, {"T1", tool, registers::Row{tool}}}})
+                .values,
+            json_of(R"({"code":1})"));
         EXPECT_EQ(declared.title() + declared.singular(), "");
         EXPECT_LE(declared.conditions({0}).size(), 1U);
     }

@@ -31,7 +31,7 @@ std::optional<Json> find_signer_key(const Node& node, const std::string& kid, co
 }
 
 std::optional<CredentialFile> find_credential_file(const ListedRecord& issued) {
-    const auto link = base::loose::text_or_empty(issued.value, "link");
+    const auto link = issued.cells.text("link");
     const auto dot = link.find('.');
     return CredentialFile::of_link(issued.key, link.substr(0, dot), link.substr(dot + 1));
 }
@@ -83,11 +83,11 @@ RecordSelection RecordPublisher::select_own() const {
 
 void RecordPublisher::read_withdrawals() {
     const auto add = [this](const ListedRecord& record) {
-        const auto index = number_of(record.value, "index");
+        const auto index = number_of(record.stored, "index");
         if (!is_certificate_id(record.key) || index < 0 || index >= kStatusIndexEnd) return;
         indexes_[record.key] = index;
-        if (text_of(record.value, "state") == "withdrawn")
-            publication_.add_withdrawal(record.key, number_of(record.value, "withdrawn_at"));
+        if (text_of(record.stored, "state") == "withdrawn")
+            publication_.add_withdrawal(record.key, number_of(record.stored, "withdrawn_at"));
     };
     publication_.read(declared_.issued_collection(), select_own(), add,
                       Publication::Values::only_public);
@@ -121,7 +121,7 @@ void RecordPublisher::publish(const std::set<std::string>& signers) {
         if (publication_.is_withdrawn(record.key)) return;
         if (!is_certificate_id(record.key))
             leave_out(record.key, "Its id is not valid.");
-        else if (reserved_.contains(number_of(record.value, "index")))
+        else if (reserved_.contains(number_of(record.stored, "index")))
             leave_out(record.key, "A lost certificate has its place in the status list. Withdraw "
                                   "it, and issue it again.");
         else if (indexes_.contains(record.key))  // Otherwise it is newer than the status list.
@@ -171,10 +171,10 @@ void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
 // erased value also leaves the site.
 void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std::string>& signers) {
     const auto content = declared_.show(issued.stored, records_);
-    const bool is_undelivered = lacks_private_value(issued.value);
-    const bool has_changed = is_undelivered
-                                 ? publication_.was_outdated(issued.key)
-                                 : member_of(issued.value, "shows") != Json{content.hash()};
+    const auto shown = issued.cells.to_record();
+    const bool is_undelivered = lacks_private_value(shown);
+    const bool has_changed = is_undelivered ? publication_.was_outdated(issued.key)
+                                            : member_of(shown, "shows") != Json{content.hash()};
     if (is_undelivered) publication_.summary().undelivered.push_back(issued.key);
     if (has_changed || !content.is_as_signed(issued.stored) ||
         !certifiable_.contains(text_of(issued.stored, "record")))

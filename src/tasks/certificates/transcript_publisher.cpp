@@ -53,8 +53,9 @@ void TranscriptPublisher::read_withdrawals() {
                                                       {"url", address + '/'}}));
     const auto add = [this](const ListedRecord& record) {
         if (!is_certificate_id(record.key)) return;
-        publication_.add_withdrawal(record.key, number_of(record.value, "withdrawn_at"));
-        write_key(record.value);
+        const auto value = record.cells.to_record();
+        publication_.add_withdrawal(record.key, number_of(value, "withdrawn_at"));
+        write_key(value);
     };
     publication_.read("certificates", {.where = {{"state", "withdrawn"}}}, add,
                       Publication::Values::only_public);
@@ -87,7 +88,7 @@ bool TranscriptPublisher::write_key(const Json& certificate) {
 }
 
 void TranscriptPublisher::add_issued(const ListedRecord& record) {
-    const Json& value = record.value;
+    const auto value = record.cells.to_record();
     auto& summary = publication_.summary();
     const auto leave_out = [&](const char* reason) {
         summary.left_out[site_.record_action][record.key] = reason;
@@ -154,7 +155,8 @@ void TranscriptPublisher::find_outdated(const std::string& collection, const std
     for (const auto& entry : shown) selection.keys.push_back(entry.first);
     std::map<std::string, Json> present;
     publication_.read(collection, selection, [&](const ListedRecord& record) {
-        if (const Json* value = record.value.find(member)) present[record.key] = *value;
+        const auto members = record.cells.to_record();
+        if (const Json* value = members.find(member)) present[record.key] = *value;
     });
     for (const auto& [key, values] : shown)
         for (const auto& [certificate, value] : values)

@@ -47,7 +47,7 @@ PrivateValues PrivateValues::from_answer(const Json& answer) {
         if (item.find("organisations") != nullptr)
             values.readers_[digest] = texts_of(item, "organisations");
         if (auto missing = Missing::from_item(item)) {
-            values.missing_[digest] = std::move(*missing);
+            values.missing_.emplace(digest, std::move(*missing));
             continue;
         }
         auto disclosure = contract::parse_disclosure(text_of(item, "disclosure"));
@@ -63,15 +63,15 @@ const contract::Disclosure* PrivateValues::find(const std::string& digest) const
     return found == disclosures_.end() ? nullptr : &found->second;
 }
 
-Missing PrivateValues::explain(const std::string& digest) const {
+registers::Cell PrivateValues::open(const std::string& digest) const {
+    if (const auto* disclosure = find(digest)) return disclosure->value;
     const auto found = missing_.find(digest);
-    return found == missing_.end() ? Missing{Cause::withheld} : found->second;
+    return std::unexpected{found == missing_.end() ? Missing{Cause::withheld} : found->second};
 }
 
 Json PrivateValues::reveal(const Json& value) const {
     return contract::reveal(value, [this](const std::string& digest) {
-        const auto* disclosure = find(digest);
-        return disclosure ? disclosure->value : explain(digest).to_marker();
+        return registers::write_marked_cell(open(digest));
     });
 }
 

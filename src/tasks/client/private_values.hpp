@@ -41,8 +41,8 @@ class PrivateValues {
 
     /// Returns null if the node has not sent a disclosure with this digest.
     [[nodiscard]] const contract::Disclosure* find(const std::string& digest) const;
-    /// Says why `find` returns null.
-    [[nodiscard]] registers::Missing explain(const std::string& digest) const;
+    /// Returns the value, or says why `find` returns null.
+    [[nodiscard]] registers::Cell open(const std::string& digest) const;
     /// Replaces each digest by its value or by a marker.
     [[nodiscard]] base::Json reveal(const base::Json& value) const;
     /// Returns the organisations that can read all restricted values in `stored`, if it has any.

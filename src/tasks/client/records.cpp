@@ -6,22 +6,17 @@
 #include <algorithm>
 #include <ranges>
 #include <set>
-#include <unordered_set>
 
 #include "api/records/record_filters.hpp"
 #include "api/request.hpp"
 #include "base/loose_json.hpp"
-#include "base/nearest.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/private_values.hpp"
 #include "client/sign_in.hpp"
-#include "contract/contract.hpp"
 #include "contract/formats.hpp"
-#include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
 
 namespace client {
 
@@ -29,7 +24,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::int64_t kRecordsPerRequest = 1'000;
 constexpr std::size_t kKeysPerRequest = 200;
 constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
 
@@ -70,14 +64,6 @@ std::vector<std::string> write_key_queries(const std::vector<std::string>& keys)
     return queries;
 }
 
-std::string suggest_listed_name(const std::string& typed, const std::vector<std::string>& known) {
-    if (const auto meant = base::closest_match(typed, known); !meant.empty())
-        return " Did you mean " + meant + '?';
-    std::string text;
-    for (const auto& name : known) text += (text.empty() ? " Use one of these: " : ", ") + name;
-    return text.empty() ? text : text + '.';
-}
-
 /// Turns `a, b` into `["a","b"]`.  A list in JSON stays as it is.
 std::string write_where_list(const std::string& text) {
     if (text.starts_with('[')) return text;
@@ -108,145 +94,13 @@ RecordSelection::Condition parse_where_option(const std::string& option) {
                      ". Quote it for the shell: --where 'valid_until<=2027-01-25'."};
 }
 
-std::optional<Json> find_state_record(const Node& node, const ledger::RecordKey& key) {
-    return node.find("/v1/state/" + key.collection + '/' + base::percent_encode(key.key));
-}
-
-Json add_derived_cells(Json record, const Json& derived) {
-    for (const auto& [name, json] : base::loose::members_or_none(derived))
-        if (const auto cell = registers::read_derived_cell(json);
-            record.members() && !json.is_null())
-            record.set(name, registers::write_marked_cell(cell));
-    return record;
-}
-
-/// Notices that a node repeats itself, so that its list would never end.
-class PagingProgress {
-  public:
-    /// Throws RefusedError.
-    void check(const Json& page, const std::string& cursor) {
-        const auto known = items_.size();
-        for (const auto& member : members_of(page))
-            if (const auto* items = member.value.array())
-                for (const Json& item : *items) items_.insert(identify(item));
-        idle_pages_ = items_.size() == known ? idle_pages_ + 1 : 0;
-        if (!cursors_.insert(cursor).second || idle_pages_ == kIdlePagesMax)
-            throw RefusedError{"The node repeats its pages, so the list would never end. Try "
-                               "again, or use another node."};
-    }
-
-  private:
-    /// An honest node sends an empty page only after it has searched 10,000 records.
-    static constexpr int kIdlePagesMax = 1'000;
-
-    static std::size_t identify(const Json& item) {
-        const Json* key = item.find(item.find("id") ? "id" : "key");
-        return std::hash<std::string>{}(base::write_json(key ? *key : item));
-    }
-
-    std::set<std::string> cursors_;
-    std::unordered_set<std::size_t> items_;
-    int idle_pages_ = 0;  // consecutive pages without a new item
-};
-
 }  // namespace
-
-const ListedCollection::Member* ListedCollection::find(const std::string& member) const {
-    const auto found = std::ranges::find(members, member, &Member::name);
-    return found == members.end() ? nullptr : &*found;
-}
-
-bool ListedCollection::has_private() const {
-    return std::ranges::any_of(members, &Member::is_private);
-}
-
-registers::CellStates ListedCollection::read_states(const Json& item, const Json& record) const {
-    auto states = registers::CellStates::read(item);
-    for (const auto& [member, value] : base::loose::members_or_none(record)) {
-        if (states.emptied.contains(member) || !registers::has_gap(&value)) continue;
-        const bool is_private = find(member) != nullptr && find(member)->is_private;
-        if (!states.has_gaps && (is_private || !registers::is_cleared(value)))
-            states.missing[member] = registers::Cause::erased;
-        else if (is_private && registers::is_cleared(value) && !states.missing.contains(member))
-            states.emptied.insert(member);
-    }
-    return states;
-}
-
-Json ListedCollection::mark_cells(const Json& item, Json record) const {
-    if (record.members() == nullptr) return record;
-    const auto states = read_states(item, record);
-    for (const auto& member : states.emptied) record.set(member, {});
-    for (const auto& [member, cause] : states.missing)
-        if (const Json* value = record.find(member);
-            cause == registers::Cause::erased && (!value || registers::is_cleared(*value)))
-            record.set(member, registers::Missing{cause}.to_marker());
-    return record;
-}
-
-Json ListedRecord::join_derived() const { return add_derived_cells(value, derived); }
-
-Json ListedRecord::describe() const {
-    return add_derived_cells(registers::describe_markers(value), derived);
-}
-
-ListedRecord read_listed_record(const Json& record, const ListedCollection& collection,
-                                const PrivateValues& values) {
-    const Json& stored = member_of(record, "value");
-    ListedRecord listed{text_of(record, "key"), stored,
-                        values.reveal(collection.mark_cells(record, stored)),
-                        number_of(record, "height")};
-    for (const auto& [name, member] : base::loose::members_or_none(stored))
-        if (auto readers = values.find_readers(member)) listed.readers[name] = std::move(*readers);
-    listed.sign_offs = base::loose::member_or_null(record, "sign_offs");
-    listed.derived = base::loose::member_or_null(record, "derived");
-    listed.missing = collection.read_states(record, stored).missing;
-    listed.earlier = base::loose::member_or_null(record, "earlier");
-    if (auto* versions = listed.earlier.array())
-        for (Json& version : *versions)
-            if (const Json* value = version.find("value"))
-                version.set("value", values.reveal(collection.mark_cells(version, *value)));
-    return listed;
-}
-
-std::vector<ListedCollection> request_collections(const Node& node) {
-    const auto answer = node.get("/v1/collections");
-    std::vector<ListedCollection> all;
-    for (const Json& item : list_of(answer, "collections")) {
-        all.push_back({text_of(item, "name"), number_of(item, "count"), flag_of(item, "protocol")});
-        for (const Json& member : list_of(item, "members"))
-            all.back().members.push_back({text_of(member, "name"), flag_of(member, "private")});
-        if (item.find("derived"))
-            for (const Json& column : list_of(item, "derived"))
-                all.back().derived.push_back({text_of(column, "name"), flag_of(column, "private")});
-    }
-    return all;
-}
-
-ListedCollection request_collection(const Node& node, const std::string& name) {
-    std::vector<std::string> known;
-    for (auto& collection : request_collections(node)) {
-        if (collection.name == name) return std::move(collection);
-        known.push_back(collection.name);
-    }
-    if (contract::is_protocol_collection(name)) return {name, 0, true};
-    throw RefusedError{"There is no collection called " + name + '.' +
-                       suggest_listed_name(name, known)};
-}
 
 std::vector<RecordSelection::Condition> parse_where_options(
     const std::vector<std::string>& options) {
     std::vector<RecordSelection::Condition> conditions;
     std::ranges::transform(options, std::back_inserter(conditions), parse_where_option);
     return conditions;
-}
-
-Json request_collection_entry(const Node& node, const std::string& name) {
-    const auto owner = find_state_record(node, ledger::collection_owner_key(name));
-    if (!owner || !owner->find("contract")) return {};
-    const auto contract =
-        find_state_record(node, ledger::contract_key(text_of(*owner, "contract")));
-    return registers::find_collection_entry(contract.value_or(Json{}), name);
 }
 
 std::string describe_outdated(const Node& node, const std::string& collection) {
@@ -265,23 +119,6 @@ ListedView request_view(const Node& node, const std::string& collection, const s
     return {view->sort(), view->needs_caller(), view->columns(), view->group(),
             view->list_tested()};
 }
-
-void for_each_page(const std::function<Json(const std::string&)>& request) {
-    PagingProgress progress;
-    for (std::string after;;) {
-        const auto page = request(after);
-        const Json* next = page.find("next");
-        if (next == nullptr) return;
-        after = "&after=" +
-                base::percent_encode(next->string() ? *next->string() : base::write_json(*next));
-        progress.check(page, after);
-    }
-}
-
-struct RecordReader::Page {
-    Json answer;
-    PrivateValues values = {};
-};
 
 RecordReader::RecordReader(Node node, ListedCollection collection, jose::Signer* wallet)
     : node_{std::move(node)}, collection_{std::move(collection)}, wallet_{wallet} {}
@@ -315,22 +152,20 @@ std::string RecordReader::note() const {
                        undecided_ == 1 ? "1 record is" : fmt::format("{} records are", undecided_));
 }
 
-RecordReader::Page RecordReader::request(const std::string& private_path,
-                                         const std::string& public_path) {
+RowsAnswer RecordReader::request(const std::string& private_path, const std::string& public_path) {
     return states_.ask([&](const std::string& parameter) {
         return request_either(private_path + parameter, public_path + parameter);
     });
 }
 
-RecordReader::Page RecordReader::request_either(const std::string& private_path,
-                                                const std::string& public_path) {
+RowsAnswer RecordReader::request_either(const std::string& private_path,
+                                        const std::string& public_path) {
     if (!collection_.has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
         auto answer = request_public(public_path);
-        if (!has_digests(answer) || !can_read_private()) return {std::move(answer)};
+        if (!has_digests(answer) || !can_read_private()) return RowsAnswer{std::move(answer)};
     }
-    Page page{node_.get_signed_in(private_path, wallet_)};
-    page.values = PrivateValues::from_answer(page.answer);
+    RowsAnswer page{node_.get_signed_in(private_path, wallet_)};
     if (page.values.has_withheld() && note_.empty())
         note_ = "Some private values are not shown. They belong to other organisations, or need a "
                 "role that you lack. `jotchain rights show` says what you may read.";
@@ -390,46 +225,15 @@ void RecordReader::read(const RecordSelection& selection,
     const auto view = prepare(selection);
     const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
     if (!sort.empty() && sort != "key") check_member(sort);
-    const bool can_move = !sort.empty() || (!view.sort.empty() && !selection.at);
-    const auto limit = selection.limit.value_or(INT64_MAX);
-    std::set<std::string> seen;
-    auto by_key = selection;
-    by_key.sort.clear();
-    for (const auto& keys : write_key_queries(selection.keys)) {
-        const auto undecided_before = undecided_;
-        if (read_pages(write_query(selection) + keys, limit, seen, visit) || !can_move) continue;
-        undecided_ = undecided_before;
-        read_pages(write_query(by_key) + "&sort=" + keys, limit, seen, visit);  // keys never move
-    }
-}
-
-bool RecordReader::read_pages(const std::string& query, std::int64_t limit,
-                              std::set<std::string>& keys,
-                              const std::function<void(ListedRecord)>& visit) {
-    if (std::ssize(keys) >= limit) return true;
-    std::set<std::int64_t> heights;
-    std::int64_t total = 0;
-    const auto undecided_before = undecided_;
-    const auto size =
-        std::to_string(keys.empty() ? std::min(limit, kRecordsPerRequest) : kRecordsPerRequest);
-    for_each_page([&](const std::string& after) {
-        const auto rest = base::percent_encode(collection_.name) + "?limit=" + size + query + after;
-        auto page = request("/v1/private/" + rest, "/v1/records/" + rest);
-        // The pages of an earlier height have no total, and each counts only its own records.
-        if (page.answer.find("total")) undecided_ = undecided_before;
-        undecided_ += base::loose::number_or(page.answer, "undecided", 0);
-        if (page.answer.find("total")) {
-            heights.insert(number_of(page.answer, "height"));
-            total = number_of(page.answer, "total");
-        }
-        for (const Json& record : list_of(page.answer, "records")) {
-            if (!keys.insert(text_of(record, "key")).second) continue;
-            visit(read_listed_record(record, collection_, page.values));
-            if (std::ssize(keys) == limit) return Json{};
-        }
-        return std::move(page.answer);
-    });
-    return heights.size() <= 1 && std::ssize(keys) >= total;
+    const auto request_page = [this](const std::string& query) {
+        const auto rest = base::percent_encode(collection_.name) + '?' + query.substr(1);
+        return request("/v1/private/" + rest, "/v1/records/" + rest);
+    };
+    Rows rows{collection_, request_page, visit, selection.limit.value_or(INT64_MAX)};
+    for (const auto& keys : write_key_queries(selection.keys))
+        rows.read_all(write_query(selection) + keys,
+                      !sort.empty() || (!view.sort.empty() && !selection.at));
+    undecided_ += rows.undecided();
 }
 
 std::int64_t RecordReader::read_history(const std::string& key,
@@ -441,17 +245,14 @@ std::int64_t RecordReader::read_history(const std::string& key,
         const auto query = "?limit=50" + after;
         auto page =
             request("/v1/private/" + record + "/history" + query, "/v1/history/" + record + query);
-        for (Json version : list_of(page.answer, "versions")) {
-            if (const Json* value = version.find("value"); value && !skips_private_)
-                version.set("value", page.values.reveal(collection_.mark_cells(version, *value)));
-            if (const Json* actions = version.find("actions"); actions && !skips_private_)
-                version.set("actions", page.values.reveal(*actions));
+        for (const Json& item : list_of(page.document, "versions")) {
+            auto version = skips_private_ ? item : page.read_version(collection_, item);
             version.erase("emptied");
             version.erase("missing");
             visit(std::move(version));
         }
-        if (page.answer.find("begins_at")) begins_at = number_of(page.answer, "begins_at");
-        return std::move(page.answer);
+        if (page.document.find("begins_at")) begins_at = number_of(page.document, "begins_at");
+        return std::move(page.document);
     });
     return begins_at;
 }

@@ -4,46 +4,19 @@
 #pragma once
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "base/json.hpp"
 #include "client/errors.hpp"
+#include "client/lists/collections.hpp"
+#include "client/lists/rows.hpp"
 #include "client/node.hpp"
 #include "jose/jws.hpp"
-#include "registers/cell_history.hpp"
 
 namespace client {
-
-struct ListedCollection {
-    struct Member {
-        std::string name;
-        bool is_private = false;
-    };
-    std::string name;
-    std::int64_t count = 0;
-    bool is_protocol = false;
-    std::vector<Member> members = {};  // that any record has or had
-    std::vector<Member> derived = {};  // such a column is private if an input is
-
-    /// Returns null if no record has had this member.
-    [[nodiscard]] const Member* find(const std::string& member) const;
-    [[nodiscard]] bool has_private() const;
-    /// Reads the states of a record from an item of the API.  A node of an earlier release, or one
-    /// without a read model, does not say them all.  Each private gap then counts as erased.
-    [[nodiscard]] registers::CellStates read_states(const base::Json& item,
-                                                    const base::Json& record) const;
-    /// Gives each erased cell a marker, and makes each emptied one null.
-    [[nodiscard]] base::Json mark_cells(const base::Json& item, base::Json record) const;
-};
-
-std::vector<ListedCollection> request_collections(const Node& node);
-/// Throws RefusedError, with a similar name, if there is no such collection.
-ListedCollection request_collection(const Node& node, const std::string& name);
 
 /// A record must meet all conditions.
 struct RecordSelection {
@@ -77,9 +50,6 @@ inline constexpr const char* kWhereForms =
 std::vector<RecordSelection::Condition> parse_where_options(
     const std::vector<std::string>& options);
 
-/// Returns what the contract of a collection says about it, for registers::Table,
-/// or null.
-base::Json request_collection_entry(const Node& node, const std::string& name);
 /// Returns a warning if some records were last written before a formula, or else "".
 std::string describe_outdated(const Node& node, const std::string& collection);
 struct ListedView {
@@ -91,33 +61,6 @@ struct ListedView {
 };
 /// Throws UsageError, with a similar name, if the collection has no such view.
 ListedView request_view(const Node& node, const std::string& collection, const std::string& name);
-
-struct ListedRecord {
-    std::string key;
-    base::Json stored;  // as in the ledger, with digests
-    /// With private values.  One that cannot be shown is a marker of registers::Missing.
-    base::Json value;
-    std::int64_t height = 0;  // of its last change
-    /// For each member with restricted values: the organisations that can read all of them.
-    std::map<std::string, std::vector<std::string>> readers = {};
-    base::Json sign_offs = {};  // those that hold, as in the API, if the selection asks for them
-    /// The earlier versions with `height` and `value`, as in `read_history`.  It is null unless the
-    /// selection asks for them, and the node has sent all.
-    base::Json earlier = {};
-    base::Json derived = {};  // as in the API
-    /// The columns that are erased, also in part, or not converted.
-    std::map<std::string, registers::Cause> missing = {};
-
-    /// Returns `value` with the derived columns that are not empty.
-    [[nodiscard]] base::Json join_derived() const;
-    /// Returns the same as commands print it, with words in the markers.
-    [[nodiscard]] base::Json describe() const;
-};
-
-class PrivateValues;
-/// `record` is an item of a list, and `values` are those of its page.
-ListedRecord read_listed_record(const base::Json& record, const ListedCollection& collection,
-                                const PrivateValues& values);
 
 /// Asks for the states of cells.  A node of an earlier release refuses the parameter.
 class CellStatesParameter {
@@ -160,7 +103,7 @@ class RecordReader {
     /// has only conditions and a view.  Throws as `read` does.
     base::Json read_totals(const RecordSelection& selection, const std::string& parameters);
     /// Calls `visit` for each version as `/v1/history` describes it, newest first.  Its `value` and
-    /// its reasons are like the value of ListedRecord, or have the digests after
+    /// its reasons have private values and markers, or the digests after
     /// `skip_private_values`. Returns the height of the snapshot at which the history begins, or 0.
     std::int64_t read_history(const std::string& key, const std::function<void(base::Json)>& visit);
 
@@ -169,16 +112,11 @@ class RecordReader {
     [[nodiscard]] std::string note() const;
 
   private:
-    struct Page;
     /// These two request `private_path` if the reader can, and otherwise `public_path`.
-    Page request(const std::string& private_path, const std::string& public_path);
-    Page request_either(const std::string& private_path, const std::string& public_path);
+    RowsAnswer request(const std::string& private_path, const std::string& public_path);
+    RowsAnswer request_either(const std::string& private_path, const std::string& public_path);
     base::Json request_public(const std::string& path);
     [[nodiscard]] std::string write_query(const RecordSelection& selection) const;
-    /// Visits the records that are not in `keys`, and adds them, until it has `limit` keys. Returns
-    /// false if the list has changed meanwhile.
-    bool read_pages(const std::string& query, std::int64_t limit, std::set<std::string>& keys,
-                    const std::function<void(ListedRecord)>& visit);
     void check_member(const std::string& name);
     /// Checks the members of the conditions, and returns the view.
     ListedView prepare(const RecordSelection& selection);
@@ -194,8 +132,5 @@ class RecordReader {
     std::string note_;
     std::int64_t undecided_ = 0;
 };
-
-/// Calls `request` with "" and then with "&after=NEXT", as long as it returns a page with `next`.
-void for_each_page(const std::function<base::Json(const std::string& after)>& request);
 
 }  // namespace client

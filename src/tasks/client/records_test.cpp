@@ -38,7 +38,7 @@ class Records : public testing::Test {
                                                       const RecordSelection& selection = {}) const {
         std::vector<std::string> names;
         open_as(user).read(selection, [&](const ListedRecord& record) {
-            names.push_back(describe_name(record.value));
+            names.push_back(describe_name(record.cells.to_record()));
         });
         return names;
     }

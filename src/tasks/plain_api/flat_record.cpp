@@ -39,9 +39,9 @@ struct ColumnFlattener {
 
     /// A public column can have been private.  A list inside a private object can be merely empty.
     [[nodiscard]] bool is_cleared(const Json& value, const std::string& path) const {
-        if (value.array() == nullptr || !value.array()->empty()) return false;
+        if (!registers::is_cleared(value)) return false;
         const auto& type = description.type_of(path);
-        if (!type.is(registers::kListType) && !type.is(registers::kAnyType)) return true;
+        if (registers::is_removed_value(value, type)) return true;
         const auto dot = path.rfind('.');
         const bool is_inside =
             dot != std::string::npos && description.type_of(path.substr(0, dot)).is_private;
@@ -52,14 +52,16 @@ struct ColumnFlattener {
 }  // namespace
 
 Json flatten(const Table& table, const client::ListedRecord& record) {
-    const auto values = table.description.has_objects ? record.join_derived()
-                                                      : Json::object({{"value", record.value}});
+    const auto& cells = record.cells;
     auto flat = Json::object();
     auto missing = Json::object();
     for (const auto& column : table.description.members) {
         ColumnFlattener flattener{table.description};
-        if (record.missing.contains(column)) flattener.cause = record.missing.at(column);
-        flat.set(column, flattener.flatten(loose::member_or_null(values, column), column));
+        if (const auto cause = cells.find_cause(column))
+            flattener.cause = registers::count_expiry_as_erasure(*cause);
+        flat.set(column, table.description.has_objects
+                             ? flattener.flatten(cells.value(column), column)
+                             : flattener.flatten(cells.to_record(), column));
         if (flattener.cause) missing.set(column, std::string{name_cause(*flattener.cause)});
     }
     flat.set(kKeyMember, record.key);

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "client/records.hpp"
+#include "client/lists/rows.hpp"
 #include "plain_api/catalog.hpp"
 #include "registers/cell.hpp"
 

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plain_api/reads.hpp"
 
-#include <cstdint>
-#include <ranges>
-#include <set>
-#include <string_view>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -14,7 +11,6 @@
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
-#include "client/private_values.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "csv/table.hpp"
@@ -27,11 +23,6 @@ namespace loose = base::loose;
 using base::Json;
 
 namespace {
-
-struct RowPage {
-    Json answer;  // of the list
-    std::vector<Row> rows = {};
-};
 
 std::string read_problem(const http::HttpReply& reply, const char* member) {
     return loose::text_or_empty(base::parse_json(reply.body).value_or(Json{}), member);
@@ -59,28 +50,11 @@ Json request_list(const Call& call, const Table& table, const std::string& query
     return list;
 }
 
-RowPage read_row_page(const Call& call, const Table& table, const std::string& query) {
-    RowPage page{request_list(call, table, query)};
-    const auto values = page.answer.find("private")
-                            ? client::PrivateValues::from_answer(page.answer)
-                            : client::PrivateValues{};
-    for (const Json& item : client::list_of(page.answer, "records")) {
-        auto listed = client::read_listed_record(item, {table.name}, values);
-        auto flat = flatten(table, listed);
-        page.rows.push_back({std::move(listed), std::move(flat)});
-    }
-    return page;
-}
-
-/// Returns the other parameters, each after a `&`.
-std::string omit_parameter(std::string_view query, std::string_view name) {
-    std::string rest;
-    for (const auto part : std::views::split(query, '&')) {
-        const std::string_view parameter{part.begin(), part.end()};
-        if (!parameter.empty() && parameter.substr(0, parameter.find('=')) != name)
-            rest.append("&").append(parameter);
-    }
-    return rest;
+client::Rows open_rows(const Call& call, const Table& table, client::Rows::Visit visit) {
+    const auto request = [&call, &table](const std::string& query) {
+        return client::RowsAnswer{request_list(call, table, query)};
+    };
+    return {{table.name}, request, std::move(visit)};
 }
 
 bool wants_csv(const api::Request& request) {
@@ -95,25 +69,11 @@ class CsvFile {
   public:
     explicit CsvFile(const Table& table) : table_{table} {}
 
-    /// Ignores a record that the file has already.
-    void add(const Row& row) {
-        if (!keys_.insert(row.listed.key).second) return;
-        text_ += write_csv_row(row.flat, columns_);
+    void add(const Json& flat) {
+        text_ += write_csv_row(flat, columns_);
         if (text_.size() > kCsvBytesMax)
             throw Refusal{api::bad_request("The table has more than 32 MiB as CSV. Add a filter, "
                                            "or read it in pages as JSON.")};
-    }
-
-    /// Returns false if a block has come between two pages.
-    bool add_list(const Call& call, const std::string& query) {
-        std::set<std::int64_t> heights;
-        client::for_each_page([&](const std::string& after) {
-            auto page = read_row_page(call, table_, query + "&limit=1000" + after);
-            for (const auto& row : page.rows) add(row);
-            heights.insert(client::number_of(page.answer, "height"));
-            return std::move(page.answer);
-        });
-        return heights.size() == 1;
     }
 
     api::Response finish() {
@@ -127,7 +87,6 @@ class CsvFile {
     const Table& table_;
     std::vector<std::string> columns_ = list_csv_columns(table_);
     std::string text_ = std::string{csv::kByteOrderMark} + csv::write_row(columns_);
-    std::set<std::string> keys_;
 };
 
 api::Response answer_csv(const Call& call, const Table& table, std::string query) {
@@ -139,9 +98,9 @@ api::Response answer_csv(const Call& call, const Table& table, std::string query
     // A file has no place for a count, so it has the undecided rows, with their marks.
     if (!has("with_undecided")) query += "&with_undecided=true";
     CsvFile file{table};
-    // A change can move a record to a page that was read already, but not in the order of the keys.
-    if (!file.add_list(call, query) && (has("sort") || has("view")))
-        file.add_list(call, omit_parameter(query, "sort") + "&sort=");
+    open_rows(call, table, [&](const client::ListedRecord& record) {
+        file.add(flatten(table, record));
+    }).read_all(query, has("sort") || has("view"));
     return file.finish();
 }
 
@@ -162,10 +121,13 @@ Json summarise_table(const Table& table) {
 }  // namespace
 
 Row read_row(const Call& call, const Table& table, const std::string& key) {
-    if (contract::is_record_key(key)) {
-        auto page = read_row_page(call, table, "&key=" + base::percent_encode(key));
-        if (!page.rows.empty()) return std::move(page.rows.front());
-    }
+    std::optional<Row> found;
+    auto rows = open_rows(call, table, [&](client::ListedRecord record) {
+        auto flat = flatten(table, record);
+        found = {std::move(record), std::move(flat)};
+    });
+    if (contract::is_record_key(key)) rows.read_page("&key=" + base::percent_encode(key));
+    if (found) return std::move(*found);
     throw Refusal{api::not_found("The table " + table.name + " has no record with this key.")};
 }
 
@@ -184,30 +146,30 @@ api::Response answer_tables(const Call& call) {
 
 api::Response answer_list(const Call& call) {
     const auto table = find_table(call.state, call.request.route.values.at("table"));
-    const auto query = omit_parameter(call.request.query, "format");
+    const auto query = api::omit_query_parameter(call.request.query, "format");
     if (wants_csv(call.request)) return answer_csv(call, table, query);
-    auto page = read_row_page(call, table, query);
     Json::Array records;
-    records.reserve(page.rows.size());
-    for (auto& row : page.rows) records.push_back(std::move(row.flat));
+    const auto page = open_rows(call, table, [&](const client::ListedRecord& record) {
+                          records.push_back(flatten(table, record));
+                      }).read_page(query);
     auto list = Json::object();
     list.set("records", std::move(records));
     for (const char* name : {"next", "outdated", "total", "undecided", "warning"})
-        if (const Json* value = page.answer.find(name)) list.set(name, *value);
+        if (const Json* value = page.find(name)) list.set(name, *value);
     return api::json_response(list);
 }
 
 api::Response answer_record(const Call& call) {
     const auto& path = call.request.route.values;
     const auto table = find_table(call.state, path.at("table"));
-    if (!omit_parameter(call.request.query, "format").empty())
+    if (!api::omit_query_parameter(call.request.query, "format").empty())
         return api::bad_request("One record takes only the parameter `format`. For the others, "
                                 "list the table with `key`.");
     const bool is_csv = wants_csv(call.request);
     const auto row = read_row(call, table, path.at("key"));
     if (!is_csv) return present_record(row.flat);
     CsvFile file{table};
-    file.add(row);
+    file.add(row.flat);
     return file.finish();
 }
 

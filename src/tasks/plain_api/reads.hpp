@@ -7,7 +7,7 @@
 
 #include "api/request.hpp"
 #include "base/json.hpp"
-#include "client/records.hpp"
+#include "client/lists/rows.hpp"
 #include "plain_api/call.hpp"
 #include "plain_api/catalog.hpp"
 

@@ -148,10 +148,7 @@ class ColumnChanges {
         forget(name);
     }
 
-    void forget(const std::string& name) {
-        stored_.stored.erase(name);
-        stored_.value.erase(name);
-    }
+    void forget(const std::string& name) { stored_.stored.erase(name); }
 
     const RecordWrite& write_;
     const Json& flat_;

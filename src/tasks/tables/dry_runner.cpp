@@ -79,7 +79,7 @@ std::vector<ActionEffect> request_effects(const Node& node, const std::string& w
     return effects;
 }
 
-/// `stored` and `shown` are the two forms of a ListedRecord, or of a part of it.
+/// `stored` has the digests of a record or of a part of it, and `shown` its values and markers.
 void collect_plain_values(const Json& stored, const Json& shown,
                           std::map<std::string, Json>& values) {
     if (const auto* digest = contract::digest_in(stored)) {
@@ -213,7 +213,7 @@ DryRunner::PlainValues DryRunner::read_replaced_values(const std::vector<ActionE
     for (const auto& [collection, selection] : selections)
         if (reader(collection).can_read_private())
             reader(collection).read(selection, [&values](const ListedRecord& record) {
-                collect_plain_values(record.stored, record.value, values);
+                collect_plain_values(record.stored, record.cells.to_record(), values);
             });
     return values;
 }

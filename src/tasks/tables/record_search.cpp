@@ -104,10 +104,10 @@ void RecordSearch::read_matches(const RecordSelection& selection) {
 
 void RecordSearch::compare(const ListedRecord& record, ImportRow& row) {
     const auto values = values_of_action(row.action);
-    if (!is_key_from_values(record.key, values) || !has_values(record.key, record.value, values))
-        return;
+    const auto shown = record.cells.to_record();
+    if (!is_key_from_values(record.key, values) || !has_values(record.key, shown, values)) return;
     keys_[&row] = record.key;
-    if (has_counter_or_flag(record.value, values)) keys_with_state_.insert(record.key);
+    if (has_counter_or_flag(shown, values)) keys_with_state_.insert(record.key);
 }
 
 bool RecordSearch::is_last_changed_by(const std::string& key, const std::string& action,

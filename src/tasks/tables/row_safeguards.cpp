@@ -141,7 +141,7 @@ void note_versions(const ListedRecord& record, const registers::Table& descripti
         for (const auto& change : row.changes) copy(change.member);
         row.versions.push_back(Json::object({{"height", height}, {"value", std::move(part)}}));
     };
-    add(record.height, record.value);
+    add(record.height, record.cells.to_record());
     for (const Json& version : *record.earlier.array())
         if (const Json* value = version.find("value")) add(number_of(version, "height"), *value);
 }

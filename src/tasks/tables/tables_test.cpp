@@ -35,7 +35,7 @@ TEST(ExportTable, leaves_out_what_the_user_may_not_read_and_writes_no_formula) {
     const auto value =
         *base::parse_json(R"({"id":"B1","place":{"shelf":"=A1"},"reader":{"...":"withheld"}})");
     ExportTable table{{"books"}};
-    table.add({"B1", value, value});
+    table.add({"B1", value, registers::Row{value}});
     const auto sheet = table.to_sheet(table.choose_columns({}));
     EXPECT_EQ(sheet.write_csv(',', csv::Formulas::escaped), "id,place.shelf\nB1,'=A1\n");
     EXPECT_THAT(sheet.find_columns(csv::gets_apostrophe), ElementsAre("place.shelf"));

@@ -117,7 +117,7 @@ Table read_list(const Product& product, const Register& declared, int today) {
     const auto day = contract::parse_date(write_day(today));
     auto reader = open_items(product);
     reader.read({.today = day, .with_sign_offs = true}, [&](const client::ListedRecord& record) {
-        auto& row = table.rows[record.key] = decode_row(record.join_derived());
+        auto& row = table.rows[record.key] = decode_row(record.cells.describe());
         for (const auto& [name, shown] : loose::members_or_none(record.sign_offs))
             row.sign_offs[name] = {client::text_of(shown, "name"),
                                    loose::list_texts(shown, "uncovered")};

@@ -49,7 +49,7 @@ Json complete_record(const Node& node, const ledger::RecordKey& key, Json record
         RecordReader reader{node, request_collection(node, key.collection)};
         if (!has_derived) reader.skip_private_values();
         reader.read({.keys = {key.key}, .with_derived = true}, [&](const ListedRecord& listed) {
-            const auto shown = listed.describe();
+            const auto shown = listed.cells.describe();
             if (has_derived) record = shown;
             for (const auto& [name, value] : base::loose::members_or_none(shown))
                 if (const Json* stored = listed.stored.find(name);
@@ -96,7 +96,7 @@ void show_record_list(const Node& node, const StateOptions& options, RecordSelec
     reader.read(selection, [&](const ListedRecord& record) {
         print(line.empty() ? "{" : line + ',');
         line = "  " + base::quote_json(record.key) + ':' +
-               base::write_json(options.digests ? record.stored : record.describe());
+               base::write_json(options.digests ? record.stored : record.cells.describe());
     });
     if (!line.empty()) print(line);
     print(line.empty() ? "{}" : "}");
@@ -120,7 +120,7 @@ void show_earlier_state(const Node& node, const StateOptions& options) {
     if (options.digests) reader.skip_private_values();
     std::optional<Json> found;
     reader.read(selection, [&](const ListedRecord& record) {
-        found = options.digests ? record.stored : record.describe();
+        found = options.digests ? record.stored : record.cells.describe();
     });
     if (!found)
         throw RefusedError{"There was no record " + options.collection + '/' + options.key +

@@ -81,7 +81,7 @@ Json DemoPeer::read_state(bool with_private_values) const {
         if (!with_private_values) reader.skip_private_values();
         auto records = Json::object();
         reader.read({}, [&](const ListedRecord& record) {
-            records.set(record.key, with_private_values ? record.describe() : record.stored);
+            records.set(record.key, with_private_values ? record.cells.describe() : record.stored);
         });
         state.set(collection.name, std::move(records));
     }

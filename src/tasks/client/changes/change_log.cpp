@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <utility>
 
@@ -22,6 +23,7 @@ using base::Json;
 namespace {
 
 constexpr std::int64_t kChangesPerRequest = 1'000;
+constexpr std::array kSidesOfChange{"before", "after"};
 
 std::string write_change_log_query(const ChangeLogSelection& selection) {
     const auto limit = std::min(selection.limit.value_or(kChangesPerRequest), kChangesPerRequest);
@@ -46,13 +48,12 @@ class ChangeLogPages {
             collections_[collection.name] = collection;
     }
 
-    Json request(const std::string& query) {
-        auto page =
-            states_.ask([&](const std::string& more) { return request_either(query + more); });
+    RowsAnswer request(const std::string& query) {
+        RowsAnswer answer{
+            states_.ask([&](const std::string& more) { return request_either(query + more); })};
+        const Json& page = answer.document;
         summary.zone = read_zone(page);
-        values_ =
-            page.find("private") != nullptr ? PrivateValues::from_answer(page) : PrivateValues{};
-        if (values_.has_undelivered()) summary.notes.insert(kUndeliveredValuesNote);
+        if (answer.values.has_undelivered()) summary.notes.insert(kUndeliveredValuesNote);
         if (const auto* unreadable = page.find("unreadable"))
             for (const auto& member : members_of(*unreadable))
                 summary.notes.insert("The private values in " + member.name + " are not shown. " +
@@ -62,20 +63,22 @@ class ChangeLogPages {
                 fmt::format("The changes up to block {} are missing. The node has "
                             "started from a snapshot and is still validating them.",
                             number_of(page, "begins_at")));
-        return page;
+        return answer;
     }
 
-    /// Requires: the change is in the last page.
-    Json reveal(Json change) {
-        const auto cells = base::loose::member_or_null(change, "cells");
+    Json reveal(const RowsAnswer& page, const Json& item) {
+        auto change = item;
         change.erase("cells");
         if (keeps_digests_) return change;
-        const auto& collection = collections_[text_of(change, "collection")];
-        for (const char* side : {"before", "after"})
-            if (const auto* value = change.find(side))
-                change.set(side,
-                           collection.mark_cells(base::loose::member_or_null(cells, side), *value));
-        return values_.reveal(change);
+        for (const char* side : kSidesOfChange) change.erase(side);
+        change = page.values.reveal(change);
+        const auto& collection = collections_[text_of(item, "collection")];
+        for (const char* side : kSidesOfChange)
+            if (const Json* stored = item.find(side)) {
+                const Json& states = base::loose::part_or_null(item, {"cells", side});
+                change.set(side, page.read_cells(collection, states, *stored).to_record());
+            }
+        return change;
     }
 
     ChangeLogSummary summary;
@@ -102,7 +105,6 @@ class ChangeLogPages {
     bool has_tried_ = false;  // to sign in
     bool is_signed_in_ = false;
     std::map<std::string, ListedCollection> collections_;
-    PrivateValues values_;
 };
 
 }  // namespace
@@ -114,11 +116,11 @@ ChangeLogSummary read_change_log(
     auto left = selection.limit.value_or(INT64_MAX);
     for_each_page([&](const std::string& after) {
         auto page = pages.request(write_change_log_query(selection) + after);
-        for (const auto& change : list_of(page, "changes")) {
-            visit(pages.reveal(change), pages.summary.zone);
+        for (const auto& change : list_of(page.document, "changes")) {
+            visit(pages.reveal(page, change), pages.summary.zone);
             if (--left == 0) return Json{};
         }
-        return page;
+        return std::move(page.document);
     });
     return pages.summary;
 }

@@ -33,8 +33,8 @@ struct ChangeLogSummary {
 };
 
 /// Calls `visit` for each change as `/v1/change-log` describes it, newest first.  Its private
-/// values and reasons are like those of ListedRecord.  Signs in when it meets the first one, and
-/// continues without them if the node refuses that.  Throws as the requests of client::Node do.
+/// values and reasons are as in RecordReader::read_history.  Signs in when it meets the first one,
+/// and continues without them if the node refuses that.  Throws as the requests of client::Node do.
 ChangeLogSummary read_change_log(
     const Node& node, const ChangeLogSelection& selection,
     const std::function<void(const base::Json& change, lang::UtcOffset zone)>& visit);

@@ -119,7 +119,7 @@ void append_disclosures(const Node& node, const std::vector<std::string>& disclo
             if (disclosure == nullptr)
                 throw RefusedError{fmt::format(
                     "The node does not have the value of {} ({}), so the proof cannot show it.",
-                    member.full_name(), values.explain(digest).describe())};
+                    member.full_name(), values.open(digest).error().describe())};
             proof.disclosures.push_back(*disclosure);
         }
     }

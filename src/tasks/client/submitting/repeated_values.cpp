@@ -10,7 +10,6 @@
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/organisations/value_readers.hpp"
-#include "client/private_values.hpp"
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
@@ -107,8 +106,8 @@ void omit_repeated_values(const ArgumentFields& update, const ListedRecord& reco
     const auto removed = loose::list_texts(given, contract::kRemoveFilesMember);
     auto rest = Json::object();
     for (const auto& [name, value] : members_of(given)) {
-        const bool is_repeated = has_digests(loose::member_or_null(record.stored, name)) &&
-                                 value == loose::member_or_null(record.value, name) &&
+        const auto& column = record.cells.column(name);
+        const bool is_repeated = column.is_private && column.cell && *column.cell == value &&
                                  !registers::requires_member(schema, name) &&
                                  std::ranges::count(removed, name) == 0 &&
                                  keeps_value_readers(update, record, name, readers);

@@ -41,7 +41,8 @@ std::vector<std::string> read_linked_keys(const Node& node, const ExportSelectio
         (links.find(filter.member) ? linking : selection).conditions.push_back(filter);
     std::vector<std::string> keys;
     RecordReader{node, links}.read(linking, [&](const ListedRecord& record) {
-        if (const Json* key = record.value.find(member)) keys.push_back(write_cell(*key));
+        if (const Json& key = record.cells.value(member); !key.is_null())
+            keys.push_back(write_cell(key));
     });
     return keys;
 }

@@ -136,50 +136,52 @@ std::vector<std::string> ExportSheet::find_columns(bool (*matches)(std::string_v
 }
 
 void ExportTable::add(const ListedRecord& record) {
-    has_private_values_ = has_private_values_ || record.value != record.stored;
+    const auto& cells = record.cells;
     auto row = Json::object({{kKeyOfRow, record.key}, {"key", record.key}});
-    if (const Json* id = record.value.find("id");
-        description_.key.size() != 1 && (!id || *id != Json{record.key}))
+    if (description_.key.size() != 1 && cells.value("id") != Json{record.key})
         columns_.insert("key");
-    add_cells(row, {}, record.value);
-    for (const auto& [column, cause] : record.missing) row.set(kMissingPrefix + column, true);
-    add_derived_cells(row, record.derived);
+    for (const auto& [name, cell, is_private, is_erased_in_part] : cells.stored_columns()) {
+        if (cell)
+            add_value(row, name, *cell);
+        else
+            add_missing(row, name, cell.error());
+        if (is_erased_in_part) row.set(kMissingPrefix + name, true);
+        if (is_private || cells.find_cause(name) == Cause::erased) has_private_values_ = true;
+    }
+    for (const auto& column : cells.derived_columns()) {
+        columns_.insert(column.name);
+        if (column.cell != registers::Cell{})
+            row.set(column.name, registers::write_marked_cell(column.cell));
+        if (column.cell && description_.type_of(column.name).is_private) has_private_values_ = true;
+    }
     rows_.add(row);
 }
 
-void ExportTable::add_derived_cells(Json& row, const Json& cells) {
-    for (const auto& [name, item] : base::loose::members_or_none(cells)) {
-        columns_.insert(name);
-        const auto cell = registers::read_derived_cell(item);
-        if (!item.is_null()) row.set(name, registers::write_marked_cell(cell));
-        if (cell && description_.type_of(name).is_private) has_private_values_ = true;
-    }
-}
-
-void ExportTable::add_cells(Json& row, const std::string& column, const Json& value) {
-    if (const auto cell = registers::find_files_cell(value)) return add_cells(row, column, *cell);
-    const auto missing = Missing::from_marker(value);
-    if (value.members() && !missing) {
-        for (const auto& [name, member] : *value.members())
-            add_cells(row, column.empty() ? name : column + '.' + name, member);
+void ExportTable::add_value(Json& row, const std::string& column, const Json& value) {
+    if (const auto names = registers::find_files_cell(value)) return add_value(row, column, *names);
+    if (const auto missing = Missing::from_marker(value)) return add_missing(row, column, *missing);
+    if (const auto* members = value.members()) {
+        for (const auto& [name, member] : *members)
+            add_value(row, std::string{column}.append(".").append(name), member);
         return;
     }
-    const auto name = column.empty() ? "value" : column;
-    columns_.insert(name);
-    if (missing && missing->cause == Cause::withheld && missing->organisations.empty() &&
-        !readable_columns_.contains(name))
-        unreadable_columns_.insert(name);
-    const auto& type = description_.type_of(name);
-    // A part of an object has no marker.
-    const bool is_gone = missing ? missing->cause == Cause::erased
-                                 : registers::is_cleared(value) && !type.is(registers::kListType) &&
-                                       !type.is(registers::kAnyType);
-    if (type.is_private && !missing && !is_gone && !value.is_null() &&
-        readable_columns_.insert(name).second)
-        unreadable_columns_.erase(name);
-    if (is_gone || value.is_null()) return;
-    const bool has_type = description_.is_declared && !missing;
-    row.set(name, has_type ? registers::read_in_type(value, type).value_or(value) : value);
+    columns_.insert(column);
+    const auto& type = description_.type_of(column);
+    if (value.is_null() || registers::is_removed_value(value, type)) return;
+    if (type.is_private && readable_columns_.insert(column).second)
+        unreadable_columns_.erase(column);
+    row.set(column, description_.is_declared ? registers::read_in_type(value, type).value_or(value)
+                                             : value);
+}
+
+void ExportTable::add_missing(Json& row, const std::string& column, const Missing& missing) {
+    if (missing.cause != Cause::not_converted) columns_.insert(column);
+    if (missing.cause == Cause::erased || missing.cause == Cause::not_converted)
+        return row.set(kMissingPrefix + column, true);
+    if (missing.cause == Cause::withheld && missing.organisations.empty() &&
+        !readable_columns_.contains(column))
+        unreadable_columns_.insert(column);
+    row.set(column, missing.to_marker());
 }
 
 std::string ExportTable::key_of(const Json& row) { return write_cell(*row.find(kKeyOfRow)); }

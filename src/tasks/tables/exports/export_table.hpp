@@ -92,8 +92,9 @@ class ExportTable {
     /// Whether the value is from before a change of type, and the present type cannot read it.
     [[nodiscard]] bool is_misfit(const base::Json& row, const std::string& column) const;
     void check_column(const std::string& name) const;
-    void add_derived_cells(base::Json& row, const base::Json& cells);
-    void add_cells(base::Json& row, const std::string& column, const base::Json& value);
+    /// Each part of an object becomes a column.
+    void add_value(base::Json& row, const std::string& column, const base::Json& value);
+    void add_missing(base::Json& row, const std::string& column, const registers::Missing& missing);
 
     client::ListedCollection collection_;
     base::Json entry_;

@@ -130,9 +130,10 @@ class LabelledWording final : public LogWording {
         for (const Json& change : changes) {
             const auto collection = loose::text_or_empty(change, "collection");
             const auto& description = reader_.describe(collection).description();
-            versions[collection].push_back({loose::text_or_empty(change, "id"),
-                                            {},
-                                            description.current_form(find_last_version(change))});
+            versions[collection].push_back(
+                {loose::text_or_empty(change, "id"),
+                 {},
+                 registers::Row{description.current_form(find_last_version(change))}});
             for (const char* side : {"before", "after"}) {
                 const auto record = read_logged_side(change, side, description);
                 for (const auto& [name, value] : *record.members())
@@ -275,10 +276,7 @@ class LabelledWording final : public LogWording {
     std::string write_value(const std::string& collection, const std::string& member,
                             const Json& value) {
         // The reader does not mark the `[]` of a private member that has been replaced.
-        if (const auto present = type_of(collection, member); value == Json{Json::Array{}} &&
-                                                              !present.is(registers::kListType) &&
-                                                              !present.is(registers::kAnyType))
-            return {};
+        if (registers::is_removed_value(value, type_of(collection, member))) return {};
         if (value.string() == nullptr)
             return value.boolean() != nullptr ? spell({}, value) : write_parts(member, value);
         // The log has hashes in place of these members of the protocol.  Their beginning is enough.

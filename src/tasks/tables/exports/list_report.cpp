@@ -90,7 +90,7 @@ ExportTable read_sorted_list(const client::Node& node, const std::string& name,
     std::size_t bytes = 0;
     reader.read(selection, [&](const client::ListedRecord& record) {
         table.add(record);
-        bytes += base::write_json(record.value).size();
+        bytes += base::write_json(record.cells.to_record()).size();
         limit.check(table.count_cells(), bytes);
         // A record that has changed meanwhile can be out of order, but its key cannot.
         if (record.height > height && sort != "-") is_sorted = false;

@@ -166,16 +166,15 @@ TextMap TitleReader::make_titles(const std::string& collection,
         auto words = described.label_choices(member);
         if (!type.target.empty() && depth < kTitleDepthMax) {
             std::set<std::string> inner;
-            for (const auto& record : records)
-                inner.insert(loose::text_or_empty(record.value, member));
+            for (const auto& record : records) inner.insert(record.cells.text(member));
             words = read(type.target, inner, depth + 1);
         }
         for (const auto& record : records) {
-            const Json& value = loose::member_or_null(record.value, member);
+            const Json& value = record.cells.value(member);
             if (value.is_null() || value.members() || value.array()) continue;
             values[record.key][member] = find_or_keep(
                 words, settings_.spell ? settings_.spell(type, value) : write_cell(value));
-            if (value != loose::member_or_null(record.stored, member)) has_private_values_ = true;
+            if (record.cells.column(member).is_private) has_private_values_ = true;
         }
     }
     TextMap titles;
@@ -194,10 +193,10 @@ TextMap TitleReader::guess_titles(const std::string& collection,
     TextMap titles;
     for (const auto& record : records)
         for (const auto& member : members) {
-            const auto title = loose::text_or_empty(record.value, member);
+            const auto title = record.cells.text(member);
             if (title.empty()) continue;
             titles.emplace(record.key, title);
-            if (title != loose::text_or_empty(record.stored, member)) has_private_values_ = true;
+            if (record.cells.column(member).is_private) has_private_values_ = true;
         }
     return titles;
 }

@@ -2,7 +2,6 @@
 #include "tables/registers/correction.hpp"
 
 #include <algorithm>
-#include <ranges>
 #include <span>
 
 #include "base/loose_json.hpp"
@@ -164,13 +163,11 @@ std::map<std::string, ListedRecord> read_records_by_key(RecordReader& reader,
 }
 
 Json describe_current_record(const ListedRecord& record) {
-    auto current = record.value;
-    for (const auto& [name, stored] : members_of(record.stored))
-        if (registers::is_cleared(stored) ||
-            registers::Missing::from_marker(member_of(current, name)))
-            current.set(name, stored);
-    for (const auto& column : record.missing | std::views::keys)
-        if (record.stored.find(column) == nullptr) current.erase(column);
+    auto current = Json::object();
+    for (const auto& [name, stored] : members_of(record.stored)) {
+        const auto& column = record.cells.column(name);
+        current.set(name, column.is_private && column.cell ? *column.cell : stored);
+    }
     auto readers = Json::object();
     for (const auto& [name, ids] : record.readers)
         readers.set(name, Json::Array(ids.begin(), ids.end()));

@@ -71,7 +71,7 @@ void resolve_names_of_field(const client::Node& node, DryRunner& runner,
     if (!has_plain_numbers) remove_stored_keys(node, target, uses);
     if (uses.empty()) return;
     runner.reader(target).read({}, [&](const client::ListedRecord& record) {
-        const auto value = described.current_form(record.value);
+        const auto value = described.current_form(record.cells.to_record());
         for (const auto& member : members)
             if (const auto use = uses.find(base::loose::text_or_empty(value, member));
                 use != uses.end())

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "client/lists/rows.hpp"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "api/request.hpp"
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
+#include "client/client.hpp"
+#include "client/errors.hpp"
+
+namespace client {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kRecordsPerRequest = 1'000;
+
+/// Notices that a node repeats itself, so that its list would never end.
+class PagingProgress {
+  public:
+    /// Throws RefusedError.
+    void check(const Json& page, const std::string& cursor) {
+        const auto known = items_.size();
+        for (const auto& member : members_of(page))
+            if (const auto* items = member.value.array())
+                for (const Json& item : *items) items_.insert(identify(item));
+        idle_pages_ = items_.size() == known ? idle_pages_ + 1 : 0;
+        if (!cursors_.insert(cursor).second || idle_pages_ == kIdlePagesMax)
+            throw RefusedError{"The node repeats its pages, so the list would never end. Try "
+                               "again, or use another node."};
+    }
+
+  private:
+    /// An honest node sends an empty page only after it has searched 10,000 records.
+    static constexpr int kIdlePagesMax = 1'000;
+
+    static std::size_t identify(const Json& item) {
+        const Json* key = item.find(item.find("id") ? "id" : "key");
+        return std::hash<std::string>{}(base::write_json(key ? *key : item));
+    }
+
+    std::set<std::string> cursors_;
+    std::unordered_set<std::size_t> items_;
+    int idle_pages_ = 0;  // consecutive pages without a new item
+};
+
+}  // namespace
+
+RowsAnswer::RowsAnswer(Json answer)
+    : document{std::move(answer)},
+      values{document.find("private") != nullptr ? PrivateValues::from_answer(document)
+                                                 : PrivateValues{}} {}
+
+registers::Row RowsAnswer::read_cells(const ListedCollection& collection, const Json& item,
+                                      const Json& stored) const {
+    return registers::Row{stored, collection.read_states(item, stored),
+                          [this](const std::string& digest) { return values.open(digest); }};
+}
+
+Json RowsAnswer::read_version(const ListedCollection& collection, Json version) const {
+    if (const Json* stored = version.find("value"))
+        version.set("value", read_cells(collection, version, *stored).to_record());
+    if (const Json* actions = version.find("actions"))
+        version.set("actions", values.reveal(*actions));
+    return version;
+}
+
+Rows::Rows(ListedCollection collection, Request request, Visit visit, std::int64_t limit)
+    : collection_{std::move(collection)},
+      request_{std::move(request)},
+      visit_{std::move(visit)},
+      limit_{limit} {}
+
+ListedRecord Rows::read_record(const RowsAnswer& page, const Json& item) const {
+    const Json& stored = member_of(item, "value");
+    ListedRecord record{text_of(item, "key"), stored, page.read_cells(collection_, item, stored),
+                        number_of(item, "height")};
+    record.cells.add_derived(loose::member_or_null(item, "derived"));
+    for (const auto& [name, member] : loose::members_or_none(stored))
+        if (auto readers = page.values.find_readers(member))
+            record.readers[name] = std::move(*readers);
+    record.sign_offs = loose::member_or_null(item, "sign_offs");
+    record.earlier = loose::member_or_null(item, "earlier");
+    if (auto* versions = record.earlier.array())
+        for (Json& version : *versions)
+            version = page.read_version(collection_, std::move(version));
+    return record;
+}
+
+Json Rows::read_page(const std::string& query) {
+    auto page = request_(query);
+    for (const Json& item : list_of(page.document, "records"))
+        if (!is_full() && visited_.insert(text_of(item, "key")).second)
+            visit_(read_record(page, item));
+    return std::move(page.document);
+}
+
+void Rows::read_all(const std::string& query, bool is_sorted) {
+    if (is_full()) return;
+    auto pass = read_pages(query);
+    if (is_sorted && !pass.is_consistent && !is_full())
+        pass = read_pages(api::omit_query_parameter(query, "sort") + "&sort=");  // keys never move
+    undecided_ += pass.undecided;
+}
+
+Rows::Pass Rows::read_pages(const std::string& query) {
+    std::set<std::int64_t> heights;
+    std::int64_t total = 0;
+    std::int64_t undecided = 0;
+    const auto size = std::min(visited_.empty() ? limit_ : INT64_MAX, kRecordsPerRequest);
+    for_each_page([&](const std::string& after) {
+        auto page = read_page("&limit=" + std::to_string(size) + query + after);
+        // The pages of an earlier height have no total, and each counts only its own records.
+        if (page.find("total") != nullptr) {
+            heights.insert(number_of(page, "height"));
+            total = number_of(page, "total");
+            undecided = 0;
+        }
+        undecided += loose::number_or(page, "undecided", 0);
+        return is_full() ? Json{} : std::move(page);
+    });
+    return {heights.size() <= 1 && std::ssize(visited_) >= total, undecided};
+}
+
+void for_each_page(const std::function<Json(const std::string&)>& request) {
+    PagingProgress progress;
+    for (std::string after;;) {
+        const auto page = request(after);
+        const Json* next = page.find("next");
+        if (next == nullptr) return;
+        after = "&after=" +
+                base::percent_encode(next->string() ? *next->string() : base::write_json(*next));
+        progress.check(page, after);
+    }
+}
+
+}  // namespace client

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+// Turns the node's lists of records and versions into rows of cells.  Exports, imports, the plain
+// API and the commands all get their records here.  They differ only in how they send a request.
+#pragma once
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <unordered_set>
+#include <vector>
+
+#include "base/json.hpp"
+#include "client/lists/collections.hpp"
+#include "client/private_values.hpp"
+#include "registers/row.hpp"
+
+namespace client {
+
+struct ListedRecord {
+    std::string key;
+    base::Json stored;  // as in the ledger, with digests
+    registers::Row cells;
+    std::int64_t height = 0;  // of its last change
+    /// For each member with restricted values: the organisations that can read all of them.
+    std::map<std::string, std::vector<std::string>> readers = {};
+    base::Json sign_offs = {};  // those that hold, as in the API, if the request asks for them
+    /// The earlier versions with `height` and `value`, which has markers.  It is null unless the
+    /// request asks for them, and the node has sent all.
+    base::Json earlier = {};
+};
+
+/// A page of a list, of a history or of the change log.
+struct RowsAnswer {
+    /// Throws RefusedError if a private value does not match its digest.
+    explicit RowsAnswer(base::Json answer);
+
+    /// `stored` is a record or a version in this page, and `item` has its states.
+    [[nodiscard]] registers::Row read_cells(const ListedCollection& collection,
+                                            const base::Json& item, const base::Json& stored) const;
+    /// Returns an item of a history with values and markers in place of its digests and gaps.
+    [[nodiscard]] base::Json read_version(const ListedCollection& collection,
+                                          base::Json version) const;
+
+    base::Json document;
+    PrivateValues values;
+};
+
+/// Reads lists of one collection, and visits each record only once.
+class Rows {
+  public:
+    /// Each parameter of a query begins with `&`.
+    using Request = std::function<RowsAnswer(const std::string& query)>;
+    using Visit = std::function<void(ListedRecord)>;
+
+    /// It visits at most `limit` records.
+    Rows(ListedCollection collection, Request request, Visit visit, std::int64_t limit = INT64_MAX);
+
+    /// Returns the answer of the node.
+    base::Json read_page(const std::string& query);
+    /// Reads all pages.  `is_sorted` says that a change can move a record to a page that was read
+    /// already.  Such a record comes last.
+    void read_all(const std::string& query, bool is_sorted);
+    /// Counts the records that `read_all` has left out, because a condition cannot decide on them.
+    [[nodiscard]] std::int64_t undecided() const { return undecided_; }
+
+  private:
+    struct Pass {
+        bool is_consistent = true;  // the list has not changed meanwhile
+        std::int64_t undecided = 0;
+    };
+    Pass read_pages(const std::string& query);
+    [[nodiscard]] ListedRecord read_record(const RowsAnswer& page, const base::Json& item) const;
+    [[nodiscard]] bool is_full() const { return std::ssize(visited_) >= limit_; }
+
+    ListedCollection collection_;
+    Request request_;
+    Visit visit_;
+    std::int64_t limit_;
+    std::unordered_set<std::string> visited_;  // the keys
+    std::int64_t undecided_ = 0;
+};
+
+/// Calls `request` with "" and then with "&after=NEXT", as long as it returns a page with `next`.
+void for_each_page(const std::function<base::Json(const std::string& after)>& request);
+
+}  // namespace client
