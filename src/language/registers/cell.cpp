@@ -69,6 +69,11 @@ Cell read_marked_cell(Json value) {
 
 Json write_marked_cell(Cell cell) { return cell ? std::move(*cell) : cell.error().to_marker(); }
 
+Cell read_private_cell(const Json& item) {
+    if (auto missing = Missing::from_item(item)) return std::unexpected{std::move(*missing)};
+    return loose::member_or_null(item, "value");
+}
+
 Cell read_derived_cell(const Json& item) {
     if (item.find("missing") == nullptr) return item;
     return std::unexpected{

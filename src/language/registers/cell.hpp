@@ -64,6 +64,8 @@ using Cell = std::expected<base::Json, Missing>;
 /// These two convert a member of a record with markers.
 Cell read_marked_cell(base::Json value);
 base::Json write_marked_cell(Cell cell);
+/// Reads an item of the member `private` of an answer.  A client must check its digest instead.
+Cell read_private_cell(const base::Json& item);
 /// These two convert an item of the member `derived` of a row.
 Cell read_derived_cell(const base::Json& item);
 base::Json write_derived_cell(Cell cell);

@@ -6,17 +6,16 @@
 #include <algorithm>
 #include <map>
 #include <optional>
-#include <tuple>
 #include <utility>
 
 #include "api/records/private_values.hpp"
 #include "api/records/record_filters.hpp"
-#include "base/loose_json.hpp"
 #include "lang/utc_offset.hpp"
 #include "read_model/filters.hpp"
 #include "read_model/sqlite.hpp"
 #include "read_model/terms.hpp"
 #include "registers/labels.hpp"
+#include "registers/row.hpp"
 #include "registers/table.hpp"
 
 namespace published {
@@ -84,7 +83,7 @@ class ExtractMaker {
     [[nodiscard]] bool passes_derived(const Json& results) const {
         return std::ranges::all_of(derived_filters_, [&](const read_model::Filter& filter) {
             const Json* result = results.find(filter.member);
-            return result != nullptr && result->members() == nullptr &&
+            return result != nullptr && registers::read_derived_cell(*result) &&
                    filter.passes(results, listed_);
         });
     }
@@ -97,32 +96,34 @@ class ExtractMaker {
         for (const auto& record : page.rows) {
             const ledger::RecordKey key{view_.collection, record.key};
             if (passes_derived(record.derived) && reader_.publishes(key))
-                add_row(open_columns(key, record));
+                add_row(read_cells(key, record));
             if (bytes_ > kExtractBytesMax)
                 return "The view has more than 16 MiB. Publish fewer columns, or add a condition.";
         }
         return std::nullopt;
     }
 
-    Json open_columns(const ledger::RecordKey& key, const api::RecordPage::Row& row) {
+    /// Opens only the published columns.
+    registers::Row read_cells(const ledger::RecordKey& key, const api::RecordPage::Row& row) {
         const auto record =
             read_model::parse_members(row.text, reader_.rights().columns().description);
         auto part = Json::object();
         for (const auto& column : view_.columns)
-            part.set(column, base::loose::member_or_null(
-                                 view_.derived.contains(column) ? row.derived : record, column));
-        if (view_.private_columns.empty()) return part;
-        reader_.add({key, base::write_json(part)}, queries_.block(), queries_.height());
-        part = reader_.reveal(part);
-        std::ignore = reader_.take_items();  // another record can have a copy of a digest
-        return part;
+            if (const Json* stored = record.find(column)) part.set(column, *stored);
+        const auto states = registers::CellStates::of_record(listed_, part, row.erased);
+        auto cells = view_.private_columns.empty()
+                         ? registers::Row{part, states}
+                         : reader_.read_row(key, part, states, queries_.block(), queries_.height());
+        cells.add_derived(row.derived);
+        return cells;
     }
 
-    void add_row(const Json& opened) {
+    /// A stranger does not learn why a value is missing.
+    void add_row(const registers::Row& cells) {
         Row row;
         for (const auto& column : view_.columns) {
-            Json& value = row.values.emplace_back(*opened.find(column));
-            // A digest and an erased value are lists, and the mark of a formula is an object.
+            Json& value = row.values.emplace_back(cells.value(column));
+            // Only a description that no compiler has made can publish a list or an object.
             if (value.array() != nullptr || value.members() != nullptr) value = Json{};
             row.sort_keys.push_back(read_model::sort_key_of(&value, listed_.type_of(column).kind));
             read_model::append_words(value, row.words);

@@ -195,6 +195,19 @@ void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& t
     note_added(record.key, record.text);
 }
 
+registers::Row PrivateReader::read_row(const ledger::RecordKey& key, const Json& stored,
+                                       const registers::CellStates& states,
+                                       const chain::ValidBlock& tip, base::Height height) {
+    add({key, base::write_json(stored)}, tip, height);
+    const auto items = std::exchange(items_, {});  // another record can have a copy of a digest
+    const auto open = [&items](const std::string& digest) {
+        const auto found = items.find(digest);
+        return found != items.end() ? registers::read_private_cell(found->second)
+                                    : std::unexpected{registers::Cause::withheld};
+    };
+    return registers::Row{stored, states, open};
+}
+
 void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersion& version,
                                 const chain::ValidBlock& tip) {
     const auto transaction = base::id_from_hex<base::EntryId>(version.transaction);

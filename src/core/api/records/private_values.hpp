@@ -10,6 +10,7 @@
 #include "api/endpoints.hpp"
 #include "api/rights/partial_reader.hpp"
 #include "api/rights/read_rights.hpp"
+#include "registers/row.hpp"
 
 namespace api {
 
@@ -43,6 +44,11 @@ class PrivateReader {
 
     /// Adds the values of a record as it is after the block at this height of the chain of `tip`.
     void add(const ledger::Record& record, const chain::ValidBlock& tip, base::Height height);
+    /// Returns the cells of a record or of a part of it, and keeps none of its values.  Requires:
+    /// no values were added.
+    [[nodiscard]] registers::Row read_row(const ledger::RecordKey& key, const base::Json& stored,
+                                          const registers::CellStates& states,
+                                          const chain::ValidBlock& tip, base::Height height);
     /// Adds the values of a version in the chain of `tip`.  Requires: it is not a deletion.
     void add_version(const ledger::RecordKey& key, const RecordVersion& version,
                      const chain::ValidBlock& tip);

@@ -197,10 +197,10 @@ Cell CellReader::read_stored(std::int64_t record, const std::string& member) {
 Cell CellReader::open_digest(std::int64_t record, const std::string& digest) {
     if (reader_ == nullptr) return std::unexpected{Cause::withheld};
     count_look_up();
-    const auto item = reader_->describe_value({name_, key_of(record)}, digest, request_.at, {});
-    const auto missing = registers::Missing::from_item(item);
-    if (!missing) return *item.find("value");
-    return std::unexpected{registers::count_expiry_as_erasure(missing->cause)};
+    auto cell = registers::read_private_cell(
+        reader_->describe_value({name_, key_of(record)}, digest, request_.at, {}));
+    if (cell) return cell;
+    return std::unexpected{registers::count_expiry_as_erasure(cell.error().cause)};
 }
 
 RecordIds CellReader::list_present_referring(const std::string& index,
