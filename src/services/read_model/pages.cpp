@@ -4,7 +4,7 @@
 // A page continues after the sort key and number of the last record of the previous page, so
 // changes in between neither repeat nor skip other records.  In the order of a private or a
 // derived column, that position is sealed.  A node that cannot open it continues at an offset,
-// but only if no record has changed.
+// and says so.
 #include "read_model/pages.hpp"
 
 #include <algorithm>
@@ -155,17 +155,14 @@ class PageReader {
 
     using PrivateOrder = std::vector<std::pair<std::string_view, std::int64_t>>;  // key and record
 
-    /// Returns how many of the records belong to earlier pages.  Throws api::QueryRefusal.
-    [[nodiscard]] std::int64_t count_earlier(const PrivateOrder& records) const {
+    /// Returns how many of the records belong to earlier pages, or nullopt if it cannot tell.
+    [[nodiscard]] std::optional<std::int64_t> count_earlier(const PrivateOrder& records) const {
         if (!after_) return 0;
-        if (const auto last = open_position(query_, after_->sort_key))
-            return std::ranges::count_if(records, [&](const auto& other) {
-                return !order()(PrivateOrder::value_type{last->sort_key, last->record}, other);
-            });
-        if (is_unchanged_since(database_, after_->sort_key)) return after_->record;
-        throw api::QueryRefusal{
-            "Records have changed, and only the node that has made this position "
-            "could continue after it. Begin with the first page."};
+        const auto last = open_position(query_, after_->sort_key);
+        if (!last) return std::nullopt;
+        return std::ranges::count_if(records, [&](const auto& other) {
+            return !order()(PrivateOrder::value_type{last->sort_key, last->record}, other);
+        });
     }
 
     RecordPage sort_private_terms() {
@@ -190,7 +187,8 @@ class PageReader {
     RecordPage cut_page(PrivateOrder& records) {
         const auto earlier = count_earlier(records);
         const auto clamp = [&](std::int64_t index) { return std::min(index, std::ssize(records)); };
-        const auto offset = clamp(clamp(earlier) + clamp(query_.offset));
+        const auto offset =
+            clamp(clamp(earlier ? *earlier : after_->record) + clamp(query_.offset));
         const auto first = records.begin() + offset;
         const auto end = records.begin() + clamp(offset + query_.limit + 1);
         std::nth_element(records.begin(), first, records.end(), order());
@@ -199,11 +197,12 @@ class PageReader {
         PageFiller filler{database_, 0, query_.limit};
         for (auto at = first; at != end && filler.add(at->second, "");) ++at;
         auto page = filler.take();
+        page.continues_at_offset = !earlier;
         if (page.next.empty()) return page;
         const auto count = std::ssize(page.rows);
         const auto& [sort_key, record] = first[count - 1];
-        page.next = write_cursor(
-            {seal_position(database_, query_, {std::string{sort_key}, record}), offset + count});
+        page.next =
+            write_cursor({seal_position(query_, {std::string{sort_key}, record}), offset + count});
         return page;
     }
 

@@ -7,7 +7,6 @@
 #include "jose/gcm.hpp"
 #include "ledger/base_format.hpp"
 #include "os/random.hpp"
-#include "read_model/schema.hpp"
 
 namespace read_model {
 
@@ -27,25 +26,18 @@ std::string derive_position_key(const api::RecordQuery& query) {
                                                 query.caller, query.collection, query.sort})));
 }
 
-std::int64_t read_last_height(Database& database) {
-    return database.find_integer("SELECT height FROM blocks ORDER BY height DESC").value_or(0);
-}
-
 }  // namespace
 
-std::string seal_position(Database& database, const api::RecordQuery& query,
-                          const Cursor& position) {
+std::string seal_position(const api::RecordQuery& query, const Cursor& position) {
     auto plain = std::string{ledger::stored_bytes(position.record)} + position.sort_key + '\1';
     plain.resize((plain.size() / kPositionPaddingBytes + 1) * kPositionPaddingBytes);
     const jose::Secret key{derive_position_key(query)};
     const auto nonce = hash_to_bytes(key.bytes + plain).substr(0, kPositionNonceBytes);
-    return std::string{ledger::stored_bytes(read_last_height(database))} + nonce +
-           jose::seal_gcm(key, nonce, plain);
+    return nonce + jose::seal_gcm(key, nonce, plain);
 }
 
 std::optional<Cursor> open_position(const api::RecordQuery& query, std::string_view sealed) {
-    if (sealed.size() < sizeof(std::int64_t) + kPositionNonceBytes) return std::nullopt;
-    sealed.remove_prefix(sizeof(std::int64_t));
+    if (sealed.size() < kPositionNonceBytes) return std::nullopt;
     auto plain =
         jose::open_gcm(jose::Secret{derive_position_key(query)},
                        sealed.substr(0, kPositionNonceBytes), sealed.substr(kPositionNonceBytes));
@@ -53,14 +45,6 @@ std::optional<Cursor> open_position(const api::RecordQuery& query, std::string_v
     plain->erase(plain->rfind('\1'));
     return Cursor{plain->substr(sizeof(Cursor::record)),
                   ledger::stored_value<std::int64_t>(*plain)};
-}
-
-bool is_unchanged_since(Database& database, std::string_view sealed) {
-    if (sealed.size() < sizeof(std::int64_t)) return false;
-    const auto height = ledger::stored_value<std::int64_t>(sealed);
-    return height >= 0 && height <= read_last_height(database) &&
-           !database.find_integer("SELECT 1 FROM transactions WHERE position >= ? AND changes > 0",
-                                  {(height + 1) * kPositionsPerBlock});
 }
 
 }  // namespace read_model

@@ -16,11 +16,8 @@
 namespace read_model {
 
 /// Equal positions give equal results.  The length tells that of the sort key only roughly.
-std::string seal_position(Database& database, const api::RecordQuery& query,
-                          const Cursor& position);
+std::string seal_position(const api::RecordQuery& query, const Cursor& position);
 /// Returns nullopt if another process has sealed it, or has done so for another query.
 std::optional<Cursor> open_position(const api::RecordQuery& query, std::string_view sealed);
-/// Whether the file has the block at which the position was sealed, and no change after it.
-bool is_unchanged_since(Database& database, std::string_view sealed);
 
 }  // namespace read_model

@@ -340,8 +340,11 @@ TEST_F(CellStates, pages_in_a_private_or_derived_order_skip_no_unchanged_record)
         EXPECT_EQ(list("founder", order + after), "M1") << "nothing has changed yet";
         clerk.submit(R"([{"action":"delete_meter","id":"M4"}])");
         EXPECT_EQ(list("alice", order + after), "M1");
-        EXPECT_EQ(list("bob", order + after), "400") << "the position is that of another person";
-        EXPECT_EQ(list("alice", "sort=tenant" + after), "400");
+        EXPECT_THAT(get("alice", "private/meters?" + order + after), Not(HasSubstr("warning")));
+        // The position of another person or order tells only its offset.
+        EXPECT_EQ(list("founder", order + after), "M2");
+        EXPECT_THAT(get("founder", "private/meters?" + order + after), HasSubstr("can skip"));
+        EXPECT_THAT(get("alice", "private/meters?sort=tenant" + after), HasSubstr("can skip"));
     }
 }
 

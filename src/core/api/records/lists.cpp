@@ -128,6 +128,10 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     }
     if (request.with_earlier) add_earlier_versions(records, query.collection, queries, reader);
     list.set("records", std::move(records));
+    if (page->continues_at_offset)
+        list.set("warning",
+                 "`after` is from another node, another caller or before a restart. If records "
+                 "have changed since, this page can skip or repeat some.");
     add_cautions(list, page->unknown_member, page->undecided);
     if (page->total) list.set("total", *page->total);
     if (page->outdated) list.set("outdated", *page->outdated);

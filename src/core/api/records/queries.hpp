@@ -85,7 +85,8 @@ struct RecordPage {
     std::string unknown_member = {};         // one that the query names, but no record has
     /// Of the whole collection, if it has formulas.  It is not known for an earlier height.
     std::optional<std::int64_t> outdated = {};
-    std::int64_t undecided = 0;  // records about which a filter cannot decide
+    std::int64_t undecided = 0;        // records about which a filter cannot decide
+    bool continues_at_offset = false;  // because the node cannot open the position in `after`
 };
 
 // totals_query.hpp defines these.
