@@ -47,15 +47,13 @@ ErasedNames read_erased_names(Database& database, std::int64_t record,
     return row.next() ? parse_erased_names(row.view(0)) : ErasedNames{};
 }
 
-std::map<std::int64_t, ErasedNames> list_erased_names(Database& database,
-                                                      const ledger::RecordKey& key) {
-    std::map<std::int64_t, ErasedNames> versions;
+ErasedNames read_erased_names(Database& database, const ledger::RecordKey& key,
+                              std::int64_t position) {
     auto row = database.query(
-        "SELECT position, names FROM erased_cells WHERE record = (SELECT records.id FROM "
-        "collections JOIN records ON collection = collections.id WHERE name = ? AND key = ?)",
-        {key.collection, key.key});
-    while (row.next()) versions[row.integer(0)] = parse_erased_names(row.view(1));
-    return versions;
+        "SELECT names FROM erased_cells WHERE record = (SELECT records.id FROM collections JOIN "
+        "records ON collection = collections.id WHERE name = ? AND key = ?) AND position = ?",
+        {key.collection, key.key, position});
+    return row.next() ? parse_erased_names(row.view(0)) : ErasedNames{};
 }
 
 std::vector<std::int64_t> list_erased_records(Database& database, std::int64_t collection,

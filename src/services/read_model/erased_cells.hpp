@@ -19,9 +19,9 @@ namespace read_model {
 /// Returns the names of the version that the record has after this block, by default the newest.
 registers::ErasedNames read_erased_names(Database& database, std::int64_t record,
                                          std::optional<base::Height> at = {});
-/// Returns the names of each version that has any, by its position.
-std::map<std::int64_t, registers::ErasedNames> list_erased_names(Database& database,
-                                                                 const ledger::RecordKey& key);
+/// Returns the names of the version at this position.
+registers::ErasedNames read_erased_names(Database& database, const ledger::RecordKey& key,
+                                         std::int64_t position);
 /// Returns the present records whose names include the column, in the order of their numbers.
 std::vector<std::int64_t> list_erased_records(Database& database, std::int64_t collection,
                                               const registers::Table& table,

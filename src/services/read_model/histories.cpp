@@ -52,7 +52,7 @@ api::RecordEntries read_record_writes(Database& database, const ledger::RecordKe
         if (found.is_complete) found.entries.push_back(read_history_row(row));
     }
     if (!found.entries.empty())
-        found.erased_names = list_erased_names(database, key)[found.entries[0].version.position];
+        found.erased_names = read_erased_names(database, key, found.entries[0].version.position);
     std::ranges::reverse(found.entries);
     return found;
 }

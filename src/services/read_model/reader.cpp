@@ -196,7 +196,8 @@ std::expected<api::RecordPage, api::QueryRefusal> Reader::read_checked_page(
     check_rows(query.collection, *page, at);
     if (has_erased_cells(database_, collection.id))
         for (auto& row : page->rows)
-            row.erased = read_erased_names(database_, collection.find_record(row.key).value(), at);
+            row.erased = read_model::read_erased_names(database_,
+                                                       collection.find_record(row.key).value(), at);
     if (form)
         for (auto& row : page->rows) {
             row.text = base::write_json(form->show(parse_members(row.text)));
@@ -272,9 +273,9 @@ api::RecordEntries Reader::list_entries(const ledger::RecordKey& key, base::Heig
     return found;
 }
 
-std::map<std::int64_t, registers::ErasedNames> Reader::list_erased_names(
-    const ledger::RecordKey& key) {
-    return read_model::list_erased_names(database_, key);
+registers::ErasedNames Reader::read_erased_names(const ledger::RecordKey& key,
+                                                 std::int64_t position) {
+    return read_model::read_erased_names(database_, key, position);
 }
 
 api::RecordPage Reader::list_mentions(const api::MentionQuery& query) {

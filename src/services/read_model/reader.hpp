@@ -42,8 +42,8 @@ class Reader final : public api::Queries {
                                                   std::int64_t limit) override;
     api::RecordEntries list_entries(const ledger::RecordKey& key, base::Height last,
                                     bool with_erasures) override;
-    std::map<std::int64_t, registers::ErasedNames> list_erased_names(
-        const ledger::RecordKey& key) override;
+    registers::ErasedNames read_erased_names(const ledger::RecordKey& key,
+                                             std::int64_t position) override;
     api::RecordPage list_mentions(const api::MentionQuery& query) override;
     std::vector<api::TransactionRow> list_transactions(const api::TransactionQuery& query) override;
     base::Height find_height(base::Time time) override;

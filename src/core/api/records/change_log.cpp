@@ -186,14 +186,15 @@ Json logged_change_document(const LoggedChange& change, const ledger::State& sta
 /// Sets `cells` in an item of the log, if a side of the change has a gap.
 void add_cell_states(Json& item, const LoggedChange& change, const registers::Table& table,
                      Queries& queries) {
-    auto erased = queries.list_erased_names(change.key);
     auto cells = Json::object();
     for (const auto& [side, position] :
          {std::pair{"before", change.older ? change.older->position : 0},
           std::pair{"after", change.version.position}}) {
         auto states = Json::object();
         if (const Json* record = item.find(side))
-            registers::CellStates::of_version(table, *record, erased[position]).write(states);
+            registers::CellStates::of_version(table, *record,
+                                              queries.read_erased_names(change.key, position))
+                .write(states);
         if (states != Json::object()) cells.set(side, std::move(states));
     }
     if (cells != Json::object()) item.set("cells", std::move(cells));

@@ -187,14 +187,14 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
     for (const auto& version : versions)
         if (reader) add_private_values(*reader, key, version, block);
     const auto table = registers::describe_collection(block.state, key.collection);
-    auto erased = queries.list_erased_names(key);
     Json::Array items;
     for (std::size_t i = 0; i < versions.size() && std::ssize(items) < limit; ++i) {
         const auto* older = i + 1 < versions.size() ? &versions[i + 1] : nullptr;
         items.push_back(version_document(versions[i], block.state));
         items.back().set("changed", changed_members(table, older, versions[i], reader));
         if (const Json* value = items.back().find("value"); value != nullptr && with_emptied)
-            registers::CellStates::of_version(table, *value, erased[versions[i].position])
+            registers::CellStates::of_version(table, *value,
+                                              queries.read_erased_names(key, versions[i].position))
                 .write(items.back());
         if (versions[i].height.value > 0 && versions[i].height == queries.first_height())
             items.back().set("from_snapshot", true);

@@ -232,9 +232,9 @@ class Queries {
     /// Reads the versions up to the block `last`, but at most 10,000 or 8 MiB.
     virtual RecordEntries list_entries(const ledger::RecordKey& key, base::Height last,
                                        bool with_erasures) = 0;
-    /// Returns those of each version that has any, by its position.
-    virtual std::map<std::int64_t, registers::ErasedNames> list_erased_names(
-        const ledger::RecordKey& key) = 0;
+    /// Returns those of the version at this position.
+    virtual registers::ErasedNames read_erased_names(const ledger::RecordKey& key,
+                                                     std::int64_t position) = 0;
     /// The rows have only keys.  The page can be empty although more follow.
     virtual RecordPage list_mentions(const MentionQuery& query) = 0;
     /// Newest first.
