@@ -140,6 +140,12 @@ std::uint32_t Tally::add_records(SortKey value, std::int64_t example, std::int64
     return last_group_;
 }
 
+std::uint32_t Tally::add_marked_record(registers::Cause cause, std::int64_t example) {
+    if (registers::is_only_unread(cause)) return add_records(std::nullopt, example);
+    add_ungrouped(1);
+    return add_records(sort_key_of(nullptr), example);
+}
+
 std::uint32_t Tally::find_group(std::string_view sort_key, std::int64_t example) {
     const auto [found, is_new] =
         numbers_.try_emplace(find_order(sort_key), static_cast<std::uint32_t>(groups_.size()));
@@ -235,17 +241,20 @@ api::Totals Tally::finish(
     for (const auto& [order, number] : numbers_) {
         const auto& group = groups_[number];
         all.count += group.count;
+        all.lacking += group.lacking;
         for (std::size_t member = 0; member < types_.size(); ++member)
             all.sums[member].add(group.sums[member]);
         if (!query_.group) continue;
         auto& written = totals.groups.emplace_back(write_group(group));
-        if (order == kOrderOfEmpty) continue;
-        if (query_.group->period == api::Grouping::Period::none)
+        if (order == kOrderOfEmpty)
+            written.missing = ungrouped_;
+        else if (query_.group->period == api::Grouping::Period::none)
             describe(group.example, written);
         else
             written.value = order.substr(1);
     }
     totals.all = write_group(all);
+    totals.all.missing = ungrouped_;
     return totals;
 }
 

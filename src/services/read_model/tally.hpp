@@ -40,6 +40,10 @@ class Tally {
     /// Counts records with this value of the member that is grouped by, and returns the number of
     /// their group.  Without groups, the value is not used.  `example` identifies one of them.
     std::uint32_t add_records(SortKey value, std::int64_t example, std::int64_t count = 1);
+    /// Counts a record whose derived column has no result, so that it has no group of its own.
+    std::uint32_t add_marked_record(registers::Cause cause, std::int64_t example);
+    /// Says that records in the group without a value are there because their cell is missing.
+    void add_ungrouped(std::int64_t count) { ungrouped_ += count; }
     /// `member` is an index into `of`.
     void add_value(std::uint32_t group, std::size_t member, SortKey value);
     /// Counts a cell of a derived column that has no result.
@@ -92,6 +96,7 @@ class Tally {
     std::vector<registers::MemberType> types_;  // of `of`
     std::vector<Group> groups_;
     std::map<std::string, std::uint32_t> numbers_;  // of the groups, by their order
+    std::int64_t ungrouped_ = 0;
     /// Equal values usually follow each other.
     std::string last_key_;
     std::uint32_t last_group_ = 0;

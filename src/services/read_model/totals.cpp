@@ -73,10 +73,10 @@ class TotalsReader {
                          std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
         for (const auto& member : query.of) missing_.push_back(list_incomplete(collection, member));
         if (query.group && !derived_.contains(query.group->member))
-            ungrouped_ = std::ranges::count_if(
+            tally_.add_ungrouped(std::ranges::count_if(
                 collection.list_missing(query.group->member), [this](std::int64_t record) {
                     return !selected_ || std::ranges::binary_search(*selected_, record);
-                });
+                }));
         for (const auto& member : members) {
             if (!collection.members.contains(member) || derived_.contains(member)) continue;
             if (!reads_records_) member_ids_[member] = collection.sorted_member(member);
@@ -90,7 +90,7 @@ class TotalsReader {
             add_parsed_records();
         else
             add_sort_keys();
-        auto totals = tally_.finish([this](std::int64_t record, api::GroupTotals& group) {
+        return tally_.finish([this](std::int64_t record, api::GroupTotals& group) {
             if (const auto cells = derived_.find(query_.group->member); cells != derived_.end()) {
                 group.value = std::ranges::lower_bound(cells->second, record, {},
                                                        &DerivedCells::Result::record)
@@ -103,9 +103,6 @@ class TotalsReader {
             group.key = row.text(0);
             if (const auto* value = members.find(query_.group->member)) group.value = *value;
         });
-        for (auto& group : totals.groups)
-            if (group.value.is_null()) group.missing = ungrouped_;
-        return totals;
     }
 
   private:
@@ -154,8 +151,8 @@ class TotalsReader {
             for (const auto record : *selected_) group_of(record) = 0;
         if (query_.group && derived_.contains(query_.group->member))
             for (const auto& [record, sort_key, value] : derived_.at(query_.group->member))
-                group_of(record) =
-                    tally_.add_records(value ? Tally::SortKey{sort_key} : std::nullopt, record);
+                group_of(record) = value ? tally_.add_records(sort_key, record)
+                                         : tally_.add_marked_record(value.error().cause, record);
         else if (query_.group && member_ids_.contains(query_.group->member))
             scan(query_.group->member,
                  [this](std::int64_t record, std::uint32_t& group, Tally::SortKey value) {
@@ -210,9 +207,7 @@ class TotalsReader {
     std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
     std::map<std::string, PrivateColumn> private_columns_;
     std::map<std::string, std::vector<DerivedCells::Result>> derived_;
-    std::vector<RecordIds> missing_;  // in the order of `of`
-    std::int64_t ungrouped_ =
-        0;  // selected records whose group is unknown, since its cell is missing
+    std::vector<RecordIds> missing_;     // in the order of `of`
     std::vector<std::uint32_t> groups_;  // by the number of the record
 };
 

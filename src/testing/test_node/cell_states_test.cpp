@@ -202,6 +202,16 @@ TEST_F(CellStates, the_group_without_a_value_counts_its_erased_cells) {
                 HasSubstr(R"({"count":2,"members":{},"missing":1,"value":null})"));
     EXPECT_THAT(get("alice", "totals/meters/private?group=tariff&where.id=M1"),
                 Not(HasSubstr("missing")));
+    erase("M3", "fee");
+    EXPECT_THAT(get("alice", "totals/meters/private?group=twice"),
+                HasSubstr(R"({"count":1,"members":{},"missing":1,"value":null})"));
+    for (const auto& [group, row] :
+         {std::pair{"tariff", "(empty),2,1"}, {"twice", "(empty),1,1"}}) {
+        const auto request = Json::object({{"collection", "meters"}, {"group", group}});
+        const auto totals = tables::read_list_report(clerk.node, request, {}).totals.value();
+        EXPECT_THAT(totals.write_csv(',', csv::Formulas::kept),
+                    testing::AllOf(HasSubstr(",Records,Records (missing)\n"), HasSubstr(row)));
+    }
 }
 
 TEST_F(CellStates, an_erased_cell_opens_no_row_after_a_change_of_type) {

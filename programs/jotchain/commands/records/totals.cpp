@@ -87,7 +87,7 @@ void print_totals(const Json& answer, const std::string& group,
         if (one.find("missing"))
             print_error(
                 fmt::format("warning: Records that count as (empty), because the value that "
-                            "makes their group is erased or not converted: {}.",
+                            "makes their group is erased, not converted or not computed: {}.",
                             number_of(one, "missing")));
     }
     add_totals_rows("all", answer, members, rows);

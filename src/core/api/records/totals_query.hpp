@@ -54,8 +54,7 @@ struct GroupTotals {
     std::int64_t count = 0;    // of the records
     std::int64_t lacking = 0;  // records that are here because their value cannot be read
     std::vector<MemberTotals> members = {};  // in the order of `of`
-    std::int64_t missing =
-        0;  // records that are here because their cell is erased or not converted
+    std::int64_t missing = 0;  // records that are here because their cell is erased, for example
 };
 
 struct Totals {

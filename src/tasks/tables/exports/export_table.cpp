@@ -253,23 +253,29 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
                                                      : read_model::Tally::SortKey{sort_key};
     };
     const auto is_missing = [&](const Json& row, const std::string& column) {
-        const auto key = key_of(row);
-        if (description_.computed.contains(column) && outdated.contains(key)) return true;
         if (row.find(column) != nullptr) return is_misfit(row, column);
         return row.find(kMissingPrefix + column.substr(0, column.find('.'))) != nullptr;
+    };
+    const auto find_mark = [&](const Json& row, const std::string& column) {
+        return is_derived(column) ? Missing::from_marker(base::loose::member_or_null(row, column))
+                                  : std::nullopt;
     };
     std::map<std::string, std::vector<std::size_t>> groups;
     for (std::size_t index = 0; index < rows_.size(); ++index) {
         const auto row = rows_.read(index);
-        const auto group = tally.add_records(read(row, grouped), static_cast<std::int64_t>(index));
+        const auto example = static_cast<std::int64_t>(index);
+        const auto group_mark = find_mark(row, grouped);
+        const auto group = group_mark ? tally.add_marked_record(group_mark->cause, example)
+                                      : tally.add_records(read(row, grouped), example);
+        if (query.group && is_missing(row, grouped)) tally.add_ungrouped(1);
         for (std::size_t i = 0; i < query.of.size(); ++i) {
-            if (const auto missing =
-                    Missing::from_marker(base::loose::member_or_null(row, query.of[i]));
-                missing && is_derived(query.of[i]))
-                tally.add_mark(group, i, missing->cause);
+            if (const auto mark = find_mark(row, query.of[i]))
+                tally.add_mark(group, i, mark->cause);
             else
                 tally.add_value(group, i, read(row, query.of[i]));
-            if (is_missing(row, query.of[i])) tally.add_missing(group, i);
+            if (is_missing(row, query.of[i]) ||
+                (description_.computed.contains(query.of[i]) && outdated.contains(key_of(row))))
+                tally.add_missing(group, i);
         }
         groups[tally.order_of(group)].push_back(index);
     }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
@@ -82,6 +83,10 @@ class TotalsSheet {
         if (group && !has_values)
             notes_[0] = group->period == api::Grouping::Period::month ? words_.month : words_.year;
         add_column(words_.records, "", {}, [](const api::GroupTotals& one) { return one.count; });
+        if (totals.all.lacking > 0)
+            add_column(words_.records, words_.lacking, {}, std::mem_fn(&api::GroupTotals::lacking));
+        if (totals.all.missing > 0)
+            add_column(words_.records, words_.missing, {}, std::mem_fn(&api::GroupTotals::missing));
         for (std::size_t i = 0; i < layout.totals.of.size(); ++i)
             add_member(i, description.type_of(layout.totals.of[i]));
     }
