@@ -56,7 +56,8 @@ std::string suggest_one_of(const std::string& typed, const std::vector<std::stri
 std::optional<std::string> find_form_mistake(const QueryFilter& filter) {
     if (filter.op == FilterOperator::empty && filter.value != "true" && filter.value != "false" &&
         filter.value != kEmptyOrMissing)
-        return "`empty." + filter.member + "` must be true or false, or or_missing.";
+        return "`empty." + filter.member +
+               "` must be true or false. With or_missing, it also finds the missing values.";
     if (list_filter_values(filter)) return std::nullopt;
     return "`in." + filter.member + R"(` must be a list in JSON, such as ["a","b"] or [1,2].)";
 }
