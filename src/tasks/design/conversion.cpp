@@ -112,9 +112,8 @@ void require_finishable(const std::string& source, const Edit& edit) {
 
 }  // namespace
 
-std::string write_unconverted_case(const lang::MemberRules& old) {
-    // A member with a default always exists.
-    return old.value ? " || revision > 1" : " || exists(" + old.name + ')';
+std::string write_unconverted_case(const std::string& old, bool tells_by_member) {
+    return tells_by_member ? " || exists(" + old + ')' : " || revision > 1";
 }
 
 std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
@@ -142,14 +141,16 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
                                    rules.is_unique && !next.is_private ? " unique" : "",
                                    write_label(next.name, next.label)));
     text.add_after(item, write_frozen_member(old, old_type, rules, next.name));
+    // A member with a default always exists.  An optional one is absent if its cell was erased
+    // before an earlier change of type.
+    const auto unconverted = write_unconverted_case(old.name, !rules.value && !old.is_optional);
     // A new member must be optional, so a check takes over.
     if (!old.is_optional)
         text.add_after(edited.list_members().back(),
-                       fmt::format("check exists({}){}, {};", next.name,
-                                   write_unconverted_case(rules),
+                       fmt::format("check exists({}){}, {};", next.name, unconverted,
                                    base::quote_json(require_label(edit.value))));
     for (const auto& [check, condition] : edited.list_checks("exists(" + old.name + ')'))
-        text.insert_before(condition.last + 1, write_unconverted_case(rules));
+        text.insert_before(condition.last + 1, unconverted);
     edited.replace_in_title(old.name, '{' + next.name + '}');
     rename_uses(text, {edit.collection, edited.declared().singular, old.name, next.name, false});
     rename_derived_input(edited, old.name, next.name);

@@ -26,7 +26,9 @@ namespace design {
 std::string begin_conversion(EditedCollection& edited, const Edit& edit);
 /// Returns what follows `check exists(NEW)` until the old member is removed.  It accepts a record
 /// that is not converted yet, because not all who may change the record may convert it.
-std::string write_unconverted_case(const lang::MemberRules& old);
+/// `tells_by_member` says that exactly such records have the old member.  Otherwise the check
+/// holds only for new records.
+std::string write_unconverted_case(const std::string& old, bool tells_by_member);
 
 struct CellRemark {
     std::size_t index = 0;

@@ -36,11 +36,11 @@ void remove_from_view_columns(EditedCollection& edited, const std::string& name)
 
 /// While a required column is converted, its check also accepts the old member.
 void require_successor(EditedCollection& edited, const std::string& name) {
-    const auto& rules = edited.find_rules(name);
-    const auto required = "exists(" + rules.successor + ')';
-    for (const auto& [check, condition] :
-         edited.list_checks(required + write_unconverted_case(rules)))
-        edited.text().replace(condition, required);
+    const auto required = "exists(" + edited.find_rules(name).successor + ')';
+    for (const bool tells_by_member : {true, false})
+        for (const auto& [check, condition] :
+             edited.list_checks(required + write_unconverted_case(name, tells_by_member)))
+            edited.text().replace(condition, required);
 }
 
 }  // namespace

@@ -131,7 +131,8 @@ class CellStates : public testing::Test {
                    .users = {{"alice", {"clerk", "reads_meters"}},
                              {"bob", {"visitor", "cashier"}},
                              {"carol", {"quiet"}},
-                             {"dave", {"auditor"}}}}};
+                             {"dave", {"auditor"}},
+                             {"erin", {"cashier"}}}}};
     const User& clerk = node.user("alice");
 };
 
@@ -193,6 +194,24 @@ TEST_F(CellStates, a_required_column_cannot_be_emptied_after_a_change_of_type) {
     edit({.verb = Verb::remove, .member = {.name = "tenant"}});
     EXPECT_THROW(correct({"id=M1", "tenant_2="}), client::RefusedError);
     EXPECT_EQ(list("alice", "where.tenant_2=5"), "M1M2M3");
+}
+
+TEST_F(CellStates, an_erased_required_cell_blocks_no_update_after_two_changes_of_type) {
+    erase("M1", "tenant");
+    begin_conversion("tenant");
+    for (const char* id : {"id=M2", "id=M3"}) correct({id, "tenant=", "tenant_2=5"});
+    update(clerk, "M1", R"("fee":"1.00")");
+    edit({.verb = Verb::remove, .member = {.name = "tenant"}});
+    update(clerk, "M1", R"("fee":"2.00")");
+    edit({.verb = Verb::convert,
+          .member = {.name = "tenant_2",
+                     .label = "Old",
+                     .kind = design::Kind::decimal,
+                     .decimals = 2,
+                     .is_private = true},
+          .value = "It is missing"});
+    update(clerk, "M1", R"("fee":"3.00")");
+    EXPECT_THAT(get("alice", "tables/meters/M1"), HasSubstr(R"("tenant_2_2":"erased")"));
 }
 
 TEST_F(CellStates, the_group_without_a_value_counts_its_erased_cells) {
@@ -288,6 +307,9 @@ TEST_F(CellStates, a_condition_on_a_withheld_value_is_refused_or_counted) {
     client::RecordReader reader{clerk.node, client::request_collection(clerk.node, "meters")};
     reader.read({.view = "Dear"}, [](const client::ListedRecord&) {});
     EXPECT_THAT(reader.note(), HasSubstr("1 record is left out"));
+    client::RecordReader stranger{node.user("erin").node, reader.collection()};
+    EXPECT_THAT([&] { stranger.read({.view = "Dear"}, [](const client::ListedRecord&) {}); },
+                testing::ThrowsMessage<client::RefusedError>(HasSubstr("reads_meters")));
 }
 
 TEST_F(CellStates, a_mark_keeps_its_cell_and_a_text_like_a_mark_survives) {
