@@ -2,8 +2,10 @@
 import json
 import zipfile
 
+from browser.cells import GridPage
 from browser.devtools import Browser
-from browser.office import ANNA, IVO, Page, create_office
+from browser.office import ANNA, IVO, create_office
+from browser.transfer import close_dialog
 from laboratories import register_contract, sign_in
 
 SOURCE = """contract grid version {version};
@@ -39,7 +41,7 @@ register(2, NEW_MEMBERS + 'fee?: private string(1..9) replaced by fee_2;'
 anna.submit_and_follow({"action": "update_meter", "revision": 2,
                         "record": {"id": "M1", "note": [], "tariff": "night", "zone": [], "zone_2": "north"}})
 register(3, NEW_MEMBERS + "removed fee, zone;" + REQUIRED.format(""))
-page = Page(Browser(), node)
+page = GridPage(Browser(), node)
 page.sign_in(ANNA)
 
 page.go("#records/meters/M1")
@@ -49,6 +51,7 @@ page.see("Fee erased", ".facts")
 page.go("#data/meters/M1")
 page.see("Fee erased", ".related")
 assert "Note" not in page.run("document.querySelector('.related').textContent")
+page.see("Only note", ".related")  # its earlier value
 page.check_accessibility("cell_states_all_data")
 with zipfile.ZipFile(page.download("Export")) as export:
     text, data = export.read("index.html").decode(), json.loads(export.read("data.json"))
@@ -60,6 +63,14 @@ page.click("Erase private values")
 page.see("Zone: only its earlier private values.", "dialog")
 page.check_accessibility("cell_states_erasure")
 page.click("Cancel")
+
+page.go("#records/meters")
+page.go_to("M1", "Fee")
+page.paste("7")
+page.see("This private value was erased or emptied.", "dialog")
+page.check_accessibility("cell_states_paste")
+close_dialog(page)
+assert anna.record("meters", "M1")["revision"] == 3
 
 page.go("#records/readings")
 page.see("Off-peak", "table")

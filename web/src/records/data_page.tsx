@@ -55,7 +55,9 @@ function Erased({record: {collection, key, height}}: {record: Related}) {
 }
 
 function describeErasure(record: Related, collections: Collection[]) {
-  const labels = listShown(record, collections).filter(({name}) => record.erasable.has(name))
+  // An emptied cell is not shown, but its earlier values can be erased.
+  const labels = listShown({...record, emptied: []}, collections)
+    .filter(({name}) => record.erasable.has(name))
     .map(({label}) => t.common.inSentence(label));
   if (record.erasures.some(({action}) => mayCall(action)))
     return labels.length > 0 ? t.records.only(formatList(labels)) : t.common.yes;
