@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <stdexcept>
 #include <string_view>
+#include <utility>
 
 #include "base/loose_json.hpp"
 #include "client/changes/as_of.hpp"
@@ -75,14 +76,26 @@ std::string read_workbook(const std::string& path) {
     return workbook;
 }
 
-std::string read_cells(const std::string& workbook, const std::string& name) {
-    const auto sheet = sheets::read_sheet(workbook, {.sheet = name});
+sheets::Sheet read_named_sheet(const std::string& workbook, const std::string& name) {
+    auto sheet = sheets::read_sheet(workbook, {.sheet = name});
     if (!sheet) throw std::runtime_error{sheet.error().message};
+    return std::move(*sheet);
+}
+
+std::string join_cells(const sheets::Sheet& sheet) {
     std::string text;
-    for (std::size_t row = 0; row < sheet->rows.size(); ++row)
-        for (std::size_t column = 0; column < sheet->rows[row].size(); ++column)
-            text.append(sheet->rows[row][column].value).append("\n");
+    for (std::size_t row = 0; row < sheet.rows.size(); ++row)
+        for (std::size_t column = 0; column < sheet.rows[row].size(); ++column)
+            text.append(sheet.rows[row][column].value).append("\n");
     return text;
+}
+
+std::map<std::string, std::multiset<std::string>> list_cells_by_key(const sheets::Sheet& sheet) {
+    std::map<std::string, std::multiset<std::string>> cells;
+    for (std::size_t row = 1; row < sheet.rows.size(); ++row)
+        if (const auto texts = sheet.rows[row].to_texts(); !texts.empty())
+            cells[texts.front()].insert(texts.begin(), texts.end());
+    return cells;
 }
 
 Table decode_report(const Product& product, Table table, const Json& report) {
@@ -177,13 +190,16 @@ Statement read_statement(const Product& product, const Audit& audit, bool is_ear
     if (!verdict) throw std::runtime_error{"The statement is invalid: " + verdict.error()};
     const auto report = verdict->to_json();
     const auto workbook = read_workbook(path);
+    const auto rows = read_named_sheet(workbook, "items");
     auto lacking = verdict->findings.collections.at(0).lacking;
     const Json& items = loose::part_or_null(report, {"collections", "items"});
     return {decode_report(product, {"a statement", audit.day, audit.owner}, items),
             decode_report(product, {"a buyer's statement", audit.day, audit.owner, true},
                           loose::member_or_null(items, "named")),
-            read_cells(workbook, "items"), read_cells(workbook, "items changes"),
-            lacking[statements::Fate::Kind::withheld]};
+            join_cells(rows),
+            join_cells(read_named_sheet(workbook, "items changes")),
+            lacking[statements::Fate::Kind::withheld],
+            list_cells_by_key(rows)};
 }
 
 }  // namespace lives

@@ -3,6 +3,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -64,6 +65,8 @@ struct Statement {
     std::string rows_sheet = {};
     std::string changes_sheet = {};
     std::int64_t withheld = 0;  // values
+    /// The texts in each row of the first sheet, by the first one.
+    std::map<std::string, std::multiset<std::string>> cells_by_key = {};
 };
 
 Table read_list(const Product& product, const Register& declared, int today);

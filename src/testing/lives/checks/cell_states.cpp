@@ -4,16 +4,22 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <ranges>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
+#include "client/records.hpp"
 #include "lives/checks/checks.hpp"
 #include "sheets/sheet.hpp"
+#include "tables/exports/export_selection.hpp"
+#include "tables/exports/list_report.hpp"
+#include "tables/record_comparison.hpp"
 
 namespace lives {
 
@@ -43,11 +49,14 @@ class StateCheck {
         if (states_.empty()) return;
         check_flat_records();
         check_csv();
+        check_rows_of_commands();
         if (is_partial_ && !may_read_anywhere()) return check_refusal();
         if (std::ranges::count(states_ | std::views::values, CellState::unclear) > 0) return;
         check_filter();
         check_pages();
         if (column_.is_number() || column_.type == Type::date) check_total();
+        check_export();
+        check_workbook();
         if (!is_partial_) check_earlier_versions();
     }
 
@@ -72,6 +81,11 @@ class StateCheck {
     }
     [[nodiscard]] std::int64_t count(CellState state) const {
         return std::ranges::count(states_ | std::views::values, state);
+    }
+
+    [[nodiscard]] std::vector<std::string> list_keys() const {
+        const auto keys = states_ | std::views::keys;
+        return {keys.begin(), keys.end()};
     }
 
     [[nodiscard]] std::string request_text(const std::string& target) const {
@@ -119,6 +133,62 @@ class StateCheck {
             const auto text = find(row, column_.name);
             compare("the CSV file of the API", find(row, "id"),
                     text.starts_with('#') ? text.substr(1) : "");
+        }
+    }
+
+    /// The newest version in the history must agree with the list.
+    void check_rows_of_commands() const {
+        const auto name = [](std::optional<registers::Cause> cause) {
+            return cause ? std::string{registers::name_cause(*cause)} : "";
+        };
+        const auto table =
+            registers::Table::parse(client::request_collection_entry(node_, "items"));
+        client::RecordReader reader{node_, client::request_collection(node_, "items")};
+        reader.read({.keys = list_keys()}, [&](const client::ListedRecord& record) {
+            compare("a row of a command", record.key, name(record.cells.find_cause(column_.name)));
+        });
+        for (const auto& key : states_ | std::views::keys) {
+            std::optional<registers::Row> newest;
+            reader.read_history(key, [&](const Json& version) {
+                if (!newest) newest.emplace(table.join(client::member_of(version, "value")));
+            });
+            compare("the history of a command", key, name(newest.value().find_cause(column_.name)));
+        }
+    }
+
+    /// A right can leave further records out.
+    void check_export() const {
+        tables::ExportSelection selection;
+        selection.collection = "items";
+        selection.where = {column_.name + " is empty"};
+        const auto height = client::number_of(request("/v1/collections"), "height");
+        const auto sheet = tables::read_export_table(node_, selection, height).to_sheet({"id"});
+        for (std::size_t row = 1; row < sheet.rows.size(); ++row) {
+            const auto key = tables::write_cell(sheet.rows.read(row).array()->front());
+            require(states_.at(key) == CellState::empty, "an export", key + " is found as empty");
+        }
+        require(is_partial_ || std::cmp_equal(sheet.rows.size() - 1, count(CellState::empty)),
+                "an export", "it finds too few empty cells");
+    }
+
+    /// The last row of the totals counts the records whose group is unknown.
+    void check_workbook() const {
+        if (count(CellState::value) == 0) return;
+        const auto keys = list_keys();
+        const auto list = Json::object({{"collection", "items"},
+                                        {"group", column_.name},
+                                        {"key", Json::Array(keys.begin(), keys.end())}});
+        const auto totals = tables::read_list_report(node_, list, {}).totals.value();
+        const auto header = totals.header();
+        const auto all = totals.rows.read(totals.rows.size() - 1);
+        for (const auto& [heading, state] : {std::pair{"Records (missing)", CellState::erased},
+                                             {"Records (not readable)", CellState::withheld}}) {
+            const auto place = std::ranges::find(header, heading);
+            const auto shown = place == header.end()
+                                   ? Json{0}
+                                   : *(all.array()->begin() + (place - header.begin()));
+            require(shown == Json{count(state)}, "a workbook",
+                    fmt::format("{} is {}", heading, base::write_json(shown)));
         }
     }
 

@@ -53,6 +53,7 @@ void check_statement(World& world, const Audit& audit) {
     if (!audit.owner.empty()) check_table(model, statement.purchases);
     check_workbook_choices(model, statement);
     check_disclosures(model, audit, statement);
+    check_erased_cells(model, statement);
 }
 
 }  // namespace lives

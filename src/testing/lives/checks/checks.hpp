@@ -80,5 +80,6 @@ void check_cell(const Model& model, const Cell& cell, const std::string& shown,
                 const std::string& place, const std::string& address);
 void check_history(const Model& model, const std::string& key, const History& history);
 void check_disclosures(const Model& model, const Audit& audit, const Statement& statement);
+void check_erased_cells(const Model& model, const Statement& statement);
 
 }  // namespace lives

@@ -30,6 +30,13 @@ bool are_all_copies_erased(const Model& model, const Secret& secret) {
     });
 }
 
+bool has_erased_value(const Model& model, const std::string& key, const Column& column) {
+    return std::ranges::any_of(model.histories.at(key), [&](const Version& version) {
+        const auto secret = version.cell(column.id).secret;
+        return secret && model.secrets.at(*secret).erased_day;
+    });
+}
+
 void check_named_fate(const Model& model, const Cell& cell, const std::string& named,
                       const std::string& address) {
     if (!cell.secret) return;
@@ -97,6 +104,25 @@ void check_disclosures(const Model& model, const Audit& audit, const Statement& 
     }
     if (has_all && statement.withheld > 0)
         throw BrokenPromise{"a statement calls a value withheld", "The maker has disclosed all."};
+}
+
+void check_erased_cells(const Model& model, const Statement& statement) {
+    for (const auto& record : model.list_records(statement.table.day)) {
+        if (!statement.table.rows.contains(record.key)) continue;
+        std::size_t erased = 0;
+        std::size_t possibly_erased = 0;  // the erasure of an emptied cell can mark it too
+        for (const auto& column : model.declared.list_columns()) {
+            const auto cell = record.cell(column.id);
+            if (cell.is_erased && !cell.is_unclear) ++erased;
+            if (cell.show().empty() && has_erased_value(model, record.key, column))
+                ++possibly_erased;
+        }
+        const auto& cells = statement.cells_by_key.at(record.key);
+        if (cells.count("[erased]") + cells.count("[erased or never filled]") < erased)
+            throw BrokenPromise{"a statement shows an erased cell as empty", record.key};
+        if (cells.count("[erased]") > possibly_erased)
+            throw BrokenPromise{"a statement calls an empty cell erased", record.key};
+    }
 }
 
 }  // namespace lives
