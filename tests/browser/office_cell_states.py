@@ -38,14 +38,18 @@ anna.submit_and_follow(
 anna.submit_and_follow({"action": "erase_meter", "id": "M1", "erased": ["fee"]})
 register(2, NEW_MEMBERS + 'fee?: private string(1..9) replaced by fee_2;'
          'zone?: private string("north", "south") replaced by zone_2;' + REQUIRED.format(" || exists(zone)"))
+page = GridPage(Browser(), node)
+page.sign_in(ANNA)
+page.go("#records/meters/M1")
+page.see("Zone waits for a change of type", ".facts")
 anna.submit_and_follow({"action": "update_meter", "revision": 2,
                         "record": {"id": "M1", "note": [], "tariff": "night", "zone": [], "zone_2": "north"}})
 register(3, NEW_MEMBERS + "removed fee, zone;" + REQUIRED.format(""))
-page = GridPage(Browser(), node)
-page.sign_in(ANNA)
 
+page.go("#records/meters")
 page.go("#records/meters/M1")
 page.see("Note empty", ".facts")
+page.see("removed note (gate 4)")
 page.see("Fee erased", ".facts")
 
 page.go("#data/meters/M1")

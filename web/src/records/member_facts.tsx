@@ -9,6 +9,7 @@ import type {Titles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {entriesOf} from "../state/descriptions";
 import {t} from "../texts";
+import "../texts/en_columns";
 import "../texts/en_forms";
 import {Facts, Icon} from "../ui/basics";
 import {membersOf} from "./differences";
@@ -58,6 +59,8 @@ export function MemberFacts(props: Props): VNode {
         <>
           {values.has(member.name) ? (
             <FullValue member={member} value={values.get(member.name)} titles={titles} />
+          ) : props.missing?.[member.name] === "not_converted" ? (
+            <span class="sealed">{t.formula.marks.not_converted}</span>
           ) : (
             <span class="under">{t.records.empty}</span>
           )}

@@ -83,7 +83,7 @@ const texts: FormTexts = {
     from: "von",
     to: "zu",
     set: (label) => `setzte ${label} auf`,
-    removed: (label) => `löschte ${label}`,
+    removed: (label) => `entfernte ${label}`,
     empty: "leer",
     block: (height) => `Block ${height}`,
     oldValueUntil: (day) => `Der alte private Wert wird am ${day} gelöscht.`,

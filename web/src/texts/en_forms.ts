@@ -84,7 +84,7 @@ const texts = {
     from: "from",
     to: "to",
     set: (label: string) => `set ${label} to`,
-    removed: (label: string) => `deleted ${label}`,
+    removed: (label: string) => `removed ${label}`,
     empty: "empty",
     block: (height: string) => `block ${height}`,
     oldValueUntil: (day: string) => `The old private value will be deleted on ${day}.`,
