@@ -114,7 +114,7 @@ class CellStates : public testing::Test {
                          .is_private = true},
               .value = "It is missing"});
     }
-    /// Returns the fault of each row, or else its status.
+    /// Returns the fault of each row, or else its status.  A new row has its warnings too.
     [[nodiscard]] std::vector<std::string> check_import(const std::string& csv) const {
         const auto fields = tables::request_import_fields(clerk.node, "meters");
         const tables::ImportFile file{csv, fields, {}, clerk.node.clock()};
@@ -122,8 +122,11 @@ class CellStates : public testing::Test {
             clerk.node, {.action = fields.action(), .prints_warning = false}, file, {}};
         task.check(clerk.key, {});
         std::vector<std::string> results;
-        for (const auto& row : task.rows())
+        for (const auto& row : task.rows()) {
             results.push_back(row.fault ? row.fault->code : row.is_unsaved() ? "saved" : "same");
+            for (const auto& warning : row.warnings)
+                if (row.status == tables::RowStatus::added) results.back() += ' ' + warning.code;
+        }
         return results;
     }
 
@@ -321,6 +324,8 @@ TEST_F(CellStates, a_mark_keeps_its_cell_and_a_text_like_a_mark_survives) {
     EXPECT_THAT(partial, HasSubstr("#withheld,#withheld,#withheld"));
     for (const auto& file : {partial, before, get("alice", "tables/meters?format=csv")})
         EXPECT_THAT(check_import(file), testing::Each("same")) << file;
+    EXPECT_THAT(check_import("id,district,tenant,note\nM4,north,Di Fox,#withheld"),
+                testing::ElementsAre("saved lacks_value"));
     clerk.import_table("meters", "id,district,tenant,note,fee\nM1,south,#erased,'#erased,#invalid");
     EXPECT_THAT(get("alice", "tables/meters/M1"),
                 testing::ContainsRegex(R"("south","fee":"12.50".*"note":"#erased".*"Ann Lee")"));

@@ -214,6 +214,8 @@ const texts: PageTexts = {
       keeps_private: ({label}) =>
         `„${label}“ ist privat, daher behält eine leere Zelle den ` +
         "Wert. Löschen Sie ihn auf der Seite des Eintrags.",
+      lacks_value: ({label}) =>
+        `„${label}“ hat eine Markierung statt eines Werts, daher erhält der neue Eintrag keinen.`,
       exponent: ({label}) => `„${label}“ hat einen Exponenten. Schreiben Sie alle Ziffern aus.`,
       joined_rows: ({label}) =>
         `„${label}“ enthält etwas, das wie eine weitere Zeile aussieht. ` +

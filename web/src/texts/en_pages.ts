@@ -184,6 +184,8 @@ const texts = {
       was_deleted: () => "Somebody has deleted this record since your file was exported.",
       keeps_private: ({label}: Values) =>
         `${label} is private, so an empty cell keeps its value. Erase it on the page of the record.`,
+      lacks_value: ({label}: Values) =>
+        `${label} has a mark in place of its value, so the new record gets none.`,
       exponent: ({label}: Values) => `${label} has an exponent. Write all its digits.`,
       joined_rows: ({label}: Values) =>
         `${label} has a line that looks like a row. Check for stray quotes.`,

@@ -122,7 +122,14 @@ void RegisterChecker::warn_of_lost_sign_offs(ImportRow& row, const Json& before,
 void RegisterChecker::check_new(ImportRow& row) const {
     if (columns_.fields().description().verb() == "update")
         return refuse(row, "There is no record " + row.record + " to correct.");
-    if (const auto mistake = columns_.fields().find_mistake(row.action)) refuse(row, *mistake);
+    if (const auto mistake = columns_.fields().find_mistake(row.action))
+        return refuse(row, *mistake);
+    for (const auto& path : row.marked_fields)
+        if (const auto columns = columns_.columns_of(path); !columns.empty())
+            row.warnings.push_back(
+                {"lacks_value",
+                 path + " has a mark in place of its value, so the new record gets none.",
+                 Json::object({{"field", path}}), columns.front()});
 }
 
 void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const {
