@@ -6,10 +6,12 @@
 
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
+#include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "client/sign_in.hpp"
+#include "lang/compiler.hpp"
 #include "tables/exports/export_selection.hpp"
 #include "tables/exports/list_report.hpp"
 #include "tables/exports/log_sheet.hpp"
@@ -215,6 +217,28 @@ TEST_F(CellStates, an_erased_required_cell_blocks_no_update_after_two_changes_of
           .value = "It is missing"});
     update(clerk, "M1", R"("fee":"3.00")");
     EXPECT_THAT(get("alice", "tables/meters/M1"), HasSubstr(R"("tenant_2_2":"erased")"));
+}
+
+TEST_F(CellStates, the_end_of_a_change_of_type_warns_of_records_that_are_not_converted) {
+    const auto source = client::text_of(clerk.node.get("/v1/contracts/grid"), "source");
+    const auto replace = [](std::string text, const std::string& from, const std::string& to) {
+        return text.replace(text.find(from), from.size(), to);
+    };
+    const auto write_version = [&](const std::string& version, const std::string& members) {
+        return replace(replace(source, "version 1", version), "deposit?: private string(1..9);",
+                       "deposit_2?: private int; " + members);
+    };
+    node.user("founder").register_source(
+        write_version("version 2", "deposit?: private string(1..9) replaced by deposit_2;"));
+    const auto text = write_version("version 3", "removed deposit;");
+    const client::ComparedContract last{clerk.node,
+                                        {"grid.jot", text, lang::compile(text).value()}};
+    erase("M1", "deposit");
+    update(clerk, "M2", R"("deposit":[],"deposit_2":8)");
+    EXPECT_THAT(client::describe_unconverted(clerk.node, last),
+                testing::ElementsAre(HasSubstr("not converted to deposit_2: 1.")));
+    update(clerk, "M3", R"("deposit":[],"deposit_2":9)");
+    EXPECT_THAT(client::describe_unconverted(clerk.node, last), testing::IsEmpty());
 }
 
 TEST_F(CellStates, the_group_without_a_value_counts_its_erased_cells) {

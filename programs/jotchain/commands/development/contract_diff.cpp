@@ -51,6 +51,9 @@ void print_contract_difference(const ContractDiffOptions& options) {
              {"sentences", ledger::strings_to_json(list_english(difference.sentences))}}));
     else
         print_difference_as_text(contract);
+    if (options.from.empty())
+        for (const auto& warning : describe_unconverted(options.common.node(), contract))
+            print_error("warning: " + warning);
     if (!difference.obstacles.empty()) throw ExitCode{1};
 }
 

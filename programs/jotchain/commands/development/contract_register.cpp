@@ -172,6 +172,8 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
         print(contract.heading);
         for (const auto& sentence : contract.difference.sentences) print("  " + sentence.text);
     }
+    for (const auto& warning : describe_unconverted(node, contract))
+        print_error("warning: " + warning);
     const auto outdated = find_changed_formulas(node, contract);
     submit_actions(common, *signer, upload_contract(node, *signer, source, contract));
     for (const auto& name : outdated)

@@ -10,6 +10,7 @@
 #include "base/percent.hpp"
 #include "client/changes/node_records.hpp"
 #include "client/errors.hpp"
+#include "client/records.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/offline_registry.hpp"
@@ -69,6 +70,20 @@ registers::ContractDraft make_next_draft(const Source& source, const lang::Linea
     return registers::make_contract_draft(*next, source.text);
 }
 
+/// A node without lists cannot tell.
+std::int64_t count_unconverted(const Node& node, const std::string& collection,
+                               const std::string& column) try {
+    RecordReader reader{node, request_collection(node, collection)};
+    reader.skip_private_values();
+    std::int64_t count = 0;
+    reader.read({}, [&](const ListedRecord& record) {
+        if (record.cells.find_cause(column) == registers::Cause::not_converted) ++count;
+    });
+    return count;
+} catch (const RefusedError&) {
+    return 0;
+}
+
 void compare_with_state(ComparedContract& contract, const contract::RecordView& state,
                         const std::vector<std::string>& functions,
                         const registers::FunctionSources& sources) {
@@ -98,6 +113,26 @@ ComparedContract::ComparedContract(const Source& earlier, const Source& source)
     registers::OfflineRegistry network;
     network.add(earlier.contract, earlier.text);
     compare_with_state(*this, network.records(), network.functions(), network.sources());
+}
+
+std::vector<std::string> describe_unconverted(const Node& node, const ComparedContract& contract) {
+    std::vector<std::string> warnings;
+    for (const auto& [name, entry] :
+         base::loose::members_or_none(contract.draft.payload, "collections")) {
+        const auto next = registers::Table::parse(entry);
+        if (next.removed.empty()) continue;
+        const auto present = registers::Table::parse(request_collection_entry(node, name));
+        for (const auto& [column, old] : present.replaced) {
+            const auto is_removed = std::ranges::count(next.removed, old) > 0;
+            if (const auto count = is_removed ? count_unconverted(node, name, column) : 0;
+                count > 0)
+                warnings.push_back(fmt::format(
+                    "Records of {} that are not converted to {}: {}. This version removes {}, so "
+                    "their cells become empty.",
+                    name, column, count, old));
+        }
+    }
+    return warnings;
 }
 
 std::vector<std::string> find_single_function_hazards(const Node& node, const Source& source) {

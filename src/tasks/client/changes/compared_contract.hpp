@@ -21,6 +21,10 @@ struct ComparedContract {
     bool is_registered = false;  // from exactly this source
 };
 
+/// Returns a warning for each column whose change of type this version ends, although some records
+/// are not converted.
+std::vector<std::string> describe_unconverted(const Node& node, const ComparedContract& contract);
+
 /// For a source whose actions become single functions.  Returns how they could fail on the records
 /// of the registered ones.
 std::vector<std::string> find_single_function_hazards(const Node& node, const Source& source);
