@@ -180,6 +180,10 @@ void export_records(const TableExportOptions& options) {
     if (const auto outdated = records.at ? "" : describe_outdated(node, records.collection);
         !outdated.empty())
         print_error("warning: " + outdated);
+    for (const auto& [column, old] : table.description().replaced)
+        print_error(fmt::format("note: The type of {} is changing. For a record that is not "
+                                "converted yet, the export has the value of {}.",
+                                column, old));
     const auto layout = choose_layout(options, format, table, height);
     if (!layout.sort.empty()) table.sort(layout.sort);
     const auto report = tables::make_report(table, layout, node);
