@@ -20,6 +20,22 @@ std::vector<Version> list_expected(const Model& model, const Table& table) {
     return records;
 }
 
+/// The statement of one owner lacks the past of a record that was handed over.  So it cannot tell
+/// whether a cell that arrived emptied was erased (SPEC 15).
+bool has_arrived_emptied(const Model& model, const Version& record, const Column& column) {
+    bool had_value = false;
+    bool is_unknown = false;
+    std::string owner;
+    for (const auto& version : model.histories.at(record.key)) {
+        if (version.height > record.height) break;
+        const bool has_value = version.cell(column.id).secret.has_value();
+        is_unknown = !has_value && (is_unknown || (had_value && version.owner != owner));
+        had_value = version.exists && (had_value || has_value);
+        owner = version.owner;
+    }
+    return is_unknown;
+}
+
 void check_total(const Model& model, const Table& table, const Column& column) {
     std::int64_t cents = 0;
     bool is_complete = true;
@@ -27,7 +43,8 @@ void check_total(const Model& model, const Table& table, const Column& column) {
         const auto cell = record.cell(column.id);
         const auto text = column.is_computed() ? Model::compute(record, column) : cell.text;
         cents += parse_cents(text);
-        if (cell.is_erased || text != cell.text || model.fate_of(cell) != Fate::kept)
+        if (cell.is_erased || text != cell.text || model.fate_of(cell) != Fate::kept ||
+            (!table.owner.empty() && has_arrived_emptied(model, record, column)))
             is_complete = false;
     }
     const auto& total = table.totals.at(column.name);
