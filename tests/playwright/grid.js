@@ -32,8 +32,17 @@ export const paste = (page, plain, html = "") =>
     {plain, html},
   );
 
+/** Follows a link of the menu, also one under "Other pages". */
+export async function follow(page, name, {exact = false} = {}) {
+  const menu = page.locator("nav.side");
+  const link = menu.getByRole("link", {name, exact, includeHidden: true});
+  await expect(link).toBeAttached();
+  if (await link.isHidden()) await menu.locator("summary").click();
+  await link.click();
+}
+
 export async function openTable(page, name) {
-  await page.locator("nav.side").getByRole("link", {name, exact: true}).click();
+  await follow(page, name, {exact: true});
   await expect(page.getByRole("grid", {name})).toBeVisible();
 }
 

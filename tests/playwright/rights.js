@@ -2,14 +2,12 @@
 // What an admin does on the page Rights.  Tables, columns and choices have their labels.
 import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
-import {takePicture} from "./grid.js";
+import {follow, openTable, takePicture} from "./grid.js";
 
 const click = (within, name) => within.getByRole("button", {name}).click();
-const follow = (page, name) =>
-  page.locator("nav.side").getByRole("link", {name, exact: true}).click();
 
 export async function openRights(page) {
-  await follow(page, "Rights");
+  await follow(page, "Rights", {exact: true});
   await expect(page.getByRole("region", {name: "Roles and tables"})).toBeVisible();
 }
 
@@ -106,7 +104,7 @@ export const setUpInspector = (page) =>
   setRights(page, "inspector", "Holders", {sees: "all", where: ["District", "North"]});
 
 export async function setUpSteps(page) {
-  await follow(page, "Licences");
+  await openTable(page, "Licences");
   await chooseInHeading(page, "Status", "Edit the choices");
   await page.getByRole("dialog").getByLabel("New choices").fill("Suspended");
   await applyChange(page, "Status in Licences gets the choice Suspended.");

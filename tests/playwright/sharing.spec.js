@@ -6,7 +6,7 @@ import {promisify} from "node:util";
 import {expect} from "@playwright/test";
 import {chooseInHeading} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
-import {openTable, takePicture} from "./grid.js";
+import {follow, openTable, takePicture} from "./grid.js";
 
 const SHOP = "<b>Shop</b> 'n' more";
 const TRADE = `<i>Inn</i> 'n' "$(echo bar)"`;
@@ -14,7 +14,6 @@ const HARBOUR = `contract harbour version 1;
 collection boats { key id: string(1..20); seats: int; note?: string(1..40); check seats > 3; create; update; }`;
 
 const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
-const follow = (page, name) => page.locator("nav.side").getByRole("link", {name}).click();
 const runShell = async (command) => (await promisify(execFile)("sh", ["-c", command])).stdout;
 const runJson = async (command) => JSON.parse(await runShell(command));
 

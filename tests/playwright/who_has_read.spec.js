@@ -3,7 +3,7 @@
 import {readFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
 import {test} from "./fixtures.js";
-import {takePicture} from "./grid.js";
+import {follow, takePicture} from "./grid.js";
 
 test("the answer names each reader, and no other record", async ({office, usualRegister: node}) => {
   const rows = office.locator("table.log tbody tr");
@@ -36,7 +36,7 @@ test("the answer names each reader, and no other record", async ({office, usualR
   });
 
   await test.step("by person", async () => {
-    await office.getByRole("link", {name: "Log of reads"}).click();
+    await follow(office, "Log of reads");
     await expect(ofOperator).toHaveCount(2);
     await takePicture(office, "reads");
     const {wallet} = await node.get("/v1/status");

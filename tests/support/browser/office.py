@@ -60,6 +60,9 @@ FIND_MENU = """((label) => {
   if (document.querySelector(".workplace div.loading")) return;  // A heading of the grid may have this name.
   const items = [...document.querySelectorAll("body:not(:has(dialog[open])) .dropdown > :is(a, button)")];
   const item = items.find((e) => e.textContent === label) ?? items.find((e) => e.textContent.startsWith(label));
+  const others = document.querySelector("body:not(:has(dialog[open])) .side details:not([open])");
+  if (!item && [...others?.querySelectorAll("a") ?? []].some((e) => e.textContent === label))
+    return others.checkVisibility() ? others.firstElementChild : undefined;
   return item?.closest(":popover-open") ? undefined : item?.parentElement.previousElementSibling;
 })"""
 # Returns the centre of an element that nothing covers.  If the page moves before the click, the click has no effect.

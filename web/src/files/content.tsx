@@ -20,7 +20,7 @@ const PICTURE = /^image\/(avif|bmp|gif|jpeg|png|svg\+xml|webp)$/;
 const TEXT = /^text\/|^application\/(json|xml)$/;
 const PREVIEW_BYTES_MAX = 50_000_000;
 /** A picture of up to this size is loaded without a click. */
-const THUMBNAIL_BYTES_MAX = 5_000_000;
+const PICTURE_BYTES_MAX = {alone: 20_000_000, listed: 5_000_000, cell: 1_000_000};
 const TEXT_BYTES_MAX = 200_000;
 export const FETCH_SECONDS = 120;
 
@@ -60,7 +60,7 @@ export function useContent(file: StoredFile, isWanted: boolean): Content {
 
 type Props = {file: StoredFile; bytes: Uint8Array};
 
-function Picture({file, bytes, fallback}: Props & {fallback?: VNode}): VNode | null {
+export function Picture({file, bytes, fallback}: Props & {fallback?: VNode}): VNode | null {
   const {name, type} = fileDetails(file)!;
   const [url, setUrl] = useState<string>();
   useEffect(() => {
@@ -110,9 +110,16 @@ export function Preview(props: Props): VNode {
   );
 }
 
+export type Place = keyof typeof PICTURE_BYTES_MAX;
+
+/** Loads the file if it is a picture that is small enough for its place. */
+export const usePicture = (file: StoredFile, place: Place): Content =>
+  useContent(file, findPreviewKind(file) === "picture" && file.size <= PICTURE_BYTES_MAX[place]);
+
+type ThumbnailProps = {file: StoredFile; place?: Place; fallback?: VNode};
+
 /** Shows `fallback` for a file that is no small picture, and until it has arrived. */
-export function Thumbnail({file, fallback}: {file: StoredFile; fallback?: VNode}): VNode | null {
-  const isShown = findPreviewKind(file) === "picture" && file.size <= THUMBNAIL_BYTES_MAX;
-  const {bytes} = useContent(file, isShown);
+export function Thumbnail({file, place = "listed", fallback}: ThumbnailProps): VNode | null {
+  const {bytes} = usePicture(file, place);
   return bytes ? <Picture {...{file, bytes, fallback}} /> : (fallback ?? null);
 }

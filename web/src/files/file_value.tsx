@@ -9,7 +9,18 @@ import "../texts/en_files";
 import {showDirections} from "../texts/format";
 import {Button, Icon, Note, downloadFile} from "../ui/basics";
 import {Dialog, closeDialog, showDialog} from "../widgets/sheet";
-import {type Content, NoPreview, Preview, Thumbnail, findPreviewKind, useContent} from "./content";
+import {CheckSheet} from "./check_sheet";
+import {
+  type Content,
+  NoPreview,
+  Picture,
+  type Place,
+  Preview,
+  Thumbnail,
+  findPreviewKind,
+  useContent,
+  usePicture,
+} from "./content";
 import {FileName} from "./file_name";
 import {formatSize} from "./words";
 
@@ -89,13 +100,18 @@ export const FileLink = ({file}: Props): VNode =>
   ) : (
     <>
       <button type="button" class="file-link" onClick={() => showFile(file)}>
+        <span aria-hidden="true">
+          <Thumbnail file={file} place="cell" />
+        </span>
         <bdi>{nameOf(file)}</bdi>
       </button>{" "}
       <small>{formatSize(file.size)}</small>
     </>
   );
 
-export function FileCard({file}: Props): VNode {
+export function FileCard({file, place}: Props & {place: Place}): VNode {
+  const {bytes, failure} = usePicture(file, place);
+  const icon = <Icon name="paper" />;
   const [content, download] = useDownload(file, false);
   if (!fileDetails(file))
     return (
@@ -110,15 +126,16 @@ export function FileCard({file}: Props): VNode {
   );
   return (
     <div class="file-card">
-      <Thumbnail file={file} fallback={<Icon name="paper" />} />
+      {bytes ? <Picture {...{file, bytes}} fallback={icon} /> : icon}
       <span>
         <FileName file={file} />
       </span>
       <div class="buttons">
         {findPreviewKind(file) && button(t.files.preview, () => showFile(file))}
         {button(t.files.download, download)}
+        {button(t.files.compare, () => showDialog(<CheckSheet file={file} />))}
       </div>
-      <Transfer file={file} content={content} />
+      <Transfer file={file} content={{...content, failure: content.failure ?? failure}} />
     </div>
   );
 }

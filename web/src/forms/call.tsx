@@ -9,7 +9,7 @@ import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
 import {propertiesOf, withProperties} from "../registers/properties";
 import {createsRecord, findSubject, findWrapper} from "../registers/schema";
-import {scopeOf} from "../registers/scope";
+import {commentOfAction, scopeOf} from "../registers/scope";
 import {makeTitle, showKeyBeside} from "../registers/titles";
 import {type Change, type Description, save, unlessOffline} from "../state/changes";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -181,6 +181,9 @@ export const CallFields = ({call, ...options}: FieldsOptions & {call: Call}): VN
     <FormerReaders draft={call.draft}/>}
 </>;
 
+export const ActionComment = ({called}: {called: LedgerFunction}): VNode | null =>
+  commentOfAction(called) ? <p><bdi>{commentOfAction(called)}</bdi></p> : null;
+
 type CallSheetProps = {
   /** The name of a function that the user may call. */
   name: string;
@@ -211,7 +214,10 @@ export function CallSheet({name, title, action, values, fixed, ...props}: CallSh
 
 /** The button of an action that a contract describes has its name, unless it adds a record. */
 export function openCall(name: string, values?: object) {
-  const {isDescribed, verb} = scopeOf(findFunction(name)!);
-  showDialog(<CallSheet name={name} values={values}
-    action={isDescribed && !verb ? labelOf(name) : undefined}/>);
+  const called = findFunction(name)!;
+  const {isDescribed, verb} = scopeOf(called);
+  const isOwn = isDescribed && !verb;
+  showDialog(<CallSheet name={name} values={values} action={isOwn ? labelOf(name) : undefined}>
+    {isOwn && <ActionComment called={called}/>}
+  </CallSheet>);
 }

@@ -3,7 +3,7 @@
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {mayImport} from "../registers/schema";
-import {scopeOf} from "../registers/scope";
+import {commentOfAction, scopeOf} from "../registers/scope";
 import {type Change, save} from "../state/changes";
 import {describeError} from "../state/errors";
 import {findFunction, functions, mayCall, me} from "../state/network";
@@ -122,7 +122,7 @@ export function FunctionsPage({args: [name]}: PageProps) {
   if (!called) return <NotFound/>;
   return <>
     <Heading title={labelOf(name)} back={["#functions", t.navigation.functions]}
-      under={called.description}>
+      under={commentOfAction(called)}>
       {mayImport(called) &&
         <Button icon="import" href={linkTo("import", name)}>{t.navigation.import}</Button>}
     </Heading>

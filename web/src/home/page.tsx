@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import {listCollections, listViews} from "../state/collections";
+import {isOwnView, listOwnTables} from "../registers/own_tables";
+import {listViews} from "../state/collections";
 import {describeAction, savedViews} from "../state/descriptions";
 import {collections, functions, hasRole, looksAfterNode, mayCall, me} from "../state/network";
 import {useQuery} from "../state/query";
@@ -29,14 +30,15 @@ function ViewCount({collection, view}: {collection: string; view?: string}) {
 
 const Tables = ({counts}: {counts: Counts}) => <section>
   <h2>{t.home.tables}</h2>
-  <ul class="tables">{listCollections().map(({name, to, label, icon}) => <li key={name}>
+  <ul class="tables">{listOwnTables().map(({name, to, label, icon}) => <li key={name}>
     <a href={linkTo(...to)}>
       <Icon name={icon}/><b>{label}</b> <span>{readsSomeRows(name)
         ? <ViewCount collection={name}/> : formatNumber(counts.get(name) ?? 0)}</span>
     </a>
-    {listViews(name).map((view) => <a class="view" href={linkTo(...view.to)}>
-      {view.label} <span><ViewCount collection={name} view={view.name}/></span>
-    </a>)}
+    {listViews(name).filter((view) => isOwnView(name, view.name)).map((view) =>
+      <a class="view" key={view.name} href={linkTo(...view.to)}>
+        {view.label} <span><ViewCount collection={name} view={view.name}/></span>
+      </a>)}
   </li>)}</ul>
 </section>;
 

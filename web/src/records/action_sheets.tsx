@@ -6,7 +6,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {BulkProgress, Monitor} from "../bulk/progress";
 import {awaitRefusals, saveEach} from "../bulk/save_each";
-import {Call, CallFields} from "../forms/call";
+import {ActionComment, Call, CallFields} from "../forms/call";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Field} from "../forms/fields";
 import {ReaderFields, findObstacle, listFurtherReaders} from "../forms/readers";
@@ -221,7 +221,7 @@ function ArgumentsSheet(props: Props): VNode {
     >
       <BulkProgress monitor={props.monitor} />
       {!props.monitor.count.value && <Names records={records} />}
-      {called.description && <p>{called.description}</p>}
+      <ActionComment called={called} />
       {deletes && <DeletionEffect {...props} />}
       <CallFields call={call} />
     </Sheet>

@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {CellStates} from "jotchain/types";
 import type {VNode} from "preact";
+import {useState} from "preact/hooks";
 import {isConcealed} from "../registers/concealed";
 import {showFormula} from "../registers/derived";
 import {type Member, findMember, isRevision, isSignOff} from "../registers/members";
-import {scopeOfCollection} from "../registers/scope";
+import {hintIn, scopeOfCollection} from "../registers/scope";
 import type {Titles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {entriesOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_columns";
 import "../texts/en_forms";
-import {Facts, Icon} from "../ui/basics";
+import "../texts/en_register";
+import {Button, Facts, Icon} from "../ui/basics";
 import {membersOf} from "./differences";
 import {type Signatures, UnsignedMark} from "./findings";
 import {FullValue} from "./member_value";
@@ -31,9 +33,18 @@ type Props = CellStates & {
 const isOrdinary = (member: Member): boolean =>
   !isRevision(member) && !isSignOff(member) && !isConcealed(member);
 
+/** What the author of the contract says about a table or a column. */
+export const Comment = ({text}: {text: string}): VNode | null =>
+  text ? (
+    <p class="under comment">
+      <bdi>{text}</bdi>
+    </p>
+  ) : null;
+
 /** The members of a record.  A declared member also has its line while it is empty. */
 export function MemberFacts(props: Props): VNode {
   const {collection, members, value, titles, shows = isOrdinary} = props;
+  const [showsFormulas, setShowsFormulas] = useState(false);
   const scope = scopeOfCollection(collection);
   const values = membersOf(applyStates(value, props));
   for (const [name, result] of entriesOf(props.derived))
@@ -49,27 +60,39 @@ export function MemberFacts(props: Props): VNode {
     </span>
   );
   return (
-    <Facts
-      class="members"
-      rows={shown.map((member) => [
-        <>
-          {member.label}
-          {member.isPrivate && lock}
-        </>,
-        <>
-          {values.has(member.name) ? (
-            <FullValue member={member} value={values.get(member.name)} titles={titles} />
-          ) : props.missing?.[member.name] === "not_converted" ? (
-            <span class="sealed">{t.formula.marks.not_converted}</span>
-          ) : (
-            <span class="under">{t.records.empty}</span>
-          )}
-          {member.isDerived && (
-            <small class="under formula">= {showFormula(collection, member.name)}</small>
-          )}
-          <UnsignedMark name={member.name} signatures={props.signatures} />
-        </>,
-      ])}
-    />
+    <>
+      <Facts
+        class="members"
+        rows={shown.map((member) => [
+          <>
+            {member.label}
+            {member.isPrivate && lock}
+          </>,
+          <>
+            {values.has(member.name) ? (
+              <FullValue member={member} value={values.get(member.name)} titles={titles} />
+            ) : props.missing?.[member.name] === "not_converted" ? (
+              <span class="sealed">{t.formula.marks.not_converted}</span>
+            ) : (
+              <span class="under">{t.records.empty}</span>
+            )}
+            {showsFormulas && member.isDerived && (
+              <small class="under formula">= {showFormula(collection, member.name)}</small>
+            )}
+            <UnsignedMark name={member.name} signatures={props.signatures} />
+            {values.has(member.name) && <Comment text={hintIn(scope, member.path)} />}
+          </>,
+        ])}
+      />
+      {shown.some(({isDerived}) => isDerived) && (
+        <Button
+          class="quiet unprinted"
+          icon="function"
+          onClick={() => setShowsFormulas(!showsFormulas)}
+        >
+          {showsFormulas ? t.register.hideFormulas : t.register.showFormulas}
+        </Button>
+      )}
+    </>
   );
 }

@@ -114,7 +114,7 @@ export function FullValue(props: ValueProps): VNode {
     return (
       <>
         {files.map((file) => (
-          <FileCard file={file} />
+          <FileCard file={file} place={files.length > 1 ? "listed" : "alone"} />
         ))}
       </>
     );

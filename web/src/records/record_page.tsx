@@ -9,6 +9,7 @@ import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
 import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type Member, toCurrentForm} from "../registers/members";
 import {fitsStep, identifyStep, joinSteps, listSteps} from "../registers/rights";
+import {commentOfCollection} from "../registers/scope";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {findChange} from "../state/changes";
@@ -35,7 +36,7 @@ import {AsOfButton} from "./days";
 import {isErasedValue, readRemaining} from "./fates";
 import type {Signatures} from "./findings";
 import {History} from "./history";
-import {MemberFacts} from "./member_facts";
+import {Comment, MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
 import {type Offer, findOwner, identifyOffer, isForeign, listStepOffers, useOffers} from "./offers";
 import {ReadingNote} from "./reading_note";
@@ -229,6 +230,7 @@ function Record(props: Props & Found): VNode {
           </Menu>
         )}
       </Heading>
+      <Comment text={commentOfCollection(collection)} />
       {owner && (
         <Note kind="lock" title={t.readers.belongsTo(showDirections(nameOrganisation(owner)))} />
       )}
@@ -256,7 +258,7 @@ function Record(props: Props & Found): VNode {
             </section>
             <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />
             {added.sections}
-            <Referring record={record} listed={listed} />
+            <Referring record={record} listed={listed} derived={props.derived} />
           </div>
         )}
         <aside>

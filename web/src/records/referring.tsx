@@ -6,8 +6,9 @@ import {openCall} from "../forms/call";
 import {makeCellDraft} from "../forms/cells";
 import {listDerivedTopics, withDerived} from "../registers/derived";
 import {type Member, listMembers, withInnerReferences} from "../registers/members";
+import {commentOfCollection} from "../registers/scope";
 import {listCollections} from "../state/collections";
-import {describeAction} from "../state/descriptions";
+import {describeAction, memberOf} from "../state/descriptions";
 import {FIRST_VIEW, setView} from "../state/list_views";
 import {mayCall} from "../state/network";
 import {useQuery} from "../state/query";
@@ -17,14 +18,19 @@ import {t} from "../texts";
 import "../texts/en_register";
 import {formatNumber, labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
-import {Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {listAdding} from "./actions";
+import {addBars, findBarTotal} from "./bars";
 import {addTitles, makeColumns} from "./columns";
 import {toWhere} from "./filters";
+import {LinkedTable} from "./linked_table";
+import {Comment} from "./member_facts";
 
 const ROWS_MAX = 10;
+const BARS_MAX = 25;
 
+/** `derived` has the results of the derived columns of the record. */
+type Props = {record: RecordName; listed: Collection[]; derived: unknown};
 type ListProps = {members: Member[]; member: Member; id: string};
 
 /** Returns an object that has only the key, at this path. */
@@ -47,7 +53,7 @@ function AddButton({members, member, id}: ListProps): VNode | null {
   );
 }
 
-function ReferringList({members, member, id}: ListProps): VNode {
+function ReferringList({members, member, id, derived}: ListProps & {derived: unknown}): VNode {
   const collection = member.scope.name;
   const filters = [{member: member.name, refers: id}];
   const topics = [
@@ -55,13 +61,17 @@ function ReferringList({members, member, id}: ListProps): VNode {
     ...members.flatMap(({target}) => target ?? []),
     ...listDerivedTopics(collection),
   ];
+  const columns = makeColumns(collection, members, {
+    leftOut: member.isList ? undefined : member.name,
+  });
+  const totals = columns.map((column) => findBarTotal(column, member));
   const query = useQuery(
     topics,
     async (signal) => {
       const {records, total = 0} = await listRecords(collection, {
         where: toWhere(filters),
         sort: "key",
-        limit: ROWS_MAX,
+        limit: totals.some(Boolean) ? BARS_MAX : ROWS_MAX,
         signal,
       });
       return {rows: await addTitles(members, records, signal), total};
@@ -74,9 +84,6 @@ function ReferringList({members, member, id}: ListProps): VNode {
   }
   const isAmbiguous =
     withInnerReferences(members).filter(({target}) => target === member.target).length > 1;
-  const columns = makeColumns(collection, members, {
-    leftOut: member.isList ? undefined : member.name,
-  });
   return (
     <section>
       <div class="between">
@@ -87,11 +94,17 @@ function ReferringList({members, member, id}: ListProps): VNode {
         </h2>
         <AddButton {...{members, member, id}} />
       </div>
+      <Comment text={commentOfCollection(collection)} />
       <Loaded query={query}>
         {({rows, total}) => (
           <>
             {total > 0 ? (
-              <Table rows={rows} columns={columns} scrolls />
+              <LinkedTable
+                {...{collection, rows}}
+                columns={columns.map((column, index) =>
+                  addBars(column, rows, memberOf(derived, totals[index] ?? "")),
+                )}
+              />
             ) : (
               <p class="under">{t.register.noneRefer}</p>
             )}
@@ -107,7 +120,7 @@ function ReferringList({members, member, id}: ListProps): VNode {
   );
 }
 
-export const Referring = ({record, listed}: {record: RecordName; listed: Collection[]}): VNode => (
+export const Referring = ({record, listed, derived}: Props): VNode => (
   <>
     {listCollections()
       .filter(({to}) => to[0] === "records")
@@ -116,7 +129,11 @@ export const Referring = ({record, listed}: {record: RecordName; listed: Collect
         return withInnerReferences(members)
           .filter(({target}) => target === record.collection)
           .map((member) => (
-            <ReferringList key={`${name}.${member.name}`} {...{members, member}} id={record.key} />
+            <ReferringList
+              key={`${name}.${member.name}`}
+              {...{members, member, derived}}
+              id={record.key}
+            />
           ));
       })}
   </>

@@ -67,6 +67,13 @@ export function listInputs({name, scope}: Member): Member[] {
   return [...words].flatMap((word) => findInput(scope.name, word.split(".", 2)) ?? []);
 }
 
+/** Returns the derived column that is just the sum of a column of the records with this reference. */
+export function findSumOf(column: Member, reference: Member): string | undefined {
+  const sum = `sum(${column.scope.name}.${column.name} by ${reference.name})`;
+  const entry = listEntries(reference.target ?? "").find((one) => memberOf(one, "formula") === sum);
+  return textOf(memberOf(entry, "name")) || undefined;
+}
+
 export const readsOtherRecords = (collection: string, column: string): boolean =>
   listEntries(collection).some(
     (entry) => memberOf(entry, "name") === column && textsOf(memberOf(entry, "reads")).length > 0,

@@ -56,15 +56,18 @@ export function labelIn(scope: Scope, path: string[], target?: string): string {
   return name === target ? labelOf(target) : inWords(withoutNumber(scope.name, name));
 }
 
+const findDerived = (collection: string, name: string): unknown =>
+  itemsOf(memberOf(describeCollection(collection).entry, "derived")).find(
+    (one) => memberOf(one, "name") === name,
+  );
+
 /** Returns COLLECTION.COLUMN of the stored column that a lookup such as `meter.tariff` repeats. */
 function findLookedUp(collection: string, formula: string, depth = 0): string {
   const [first, ...rest] = formula.split(".");
-  const {entry, schema} = describeCollection(collection);
+  const {schema} = describeCollection(collection);
   if (rest.length > 0)
     return findLookedUp(targetOf(propertyOf(schema, first)) ?? "", rest.join("."), depth);
-  const derived = itemsOf(memberOf(entry, "derived")).find(
-    (one) => memberOf(one, "name") === first,
-  );
+  const derived = findDerived(collection, first);
   return derived && depth < LOOKUP_DEPTH_MAX
     ? findLookedUp(collection, textOf(memberOf(derived, "formula")), depth + 1)
     : `${collection}.${first}`;
@@ -80,8 +83,22 @@ export function labelChoice(scope: Scope, path: string[], choice: string): strin
   );
 }
 
-export const hintIn = (scope: Scope, path: string[]): string =>
-  scope.verb ? textOf(describeCollection(scope.name).hints.get(pathIn(scope, path))) : "";
+/** Returns the comment of the source, unless the labels have one for the user's language. */
+const chooseComment = (name: string, written: unknown): string =>
+  givenLabels.value.get(`comment:${name}`) ?? textOf(written);
+
+export const commentOfCollection = (name: string): string =>
+  chooseComment(name, describeCollection(name).text);
+export const commentOfAction = ({name, description}: LedgerFunction): string =>
+  chooseComment(name, description);
+
+export function hintIn(scope: Scope, path: string[]): string {
+  const column = pathIn(scope, path);
+  const written =
+    describeCollection(scope.name).hints.get(column) ??
+    memberOf(findDerived(scope.name, column), "hint");
+  return scope.isDescribed ? chooseComment(`${scope.name}.${column}`, written) : "";
+}
 
 /** Names that the source does not list come last. */
 export function rankIn(scope: Scope, path: string[]): number {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import {effect, signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
+import {isOwnView, listOwnTables} from "../registers/own_tables";
 import {type ChangeState, changes} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
-import {hasDeclaredRights} from "../state/descriptions";
+import {describeAction, hasDeclaredRights} from "../state/descriptions";
 import {
-  attention, functions, hasRole, isForMe, listUnanswered, looksAfterNode, mayCall, maySeeReads,
-  me, network, organisations, readableCollections,
+  attention, functions, hasRole, isForMe, isManager, listUnanswered, looksAfterNode, mayCall,
+  maySeeReads, me, network, organisations, readableCollections,
 } from "../state/network";
 import {listBrowserViews, listOwnLinks} from "../state/own_views";
 import {linkTo, route} from "../state/router";
@@ -20,15 +21,18 @@ import {Badge} from "../widgets/values";
 export const isMenuOpen = signal(false);
 
 type LinkProps = {to: string[]; icon: string; label: string; count?: number | string};
+/** What is no part of the user's job stands under "Other pages", unless something waits there. */
+type Entry = LinkProps & {isOwn?: boolean};
+
+const isCurrent = (to: string[]) => to.every((part, index) => route.value[index] === part);
 
 function Link({to, icon, label, count}: LinkProps) {
-  const isCurrent = to.every((part, index) => route.value[index] === part);
-  return <a href={linkTo(...to)} aria-current={isCurrent ? "page" : undefined}>
+  return <a href={linkTo(...to)} aria-current={isCurrent(to) ? "page" : undefined}>
     <Icon name={icon}/>{label}{!!count && <span class="count">{count}</span>}
   </a>;
 }
 
-const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
+const Group = ({title, links}: {title?: string; links: LinkProps[]}) => !links.length ? null : <>
   {title && <p class="title">{title}</p>}
   <ul>{links.map((link) => <li key={linkTo(...link.to)}><Link {...link}/></li>)}</ul>
 </>;
@@ -36,8 +40,8 @@ const Group = ({title, links}: {title?: string; links: LinkProps[]}) => <>
 const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number | string) =>
   ({to: [page], icon, label: t.navigation[page], count});
 
-const listViewLinks = (collection: string): LinkProps[] => listViews(collection).map((view) => ({
-  ...view, count: showWaiting(waitingViews.value
+const listViewLinks = (collection: string): Entry[] => listViews(collection).map((view) => ({
+  ...view, isOwn: isOwnView(collection, view.name), count: showWaiting(waitingViews.value
     .filter((one) => one.collection === collection && one.name === view.name)),
 }));
 // These modules load the views that the node keeps, and find those that the user cannot use.
@@ -68,33 +72,54 @@ function Account() {
   </>;
 }
 
-export function Sidebar() {
+function listRecordEntries(): Entry[] {
+  const own = listOwnTables().map(({name}) => name);
+  return listCollections().flatMap((list) =>
+    [list, ...listViewLinks(list.name), ...listOwnLinks(list.name), ...listCertificates(list.name)]
+      .map((link: Entry) => ({...link, isOwn: own.includes(list.name) && link.isOwn !== false})));
+}
+
+function listToolEntries(): Entry[] {
   const {changes: proposed, join_requests: requests} = attention.value;
   const unconfirmed = listUnanswered(me.value?.organisation);
+  const isAdmin = hasRole("admin");
   const hasOrganisations =
-    organisations.value.size > 0 || (hasRole("admin") && network.value.protocol_version > 1);
-  const offersImport = !hasDeclaredRights() || functions.value.some(({name}) => mayCall(name));
-  const lists = listCollections()
-    .flatMap((list) => [list, ...listViewLinks(list.name), ...listOwnLinks(list.name),
-      ...listCertificates(list.name)]);
+    organisations.value.size > 0 || (isAdmin && network.value.protocol_version > 1);
+  const callable = functions.value.filter(({name}) => mayCall(name))
+    .map(({name}) => describeAction(name));
+  return [
+    (!hasDeclaredRights() || callable.length > 0) &&
+      {...pageLink("import", "import"), isOwn: callable.some((one) => !one || one.verb === "create")},
+    hasNotary() && {...pageLink("notarise", "check"), isOwn: true},
+    pageLink("functions", "function"),
+    isAdmin && {...pageLink("design", "plus"), isOwn: true},
+    pageLink("change-log", "calendar"),
+    maySeeReads() && pageLink("reads", "search"),
+    pageLink("guide", "book"),
+    {...pageLink("members", "members", requests.filter(isForMe).length),
+      isOwn: isAdmin || isManager(me.value?.organisation)},
+    hasOrganisations && pageLink("organisations", "building", unconfirmed.length),
+    pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
+    {...pageLink("rights", "lock"), isOwn: isAdmin},
+    looksAfterNode() && [pageLink("service-accounts", "token"), pageLink("published", "view")],
+    pageLink("network", "network"),
+  ].flatMap((entry) => entry || []);
+}
+
+export function Sidebar() {
+  const [records, tools] = [listRecordEntries(), listToolEntries()];
+  const isShown = ({isOwn, count}: Entry) => isOwn || count;
+  const others = [...records, ...tools].filter((entry) => !isShown(entry));
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>
     <Group links={[homeLink()]}/>
-    {lists.length > 0 && <Group title={t.navigation.records} links={lists}/>}
-    <Group title={t.navigation.work} links={[...offersImport ? [pageLink("import", "import")] : [],
-      ...hasNotary() ? [pageLink("notarise", "check")] : [],
-      pageLink("functions", "function"), ...hasRole("admin") ? [pageLink("design", "plus")] : [],
-      pageLink("change-log", "calendar"), ...maySeeReads() ? [pageLink("reads", "search")] : [],
-      pageLink("guide", "book")]}/>
-    <Group title={t.navigation.network} links={[
-      pageLink("members", "members", requests.filter(isForMe).length),
-      ...hasOrganisations ? [pageLink("organisations", "building", unconfirmed.length)] : [],
-      pageLink("approvals", "approve", proposed.filter((one) => one.can_approve).length),
-      pageLink("rights", "lock"),
-      ...looksAfterNode()
-        ? [pageLink("service-accounts", "token"), pageLink("published", "view")] : [],
-      pageLink("network", "network")]}/>
+    <Group title={t.navigation.records} links={records.filter(isShown)}/>
+    <Group title={t.navigation.work} links={tools.filter(isShown)}/>
+    <details open={others.some(({to}) => isCurrent(to))}>
+      <summary onClick={(event) => event.stopPropagation()}>{t.navigation.others}</summary>
+      <Group links={others}/>
+    </details>
     <div class="me">
       {/* A new tab keeps the session and unsaved forms of this one. */}
       <a href="docs/" target="_blank"><Icon name="paper"/>{t.navigation.documentation}</a>
@@ -104,7 +129,7 @@ export function Sidebar() {
 }
 
 export const PhoneTabs = () => <nav class="tabs" aria-label={t.navigation.shortcuts}>
-  {[homeLink(), ...listCollections().slice(0, 3)]
+  {[homeLink(), ...listOwnTables().slice(0, 3)]
     .map((link) => <Link key={linkTo(...link.to)} {...link}/>)}
   <button aria-expanded={isMenuOpen.value} onClick={() => isMenuOpen.value = !isMenuOpen.value}>
     <Icon name="more"/>{t.navigation.more}

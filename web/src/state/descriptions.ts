@@ -268,8 +268,11 @@ const asNoun = (label: string): string =>
 
 /** A contract can label only what belongs to it.  Generated actions get the words of the page. */
 function listLabels(contract: Contract): Map<string, string> {
-  const isOwn = (key: string, [name] = key.replace(/^singular:/, "").split(".")): boolean =>
-    /^(view|step):/.test(key) || owns(contract, name) || contract.functions.includes(name);
+  const isOwn = (
+    key: string,
+    [name] = key.replace(/^(singular|comment):/, "").split("."),
+  ): boolean =>
+    /^(view|step|message):/.test(key) || owns(contract, name) || contract.functions.includes(name);
   const labels = new Map(
     ["", language.value]
       .flatMap((code) => entriesOf(memberOf(partOf(contract, "labels"), code)))

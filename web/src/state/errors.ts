@@ -3,7 +3,7 @@ import {
   ApiError, FunctionChangedError, NetworkError, SignedOutError, WrongOrganisationError,
 } from "jotchain/errors";
 import {t} from "../texts";
-import {asSentence} from "../texts/format";
+import {asSentence, givenLabels} from "../texts/format";
 
 /**
  * Returns true if `import()` has failed, because the node did not answer or was upgraded.  Browsers
@@ -16,7 +16,8 @@ export const isOutOfGas = (message = ""): boolean => /^out of gas\.?$/i.test(mes
 
 /** Returns the message of a failure as a sentence for clerks, who do not know what gas is. */
 export const describeMessage = (message: string): string =>
-  isOutOfGas(message) ? t.errors.tooMuchWork : asSentence(message);
+  isOutOfGas(message) ? t.errors.tooMuchWork
+    : asSentence(givenLabels.value.get(`message:${message}`) ?? message);
 
 /** Returns one or two sentences for the user.  The refusal of a contract keeps its words. */
 export function describeError(error: unknown): string {

@@ -19,7 +19,7 @@ import {columnOf} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type Member, withInnerReferences} from "../registers/members";
-import {labelIn, scopeOfCollection} from "../registers/scope";
+import {commentOfCollection, labelIn, scopeOfCollection} from "../registers/scope";
 import {PublishingPrompt} from "../sharing/prompts";
 import {type SavedView, contracts, describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
@@ -295,7 +295,7 @@ export function CollectionPage(given: Props): VNode {
   } = sheet.rows;
   useLayoutEffect(() => (printout.value = undefined), [loaded?.list, loaded?.height]);
   usePrintMenu(sheet, totals.isLoading ? undefined : totals.data?.members);
-  const {text} = describeCollection(collection);
+  const comment = commentOfCollection(collection);
   const saveView = (): void =>
     showDialog(<SaveViewSheet {...{list, chosen, own}} onSaved={() => setView(id, undefined)} />);
 
@@ -303,7 +303,7 @@ export function CollectionPage(given: Props): VNode {
     <div class="workplace">
       <Heading
         title={list.title}
-        under={!view && !own && text}
+        under={comment && <bdi>{comment}</bdi>}
         back={view || own ? [linkToList(collection), labelOf(collection)] : undefined}
       >
         <HeadButtons {...{list, added, own}} />

@@ -101,6 +101,7 @@ const texts: Texts = {
     "service-accounts": "Dienstkonten",
     published: "Veröffentlichungen",
     work: "Arbeit",
+    others: "Sonstige Seiten",
     import: "Import",
     functions: "Funktionen",
     members: "Personen und Knoten",

@@ -26,6 +26,12 @@ const texts: FileTexts = {
     isChecked: "Der Inhalt stimmt mit dem Eintrag überein.",
     mismatch:
       "Der Inhalt weicht vom Eintrag ab und wird nicht gezeigt. Versuchen Sie einen anderen Knoten.",
+    compare: "Mit Datei vergleichen",
+    yourFile: "Ihre Datei",
+    staysHere: "Sie bleibt auf Ihrem Rechner. Es zählt nur ihr Inhalt, nicht ihr Name.",
+    isSame: (name) => `${name} ist die Datei dieses Eintrags.`,
+    differs: (name) => `${name} ist nicht die Datei dieses Eintrags.`,
+    notCompared: "Die angehängte Datei lässt sich nicht mit Ihrer vergleichen.",
     notHere: "Dieser Knoten hat die Datei nicht, und noch kein anderer hat sie gesendet.",
     erased: "Diese Datei wurde gelöscht.",
   },

@@ -56,6 +56,7 @@ const texts = {
     "service-accounts": "Service accounts",
     published: "Published views",
     work: "Work",
+    others: "Other pages",
     import: "Import",
     functions: "Functions",
     members: "People and nodes",

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// A few rows of a table, each with the buttons of its steps and of the actions that take it.
+import type {VNode} from "preact";
+import {describeRefusal, isAboutOwner} from "../forms/refusals";
+import {makeTitle} from "../registers/titles";
+import {me} from "../state/network";
+import {useQuery} from "../state/query";
+import {readRecords} from "../state/records";
+import {t} from "../texts";
+import "../texts/en_register";
+import {Button} from "../ui/basics";
+import {Table} from "../ui/table";
+import {openActionOn} from "./action_sheets";
+import type {TableColumn, TitledRow} from "./columns";
+import {
+  type Offer,
+  type StoredRecord,
+  findRefusal,
+  identifyOffer,
+  listOffers,
+  listStepOffers,
+} from "./offers";
+
+type Props = {collection: string; rows: TitledRow[]; columns: TableColumn[]};
+type RowOffer = Offer & {record: StoredRecord};
+
+/** Corrections, sign-offs and deletions stay on the page of the row, which shows all its values. */
+const listRowOffers = (collection: string, records?: unknown[]): Offer[] => [
+  ...listStepOffers(collection, records),
+  ...listOffers(collection).filter(({verb}) => !verb),
+];
+
+/** The dry runs take turns, so that they leave the browser's connections to the rest of the page. */
+async function readOffers({collection, rows}: Props, signal: AbortSignal): Promise<RowOffer[]> {
+  const stored = await readRecords(
+    collection,
+    rows.map(({key}) => key),
+    {private: false, signal},
+  );
+  const offers: RowOffer[] = [];
+  for (const {key, value} of stored.values()) {
+    const record = {collection, key, stored: value};
+    for (const offer of listRowOffers(collection, [value])) {
+      const refusal = await findRefusal(offer, record, signal).catch(() => undefined);
+      offers.push({...offer, record, refusal});
+    }
+  }
+  return offers;
+}
+
+/** Says why no row has the button of an action. */
+function explainMissing(offers: RowOffer[]): string[] {
+  const usable = new Set(offers.filter(({refusal}) => !refusal).map(identifyOffer));
+  const sentences = offers
+    .filter((offer) => !usable.has(identifyOffer(offer)) && !isAboutOwner(offer.refusal))
+    .map(({label, refusal}) => `${label}: ${describeRefusal(refusal!)}`);
+  return [...new Set(sentences)];
+}
+
+export function LinkedTable(props: Props): VNode {
+  const {collection, rows, columns} = props;
+  const possible = listRowOffers(collection);
+  const {data: offers = [], isLoading} = useQuery(
+    [...new Set(possible.flatMap(({called}) => called.collections))],
+    async (signal) => (possible.length > 0 ? readOffers(props, signal) : []),
+    [
+      rows.map(({key}) => key),
+      possible.map((one) => [identifyOffer(one), one.called.version]),
+      me.value?.roles,
+    ],
+  );
+  const usable = offers.filter(({refusal}) => !refusal);
+  function makeButtons({key, value, titles}: TitledRow): VNode[] {
+    const title = makeTitle(collection, key, value, titles);
+    return usable
+      .filter(({record}) => record.key === key)
+      .map((offer) => (
+        <Button
+          key={identifyOffer(offer)}
+          label={`${offer.label}: ${title}`}
+          onClick={() => openActionOn(offer, {...offer.record, title})}
+        >
+          {offer.label}
+        </Button>
+      ));
+  }
+  const buttons = {title: t.register.rowActions, class: "row-actions unprinted", cell: makeButtons};
+  return (
+    <div aria-busy={isLoading}>
+      <Table rows={rows} columns={usable.length > 0 ? [...columns, buttons] : columns} scrolls />
+      {explainMissing(offers).map((sentence) => (
+        <p key={sentence} class="under after unprinted">
+          <bdi>{sentence}</bdi>
+        </p>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// The tables and views of the user's job.  This only arranges the menu and Home, and protects nothing.
+import {listCollections, listViews} from "../state/collections";
+import {describeAction, describeCollection, isDeclared, savedViews} from "../state/descriptions";
+import {functions, hasRole, mayCall, mayReadAny} from "../state/network";
+import {listOwnLinks} from "../state/own_views";
+import {rights} from "../state/rights";
+import {waitingViews} from "../state/waiting";
+import {propertyOf, targetOf} from "./properties";
+
+/** Only actions write its rows, and each row is on the page of the record that begins its key. */
+function isDetail(table: string): boolean {
+  const {schema, key} = describeCollection(table);
+  return (
+    !!targetOf(propertyOf(schema, key[0])) &&
+    listViews(table).length === 0 &&
+    !functions.value.some(({name}) => describeAction(name)?.collection === table)
+  );
+}
+
+const isUsable = (table: string): boolean =>
+  hasRole("admin") ||
+  mayReadAny(table) ||
+  !!rights.value.get(table)?.steps?.length ||
+  functions.value.some(({name, collections}) => collections.includes(table) && mayCall(name));
+
+const isOwn = (table: string): boolean =>
+  !isDeclared(table) ||
+  (isUsable(table) && !isDetail(table)) ||
+  listOwnLinks(table).length > 0 ||
+  waitingViews.value.some(({collection}) => collection === table);
+
+/** A user who has no job in any table gets all of them. */
+export function listOwnTables(): ReturnType<typeof listCollections> {
+  const own = listCollections().filter(({name}) => isOwn(name));
+  return own.length > 0 ? own : listCollections();
+}
+
+/** A view of what waits for one person is no part of the job of someone for whom nothing waits. */
+export function isOwnView(table: string, view: string): boolean {
+  const isMeant = (one: {collection: string; name: string}): boolean =>
+    one.collection === table && one.name === view;
+  const {attention, where} = savedViews.value.find(isMeant) ?? {};
+  return (
+    !attention || !JSON.stringify(where).includes('"caller"') || waitingViews.value.some(isMeant)
+  );
+}
