@@ -399,6 +399,7 @@ struct Label {
     std::string language;  // empty for all
     std::vector<Token> path;
     std::string text;
+    std::string comment = {};  // replaces that of the source in this language
 };
 
 struct Constant {

@@ -473,6 +473,7 @@ void parse_labels(Cursor& cursor, File& file) {
             while (cursor.accept("."));
             cursor.expect(":", R"(write `books.title: "Titel";`)");
             file.labels.push_back({language, std::move(path), cursor.expect_string("a label")});
+            if (cursor.accept(",")) file.labels.back().comment = cursor.expect_string("a comment");
             cursor.expect(";");
         } catch (const ParseFailure&) {
             cursor.recover();

@@ -151,6 +151,25 @@ std::vector<std::string> list_step_labels(const File& file) {
     return labels;
 }
 
+void collect_messages(const std::vector<Statement>& body, std::vector<std::string>& messages) {
+    for (const auto& statement : body) {
+        const bool refuses =
+            statement.kind == Statement::Kind::require || statement.kind == Statement::Kind::fail;
+        if (refuses && statement.parts.back().kind == Expr::Kind::text)
+            messages.push_back(statement.parts.back().text);
+        collect_messages(statement.body, messages);
+        collect_messages(statement.else_body, messages);
+    }
+}
+
+/// Returns the literals with which the author's own code refuses a call.
+std::vector<std::string> list_own_messages(const File& file) {
+    std::vector<std::string> messages;
+    for (const auto& function : file.functions)
+        if (function.generated_for.empty()) collect_messages(function.body, messages);
+    return messages;
+}
+
 /// Returns the name of a label in the description, and the type whose members can follow.
 OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root, const File& file) {
     std::vector<std::string> known;
@@ -165,6 +184,8 @@ OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root,
                 return std::pair{"singular:" + name_issued_collection(certificate), Type{}};
         if (std::ranges::any_of(list_step_labels(file), is_root))
             return std::pair{"step:" + root.text, Type{}};
+        if (std::ranges::any_of(list_own_messages(file), is_root))
+            return std::pair{"message:" + root.text, Type{}};
         return make_error(root.position,
                           (file.certificates.empty()
                                ? "this contract has no view "
@@ -211,6 +232,9 @@ OrDiagnostic<std::string> resolve_label(const Label& label, const File& file) {
             return std::unexpected{member.error()};
         }
     }
+    if (!label.comment.empty() && name.find_first_of(":=") != std::string::npos)
+        return make_error(label.path.back().position,
+                          "only a collection, a member, an action or a parameter has a comment");
     return name;
 }
 
@@ -236,6 +260,7 @@ Json describe_labels(const File& file, std::vector<Diagnostic>& diagnostics) {
             diagnostics.push_back({label.path.back().position, "this has a label already", ""});
         else
             texts.set(escape_label_name(*name), label.text);
+        if (name && !label.comment.empty()) texts.set("comment:" + *name, label.comment);
         // A view can have the same name as a step.
         if (const Token& root = label.path.front();
             name && root.kind == Token::Kind::text &&

@@ -226,6 +226,22 @@ action view(labels: date, days: int) { let today = 2027-03-01; emit("x", round(t
     EXPECT_TRUE(compile("action a(d: date) {}").error()[0].message.starts_with("only a contract"));
 }
 
+TEST(Description, has_comments_and_messages_in_other_languages) {
+    const std::string source = R"(collection things { key id: int; }
+action a(n: int) { if (n > 1) { fail("too many"); } else { require(n > 0, "too few"); } })";
+    const auto contract = compile("contract c;" + source + R"(labels "de" {
+        things: "Dinge", "Alle"; things.id: "Nr.", "Frei"; "too many": "viel"; "too few": "wenig";
+    })");
+    ASSERT_TRUE(contract) << to_text(contract.error().front());
+    EXPECT_EQ(*contract->description.find("labels"), *base::parse_json(R"({"de":{
+        "things":"Dinge","comment:things":"Alle","things.id":"Nr.","comment:things.id":"Frei",
+        "message:too many":"viel","message:too few":"wenig"}})"));
+    EXPECT_TRUE(find_first_error(source + R"(labels { "too mny": "x"; })")
+                    .ends_with("did you mean `too many`?"));
+    EXPECT_TRUE(find_first_error(source + R"(labels { thing: "x", "y"; })")
+                    .starts_with("3: only a collection, a member, an action or a parameter"));
+}
+
 TEST(Description, has_the_rules_views_and_labels) {
     const auto contract = compile(R"(contract c;
 collection things label "Items", title "{id}" {
