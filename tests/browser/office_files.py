@@ -52,6 +52,7 @@ def check_form() -> None:
     assert node.get("/v1/status", signed_in=True)["attachments"]["bytes"] == 0
     assert "Kern" not in str(save(1))
     page.see(report.name, "tbody")
+    see_picture("tbody", 200)
     page.check_accessibility("files_table")
 
 
@@ -125,6 +126,11 @@ def check_visitor() -> None:
     page.run("localStorage.setItem('language', 'de')")
     page.go("#records/inspections/I2")
     page.reload()
+    page.see("Der Inhalt weicht vom Eintrag ab")
+    page.click("Mit Datei vergleichen: photo.png")
+    page.choose_file(photo)
+    page.see("nicht mit Ihrer vergleichen. Der Inhalt weicht vom Eintrag ab", "dialog")
+    page.click("Schließen")
     page.click("Herunterladen: photo.png")
     page.see("Der Inhalt weicht vom Eintrag ab")
     assert "Kern" not in page.text() and not page.run("!!document.querySelector('.file-card img')")

@@ -272,7 +272,8 @@ def check_conflict() -> None:
     page.see("Ines Duarte changed this too")
     page.click("Acme Works you")
     confirm("Save")
-    page.see("Maker Acme Works Serial no. 7 Location Hall 2 Phone 123 Customer Customer of A1", ".facts")
+    page.see("Maker Acme Works As on the type plate. Serial no. 7 Location Hall 2 Phone 123 Customer Customer of A1",
+             ".facts")
     assert stored("instruments", "A1")["revision"] == 3
 
 
@@ -324,7 +325,7 @@ def check_changed_register() -> None:
     changed = changed.replace("maker: string(1..60);", "manufacturer: string(1..60) was maker;")
     register_contract(node, changed.replace("phone?: string(1..20);", "removed phone; shelf: int(1..9) default 1;"))
     page.go("#records/instruments/A1")
-    page.see("Manufacturer Acme Works Serial no. 7 Location Hall 2 Shelf 1 Customer", ".facts")
+    page.see("Manufacturer Acme Works As on the type plate. Serial no. 7 Location Hall 2 Shelf 1 Customer", ".facts")
     page.click("Correct")
     page.fill("Location", "Hall 3")
     confirm("Save")

@@ -1,12 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The tables and views of the user's job.  This only arranges the menu and Home, and protects nothing.
+import type {LedgerFunction} from "jotchain/types";
 import {listCollections, listViews} from "../state/collections";
-import {describeAction, describeCollection, isDeclared, savedViews} from "../state/descriptions";
+import {
+  describeAction,
+  describeCollection,
+  isDeclared,
+  listDescriptions,
+  savedViews,
+} from "../state/descriptions";
 import {functions, hasRole, mayCall, mayReadAny} from "../state/network";
 import {listOwnLinks} from "../state/own_views";
 import {rights} from "../state/rights";
 import {waitingViews} from "../state/waiting";
-import {propertyOf, targetOf} from "./properties";
+import {propertiesOf, propertyOf, targetOf} from "./properties";
 
 /** Only actions write its rows, and each row is on the page of the record that begins its key. */
 function isDetail(table: string): boolean {
@@ -18,15 +25,26 @@ function isDetail(table: string): boolean {
   );
 }
 
+/** An action that takes records is about those, although it can use other tables too. */
+function listSubjects({params, collections}: LedgerFunction): string[] {
+  const taken = [...propertiesOf(params).values()].flatMap((one) => targetOf(one) ?? []);
+  return taken.length > 0 ? taken : collections;
+}
+
+/** Beside declared tables, a collection that has only a type is the contract's bookkeeping. */
+const isBesideDeclared = (table: string): boolean =>
+  listDescriptions().some(
+    (one) => one.singular && one.contract === describeCollection(table).contract,
+  );
+
 const isUsable = (table: string): boolean =>
   hasRole("admin") ||
   mayReadAny(table) ||
   !!rights.value.get(table)?.steps?.length ||
-  functions.value.some(({name, collections}) => collections.includes(table) && mayCall(name));
+  functions.value.some((one) => listSubjects(one).includes(table) && mayCall(one.name));
 
 const isOwn = (table: string): boolean =>
-  !isDeclared(table) ||
-  (isUsable(table) && !isDetail(table)) ||
+  (isDeclared(table) ? isUsable(table) && !isDetail(table) : !isBesideDeclared(table)) ||
   listOwnLinks(table).length > 0 ||
   waitingViews.value.some(({collection}) => collection === table);
 
