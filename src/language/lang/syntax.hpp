@@ -279,9 +279,18 @@ struct DerivedDeclaration {
 
 /// A comparison in the condition of a view, a certificate or a `read` right.
 struct MemberFilter {
-    Token member;
+    Token member;          // its text can be a path, such as `course.teacher`
     std::string relation;  // eq, ne, lt, le, gt, ge, in or empty
     Expr value;
+};
+
+/// `exists(COLLECTION by REFERENCE where FILTERS)` in the condition of a view.
+struct RowSearch {
+    Token collection;
+    bool is_negated = false;
+    std::optional<Token> reference = {};
+    std::vector<MemberFilter> filters = {};
+    std::vector<MemberFilter> negated_filters = {};  // `!(…)`
 };
 
 /// `from "A", "B" to "C"` and the label of a `step`.
@@ -381,6 +390,7 @@ struct View {
     std::string group_period = {};  // `month`, `year` or empty
     std::vector<Token> columns = {};
     std::vector<Token> published = {};  // the columns that a node may show to anybody
+    std::vector<RowSearch> searches = {};
 };
 
 /// `certificate "TITLE" for COLLECTION { … }`

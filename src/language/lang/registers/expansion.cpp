@@ -77,10 +77,9 @@ std::string expand(File& file, TypeTable& types, std::vector<Diagnostic>& diagno
     if (file.name.empty() || !diagnostics.empty()) return {};
     for (const auto& collection : file.collections) {
         if (collection.declared) check_declaration(collection, file, diagnostics);
-        if (collection.declared && diagnostics.empty())
-            check_partial_rights(collection, file, diagnostics);
         if (auto error = check_readers(collection)) diagnostics.push_back(std::move(*error));
     }
+    check_rights(file, diagnostics);
     for (const auto& certificate : file.certificates)
         if (const auto entry = describe_certificate(certificate, file); !entry)
             diagnostics.push_back(entry.error());

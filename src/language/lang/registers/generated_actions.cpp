@@ -19,6 +19,7 @@
 #include "lang/registers/signed_writes.hpp"
 #include "lang/registers/storage_functions.hpp"
 #include "lang/rights/moved_values.hpp"
+#include "lang/rights/path_code.hpp"
 #include "lang/rights/rights_code.hpp"
 
 namespace lang {
@@ -153,7 +154,7 @@ class ActionWriter {
         if (!right.condition) return;
         out_.set_origin(right.condition->tokens.front().position);
         out_.add(fmt::format("require({}, {});",
-                             write_condition(*right.condition, collection_, record),
+                             write_right_condition(*right.condition, collection_, file_, record),
                              quote_json(name_unmet_condition(right, collection_))));
         out_.set_origin(right.position);
     }
@@ -216,7 +217,9 @@ class ActionWriter {
         open(right, write_record_parameter(true) + ", revision: int", "record.");
         read_stored(right);
         require_revision();
-        if (has_partial_rights(collection_)) out_.add("let _old = _stored;");
+        const auto kept =
+            right.condition ? write_kept_references_test(*right.condition, collection_, file_) : "";
+        if (has_partial_rights(collection_) || !kept.empty()) out_.add("let _old = _stored;");
         remove_files();
         for (std::size_t i = 0; i < rules_.size(); ++i) {
             const auto& member = rules_[i];
@@ -229,6 +232,11 @@ class ActionWriter {
                 out_.add(fmt::format("{} else {{ delete _stored.{}; }}", if_given, member.name));
             else
                 out_.add(copy);
+        }
+        if (!kept.empty()) {
+            out_.open("if (!(" + kept + "))");
+            require_condition(right, "_stored");
+            out_.close();
         }
         write_update_rights(collection_, file_, out_);
         if (has_partial_rights(collection_)) write_moved_values_check(collection_, file_, out_);

@@ -18,13 +18,6 @@ namespace lang {
 namespace {
 
 constexpr std::int64_t kWalletIdCharacters = 43;
-constexpr std::array<std::pair<std::string_view, const char*>, 7> kRelations{{{"==", "eq"},
-                                                                              {"!=", "ne"},
-                                                                              {"<", "lt"},
-                                                                              {"<=", "le"},
-                                                                              {">", "gt"},
-                                                                              {">=", "ge"},
-                                                                              {"in", "in"}}};
 
 void refuse_outside_contract(Cursor& cursor, const std::string& what) {
     if (!cursor.is_contract())
@@ -327,28 +320,6 @@ class CollectionParser {
     std::string last_column_;
 };
 
-View::Filter parse_filter(Cursor& cursor) {
-    const auto flag = [&](bool value) {
-        Expr literal;
-        literal.kind = Expr::Kind::boolean;
-        literal.position = cursor.peek().position;
-        literal.number = value ? 1 : 0;
-        return literal;
-    };
-    const bool is_negated = cursor.accept("!");
-    const bool tests_presence =
-        cursor.peek_is("(", 1) && cursor.accept("exists") && cursor.accept("(");
-    Token member = cursor.expect_member_name();
-    if (tests_presence) {
-        cursor.expect(")");
-        return {std::move(member), "empty", flag(is_negated)};
-    }
-    for (const auto& [symbol, relation] : kRelations)
-        if (!is_negated && cursor.accept(symbol))
-            return {std::move(member), relation, parse_sum(cursor)};
-    return {std::move(member), "eq", flag(!is_negated)};
-}
-
 std::vector<Token> parse_view_columns(Cursor& cursor) {
     std::vector<Token> columns;
     do columns.push_back(cursor.expect_member_name());
@@ -427,7 +398,7 @@ void parse_view(Cursor& cursor, File& file) {
     view.needs_attention = cursor.accept("attention");
     cursor.expect("=", kHint);
     view.collection = cursor.expect_name("a collection");
-    if (cursor.accept("where")) view.filters = parse_filters(cursor);
+    if (cursor.accept("where")) parse_view_condition(cursor, view);
     while (parse_view_clause(cursor, view)) continue;
     cursor.expect(";",
                   cursor.peek_is("||") ? "a view has no `||`; write `member in [a, b]`" : kHint);
@@ -486,13 +457,6 @@ Condition parse_condition(Cursor& cursor) {
     Condition condition{parse_tokens(cursor, "a condition", false), ""};
     if (cursor.accept(",")) condition.message = cursor.expect_string("the message");
     return condition;
-}
-
-std::vector<MemberFilter> parse_filters(Cursor& cursor) {
-    std::vector<MemberFilter> filters;
-    do filters.push_back(parse_filter(cursor));
-    while (cursor.accept("&&"));
-    return filters;
 }
 
 }  // namespace lang

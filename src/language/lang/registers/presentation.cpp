@@ -14,6 +14,7 @@
 #include "lang/registers/literals.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/rights/published_columns.hpp"
+#include "lang/rights/view_conditions.hpp"
 
 namespace lang {
 
@@ -117,7 +118,7 @@ OrDiagnostic<Json> describe_view(const View& view, const File& file) {
     if (view.name.empty() || &*std::ranges::find(file.views, view.name, &View::name) != &view)
         return make_error(view.position, "each view needs a name of its own");
     const auto shown = make_shown_type(*collection);
-    const auto filters = describe_filters(view.filters, shown, file, "a view");
+    const auto filters = describe_view_condition(view, *collection, file);
     if (!filters) return std::unexpected{filters.error()};
     auto entry = Json::object({{"collection", name}, {"name", view.name}, {"where", *filters}});
     if (view.needs_attention) entry.set("attention", true);

@@ -12,15 +12,17 @@ namespace lang {
 
 namespace {
 
+Diagnostic refuse_other_records(const Token& name) {
+    return {name.position,
+            "a published view cannot use " + quoted(name.text) + ", because it reads other records",
+            "its result would tell about records that are not published; use a stored column"};
+}
+
 /// A node decides about one record at a time, by the values that it has under their present names.
 std::optional<Diagnostic> refuse_published_use(const Collection& collection, const Token& member) {
     for (const auto& column : collection.declared->derived)
         if (column.name == member.text && !column.reads.empty())
-            return Diagnostic{
-                member.position,
-                "a published view cannot use " + quoted(member.text) +
-                    ", because it reads other records",
-                "its result would tell about records that are not published; use a stored column"};
+            return refuse_other_records(member);
     const auto* rules = find_rules(collection, member.text);
     if (rules == nullptr || rules->successor.empty()) return std::nullopt;
     return Diagnostic{member.position, quoted(member.text) + " is being replaced",
@@ -51,7 +53,9 @@ std::optional<Diagnostic> find_publishing_error(const View& view, const Collecti
     if (view.name == "." || view.name == "..")
         return Diagnostic{view.position, "this name cannot be a part of an address",
                           "give the view a name with letters"};
+    if (!view.searches.empty()) return refuse_other_records(view.searches.front().collection);
     for (const auto& [member, relation, value] : view.filters) {
+        if (member.text.contains('.')) return refuse_other_records(member);
         if (auto error = refuse_published_use(collection, member)) return error;
         if (value.kind == Expr::Kind::name &&
             (value.text == "caller" || value.text == "organisation"))

@@ -12,6 +12,8 @@
 #include "lang/registers/literals.hpp"
 #include "lang/registers/presentation.hpp"
 #include "lang/rights/columns.hpp"
+#include "lang/rights/path_code.hpp"
+#include "lang/rights/paths.hpp"
 #include "lang/rights/rights_description.hpp"
 #include "lang/rights/self_grants.hpp"
 
@@ -29,6 +31,13 @@ class RightsChecker {
         : collection_{collection}, declared_{*collection.declared}, file_{file} {}
 
     std::vector<Diagnostic> run() && {
+        for (const auto& right : list_single_rights(declared_))
+            if (right.condition)
+                if (auto error = find_path_error(*right.condition, collection_, file_))
+                    return {std::move(*error)};
+        if (declared_.updates.empty() && declared_.reads.empty() &&
+            declared_.state_creators.empty())
+            return {};
         check_collection();
         if (!errors_.empty()) return std::move(errors_);
         for (const auto& right : declared_.reads) check_read(right);
@@ -37,7 +46,7 @@ class RightsChecker {
         if (!errors_.empty()) return std::move(errors_);
         check_first_states();
         check_erase();
-        return errors_.empty() ? find_self_grants(collection_, file_) : std::move(errors_);
+        return std::move(errors_);
     }
 
   private:
@@ -216,14 +225,19 @@ class RightsChecker {
 };
 
 /// An empty `member` is the whole record.
-bool is_protected_by_rights(const Collection& collection, const std::string& member) {
+bool is_protected_by_rights(const Collection& collection, const std::string& member,
+                            const File& file) {
     const auto& declared = *collection.declared;
+    if (const auto reached = list_reached_members(collection, file);
+        member.empty() ? !reached.empty() : reached.contains(member))
+        return true;
     if (member.empty()) return !declared.updates.empty() || !declared.reads.empty();
     const auto* rules = find_rules(collection, member);
     if (!declared.updates.empty() && rules != nullptr && !rules->is_initial) return true;
     return std::ranges::any_of(declared.reads, [&](const ReadRight& right) {
-        return std::ranges::any_of(right.filters,
-                                   [&](auto& filter) { return filter.member.text == member; });
+        return std::ranges::any_of(right.filters, [&](auto& filter) {
+            return split_path(filter.member.text).front() == member;
+        });
     });
 }
 
@@ -239,7 +253,7 @@ void warn_of_unbound_writes(const std::vector<Statement>& body, const File& file
             member = record->text;
         const auto& name = record->parts.front().text;
         const auto& collection = *std::ranges::find(file.collections, name, &Collection::name);
-        if (collection.declared && is_protected_by_rights(collection, member))
+        if (collection.declared && is_protected_by_rights(collection, member, file))
             warnings.push_back(
                 {statement.position,
                  "the rights and steps of " + quoted(name) + " do not bind this write",
@@ -249,13 +263,13 @@ void warn_of_unbound_writes(const std::vector<Statement>& body, const File& file
 
 }  // namespace
 
-void check_partial_rights(const Collection& collection, const File& file,
-                          std::vector<Diagnostic>& diagnostics) {
-    const auto& declared = *collection.declared;
-    if (declared.updates.empty() && declared.reads.empty() && declared.state_creators.empty())
-        return;
-    for (auto& error : RightsChecker{collection, file}.run())
-        diagnostics.push_back(std::move(error));
+void check_rights(const File& file, std::vector<Diagnostic>& diagnostics) {
+    for (const auto& collection : file.collections)
+        if (collection.declared && diagnostics.empty())
+            diagnostics = RightsChecker{collection, file}.run();
+    for (const auto& collection : file.collections)
+        if (collection.declared && diagnostics.empty())
+            diagnostics = find_self_grants(collection, file);
 }
 
 std::vector<Diagnostic> find_unbound_writes(const File& file) {

@@ -17,6 +17,7 @@
 #include "lang/registers/refusals.hpp"
 #include "lang/registers/storage_functions.hpp"
 #include "lang/rights/columns.hpp"
+#include "lang/rights/path_code.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -178,11 +179,12 @@ class UpdateGuard {
     }
 
     /// A missing member must not stop the call, because another right may allow it.
-    [[nodiscard]] std::string write_condition_test(const Condition& condition) const {
+    [[nodiscard]] std::string write_condition_test(const Condition& condition,
+                                                   const std::string& record) const {
         std::string test;
         for (const auto& name : list_needed_optionals(condition, collection_))
-            test += fmt::format("exists(_old.{}) && ", name);
-        return test + '(' + write_condition(condition, collection_, "_old") + ')';
+            test += fmt::format("exists({}.{}) && ", record, name);
+        return test + '(' + write_right_condition(condition, collection_, file_, record) + ')';
     }
 
     void add_obstacle(const Right& right) {
@@ -192,9 +194,14 @@ class UpdateGuard {
                                  tests.empty() ? "" : " else ", test, quote_json(obstacle));
         };
         if (!right.roles.empty()) unless(write_role_test(right.roles), "-");
-        if (right.condition)
-            unless(write_condition_test(*right.condition),
-                   name_unmet_condition(right, collection_));
+        if (const auto& condition = right.condition) {
+            auto test = write_condition_test(*condition, "_old");
+            if (const auto kept = write_kept_references_test(*condition, collection_, file_);
+                !kept.empty())
+                test += fmt::format(" && ({} || {})", kept,
+                                    write_condition_test(*condition, "_stored"));
+            unless(test, name_unmet_condition(right, collection_));
+        }
         if (demands_alone(right, &Right::needs_own_key))
             unless("__held == 0", kOwnKeyNeeded.pattern);
         if (demands_alone(right, &Right::needs_reason))

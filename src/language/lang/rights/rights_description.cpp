@@ -8,6 +8,7 @@
 #include "lang/registers/parse_register.hpp"
 #include "lang/registers/presentation.hpp"
 #include "lang/rights/columns.hpp"
+#include "lang/rights/paths.hpp"
 
 namespace lang {
 
@@ -17,6 +18,13 @@ namespace {
 
 Json describe_name_list(const std::vector<std::string>& names) {
     return Json(Json::Array(names.begin(), names.end()));
+}
+
+std::expected<Json::Array, Diagnostic> describe_right_filters(
+    const std::vector<MemberFilter>& filters, const Collection& collection, const File& file) {
+    const auto record = add_path_fields(collection.type, filters, collection, file);
+    if (!record) return std::unexpected{record.error()};
+    return describe_filters(filters, *record, file, "a right");
 }
 
 Json describe_holders(const std::vector<std::string>& roles, const std::string& condition,
@@ -65,6 +73,8 @@ Json describe_rights(const Collection& collection, const File& file) {
     }
     for (const auto& right : collection.declared->updates)
         lists[right.step ? "steps" : "update"].push_back(describe_update(right, collection, file));
+    for (const auto& name : list_reached_members(collection, file))
+        lists["reached"].emplace_back(name);
     auto rights = Json::object();
     for (auto& [name, list] : lists) rights.set(name, std::move(list));
     auto states = Json::object();
@@ -80,7 +90,7 @@ Json describe_rights(const Collection& collection, const File& file) {
 std::expected<Json::Array, Diagnostic> describe_where(const ReadRight& right,
                                                       const Collection& collection,
                                                       const File& file) {
-    return describe_filters(right.filters, collection.type, file, "a right");
+    return describe_right_filters(right.filters, collection, file);
 }
 
 Json::Array describe_where(const Right& right, const Collection& collection, const File& file) try {
@@ -91,7 +101,7 @@ Json::Array describe_where(const Right& right, const Collection& collection, con
     Cursor cursor{std::move(tokens), errors, true};
     const auto filters = parse_filters(cursor);
     if (!cursor.at_end() || !errors.empty()) return {};
-    return describe_filters(filters, collection.type, file, "a right").value_or(Json::Array{});
+    return describe_right_filters(filters, collection, file).value_or(Json::Array{});
 } catch (const ParseFailure&) {
     return {};
 }

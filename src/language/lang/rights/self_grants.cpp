@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -14,6 +15,7 @@
 #include "lang/registers/parse_register.hpp"
 #include "lang/registers/sign_offs.hpp"
 #include "lang/rights/columns.hpp"
+#include "lang/rights/paths.hpp"
 #include "lang/rights/rights_description.hpp"
 #include "lang/types.hpp"
 
@@ -76,7 +78,7 @@ class WritingReach {
     }
 
     [[nodiscard]] bool can_make_true(const Json& comparison) const {
-        const auto member = loose::text_or_empty(comparison, "member");
+        const auto member = split_path(loose::text_or_empty(comparison, "member")).front();
         if (implies(comparison)) return false;
         if (find_sign_off(collection_, member) != nullptr) {
             if (right_.sign_off.empty()) return holds_without_value(comparison);
@@ -110,11 +112,34 @@ class WritingReach {
     std::set<std::string> changed_;
 };
 
+/// The rest of a comparison, from one step of its path on.
+struct PathRest {
+    const Collection* collection;
+    Json comparison;
+    bool is_own;  // it is about the row that the right opens
+};
+
 struct ReadingReach {
     const ReadRight* right;
     Json::Array where;
     std::set<std::string> members;  // the private ones that it opens
+    std::vector<PathRest> rests = {};
 };
+
+std::vector<PathRest> list_path_rests(const ReadingReach& read, const Collection& collection,
+                                      const File& file) {
+    std::vector<PathRest> rests;
+    for (std::size_t i = 0; i < read.where.size(); ++i) {
+        const Token& path = read.right->filters[i].member;
+        const auto steps = resolve_path(path, collection, file).value();
+        for (std::size_t start = 0; const auto& step : steps) {
+            rests.push_back({step.collection, read.where[i], start == 0});
+            rests.back().comparison.set("member", path.text.substr(start));
+            start += step.field->name.size() + 1;
+        }
+    }
+    return rests;
+}
 
 std::vector<ReadingReach> list_reading_reaches(const Collection& collection, const File& file) {
     std::vector<ReadingReach> reads;
@@ -124,6 +149,7 @@ std::vector<ReadingReach> list_reading_reaches(const Collection& collection, con
         reads.push_back({&right,
                          describe_where(right, collection, file).value(),
                          {members.begin(), members.end()}});
+        reads.back().rests = list_path_rests(reads.back(), collection, file);
     }
     return reads;
 }
@@ -138,43 +164,70 @@ std::set<std::string> list_present_readers(const ReadingReach& read,
     return roles;
 }
 
-std::vector<Diagnostic> find_self_grant(const Right& right, const WritingReach& write,
-                                        const std::vector<ReadingReach>& reads) {
+/// Returns the reading rights that open each row which the write can affect.  Without `write`,
+/// that can be any row.
+std::vector<const ReadingReach*> list_implied_reads(const std::vector<ReadingReach>& reads,
+                                                    const WritingReach* write) {
+    const auto is_implied = [&](const Json& one) {
+        return write != nullptr && write->implies(one);
+    };
     std::vector<const ReadingReach*> implied;
     for (const auto& read : reads)
-        if (std::ranges::all_of(read.where, [&](const Json& one) { return write.implies(one); }))
-            implied.push_back(&read);
-    for (const auto& read : reads) {
-        const auto gained = std::ranges::find_if(
-            read.where, [&](const Json& one) { return write.can_make_true(one); });
-        if (gained == read.where.end()) continue;
-        const auto readers = list_present_readers(read, implied);
-        for (const auto& role : read.right->roles)
-            if (!readers.contains(role) &&
-                (right.roles.empty() || std::ranges::count(right.roles, role) > 0))
-                return {Diagnostic{
-                    read.right->position,
-                    fmt::format("the role {} could give itself rows, because it may change {}",
-                                quoted(role), quoted(loose::text_or_empty(*gained, "member"))),
-                    fmt::format("limit the right in line {} to other columns, or give it the same "
-                                "condition",
-                                right.position.line)}};
-    }
-    return {};
+        if (std::ranges::all_of(read.where, is_implied)) implied.push_back(&read);
+    return implied;
+}
+
+Diagnostic describe_self_grant(const std::string& role, const ReadRight& read, const Right& right,
+                               const PathRest& rest) {
+    const auto member = split_path(loose::text_or_empty(rest.comparison, "member")).front();
+    return {
+        read.position,
+        fmt::format("the role {} could give itself rows, because it may change {}{}", quoted(role),
+                    quoted(member), rest.is_own ? "" : " of " + quoted(rest.collection->name)),
+        fmt::format("limit the right in line {} to other columns, or give it the same condition",
+                    right.position.line)};
+}
+
+/// `right` is one of the collection `written`.
+std::optional<Diagnostic> find_self_grant(const Right& right, const Collection& written,
+                                          const File& file,
+                                          const std::vector<ReadingReach>& reads) {
+    const WritingReach write{right, written, file};
+    const auto by_own_row = list_implied_reads(reads, &write);
+    const auto by_other_row = list_implied_reads(reads, nullptr);
+    for (const auto& read : reads)
+        for (const bool is_own : {true, false}) {
+            const auto gained = std::ranges::find_if(read.rests, [&](const PathRest& rest) {
+                return rest.is_own == is_own && rest.collection == &written &&
+                       write.can_make_true(rest.comparison);
+            });
+            if (gained == read.rests.end()) continue;
+            const auto readers = list_present_readers(read, is_own ? by_own_row : by_other_row);
+            for (const auto& role : read.right->roles)
+                if (!readers.contains(role) &&
+                    (right.roles.empty() || std::ranges::count(right.roles, role) > 0))
+                    return describe_self_grant(role, *read.right, right, *gained);
+        }
+    return std::nullopt;
 }
 
 }  // namespace
 
 std::vector<Diagnostic> find_self_grants(const Collection& collection, const File& file) {
     const auto reads = list_reading_reaches(collection, file);
-    if (reads.empty()) return {};
-    auto rights = list_single_rights(*collection.declared);
-    if (auto erase = derive_erase_right(collection, file)) rights.push_back(std::move(*erase));
-    for (const auto& right : rights) {
-        // A new record has only the values that its creator gives it.
-        if (right.verb == "create" || right.verb == "delete") continue;
-        if (auto errors = find_self_grant(right, {right, collection, file}, reads); !errors.empty())
-            return errors;
+    std::set<const Collection*> tested;
+    for (const auto& read : reads)
+        for (const auto& rest : read.rests) tested.insert(rest.collection);
+    for (const auto& written : file.collections) {
+        if (!tested.contains(&written)) continue;
+        auto rights = list_single_rights(*written.declared);
+        if (auto erase = derive_erase_right(written, file)) rights.push_back(std::move(*erase));
+        for (const auto& right : rights) {
+            // A new record has only the values that its creator gives it, and none refers to it.
+            if (right.verb == "create" || right.verb == "delete") continue;
+            if (auto error = find_self_grant(right, written, file, reads))
+                return {std::move(*error)};
+        }
     }
     return {};
 }
