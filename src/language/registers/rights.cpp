@@ -57,6 +57,7 @@ Rights Rights::parse(const Json& entry) {
     for (const auto& [column, state] : loose::members_or_none(described, "states"))
         rights.states[column] = {loose::text_or_empty(state, "first"),
                                  loose::list_texts(state, "creators")};
+    rights.reached = loose::list_texts(described, "reached");
     return rights;
 }
 

@@ -55,6 +55,8 @@ struct Rights {
     std::vector<ColumnRight> updates = {};
     std::vector<StepRight> steps = {};
     std::map<std::string, StateColumn> states = {};  // by column
+    std::vector<std::string> reached =
+        {};  // the members that `read` rights test through a reference
 
     /// `entry` is a member of `collections` in a contract token, or null.
     static Rights parse(const base::Json& entry);

@@ -61,6 +61,15 @@ TEST(DescribedRights, differ_in_what_each_role_gains_and_loses) {
             "wallets with the role q may change all columns except those that have steps."));
 }
 
+TEST(DescribedRights, say_once_that_a_role_with_few_columns_sets_all_of_a_new_record) {
+    EXPECT_THAT(list_rights_changes("", "update n by clerk, q;"),
+                ElementsAre("wallets with the role clerk or q may change n.",
+                            "wallets with the role clerk can set all columns of a new record, also "
+                            "those that they may not change afterwards."));
+    EXPECT_THAT(list_rights_changes("update n by clerk;", "update n, b by clerk;"),
+                ElementsAre("wallets with the role clerk may change b."));
+}
+
 TEST(DescribedRights, do_not_differ_after_a_rename_or_a_change_of_type) {
     const std::string before = "a?: private int; read a by p if a == 1; update a by q;";
     for (const std::string members :

@@ -201,6 +201,8 @@ const texts: NodeSentences = {
   "rights.own_key": "Dieses Recht verlangt einen eigenen Schlüssel.",
   "rights.first_state": "In der Tabelle $1 ändert sich $2 nur durch Schritte und beginnt mit $3.",
   "rights.no_steps": "In der Tabelle $1 hat $2 keine Schritte mehr.",
+  "rights.sets_all":
+    "In der Tabelle $1 können $2 alle Spalten eines neuen Eintrags ausfüllen, auch solche, die sie danach nicht ändern dürfen.",
   "rights.labels": "Die Beschriftungen der Schritte von $1 ändern sich.",
 
   "role.reads": "Mit der Rolle $1 kann ein Wallet private Werte lesen, auch schon vorhandene.",

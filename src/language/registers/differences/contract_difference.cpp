@@ -52,6 +52,7 @@ class ContractComparison {
                        const std::vector<std::string>& functions, const FunctionSources& sources)
         : state_{state},
           history_{state, functions, sources},
+          draft_{draft},
           payload_{draft.payload},
           name_{text_or_empty(payload_, "name")},
           earlier_(read_record(state, ledger::contract_key(name_))) {
@@ -92,10 +93,21 @@ class ContractComparison {
         describe_views_and_labels(member_or_null(earlier_, "description"),
                                   member_or_null(payload_, "description"), result_);
         describe_published_views(earlier_, payload_, result_);
+        describe_rights_changes(make_earlier_draft(), draft_, result_);
         return std::move(result_);
     }
 
   private:
+    [[nodiscard]] ContractDraft make_earlier_draft() const {
+        ContractDraft earlier;
+        earlier.payload = earlier_;
+        for (const auto& [name, function] : registered_)
+            if (function.contract == name_ && !function.is_retired)
+                earlier.functions.push_back(Json::object(
+                    {{"name", name}, {"roles", member_or_null(function.record, "roles")}}));
+        return earlier;
+    }
+
     void say_takeover(Wording wording, const auto&... values) {
         result_.say(wording, values...);
         result_.takeovers.push_back(result_.sentences.back());
@@ -253,6 +265,7 @@ class ContractComparison {
 
     const contract::RecordView& state_;
     CollectionHistory history_;
+    const ContractDraft& draft_;
     const Json& payload_;
     std::string name_;
     Json earlier_;  // the record of the contract, or null
@@ -267,9 +280,6 @@ ContractDifference compare_contract(const ContractDraft& draft, const contract::
                                     const std::vector<std::string>& functions,
                                     const FunctionSources& sources) {
     auto difference = ContractComparison{draft, state, functions, sources}.run();
-    describe_rights_changes(
-        read_record(state, ledger::contract_key(text_or_empty(draft.payload, "name"))), draft,
-        difference);
     difference.guards = make_role_guards(draft, state);
     return difference;
 }

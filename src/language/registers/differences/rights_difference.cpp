@@ -7,11 +7,13 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <tuple>
 #include <utility>
 
 #include "base/loose_json.hpp"
 #include "lang/rights/columns.hpp"
+#include "lang/rights/paths.hpp"
 #include "registers/rights.hpp"
 #include "registers/table.hpp"
 
@@ -43,14 +45,25 @@ struct Grant {
     }
 };
 
+std::string rename_path(const std::string& path, std::string table, const Json& later) {
+    auto names = lang::split_path(path);
+    for (auto& name : names | std::views::take(lang::kPathReferencesMax + 1)) {
+        const auto description = Table::parse(loose::part_or_null(later, {"collections", table}));
+        name = description.find_column(name);
+        table = description.type_of(name).target;
+    }
+    return fmt::format("{}", fmt::join(names, "."));
+}
+
 /// Gives each column the name that it has in the later version, so that a rename is no difference.
-Rights rename_rights(Rights rights, const Json& later) {
-    const auto description = Table::parse(later);
+Rights rename_rights(Rights rights, const std::string& table, const Json& later) {
+    const auto description = Table::parse(loose::part_or_null(later, {"collections", table}));
     const auto rename = [&](const std::string& name) { return description.find_column(name); };
     const auto rename_in = [&](ColumnRight& right) {
         for (Json& comparison : right.where)
             if (comparison.find("member") != nullptr)
-                comparison.set("member", rename(loose::text_or_empty(comparison, "member")));
+                comparison.set("member", rename_path(loose::text_or_empty(comparison, "member"),
+                                                     table, later));
         if (!right.columns) return;
         auto names = std::exchange(*right.columns, {});
         std::ranges::transform(names, names.begin(), rename);
@@ -83,13 +96,14 @@ std::vector<Grant> list_grants(const Rights& rights) {
     return grants;
 }
 
-/// Returns the one right of an `update` that is not divided, if the collection has it.
-std::vector<ColumnRight> find_whole_update(const ContractDraft& draft, const std::string& table) {
+/// Returns the right to call a generated action, if the collection has it.
+std::vector<ColumnRight> find_action_right(const ContractDraft& draft, const std::string& table,
+                                           const char* verb) {
     for (const Json& function : draft.functions) {
         const auto name = loose::text_or_empty(function, "name");
         const Json& action = loose::part_or_null(draft.payload, {"description", "actions", name});
         if (loose::text_or_empty(action, "collection") == table &&
-            loose::text_or_empty(action, "verb") == "update")
+            loose::text_or_empty(action, "verb") == verb)
             return {{.roles = loose::list_texts(function, "roles"),
                      .condition = loose::text_or_empty(action, "condition"),
                      .needs_reason = loose::text_or_empty(action, "reason") == "required",
@@ -150,6 +164,34 @@ void describe_surplus(const std::string& table, const Grant& grant,
     }
 }
 
+/// Returns the roles that may create records, and may change only the columns that they name.
+std::vector<std::string> list_limited_creators(const ContractDraft& draft,
+                                               const std::string& table) {
+    const auto create = find_action_right(draft, table, "create");
+    const auto updates =
+        Rights::parse(loose::part_or_null(draft.payload, {"collections", table})).updates;
+    std::vector<std::string> roles;
+    for (const auto& right : updates) lang::add_new_names(roles, right.roles);
+    std::erase_if(roles, [&](const std::string& role) {
+        const auto has_all = [&](const ColumnRight& one) {
+            return !one.columns && one.is_held_with({role});
+        };
+        return create.empty() || !create.front().is_held_with({role}) ||
+               std::ranges::any_of(updates, has_all);
+    });
+    return roles;
+}
+
+void describe_limited_creators(const ContractDraft& before, const ContractDraft& draft,
+                               const std::string& table, ContractDifference& result) {
+    auto roles = list_limited_creators(draft, table);
+    for (const auto& role : list_limited_creators(before, table)) std::erase(roles, role);
+    if (!roles.empty())
+        result.say({"rights.sets_all", "In the table {}, {} can set all columns of a new record, "
+                                       "also those that they may not change afterwards."},
+                   table, name_role_holders(roles));
+}
+
 void describe_state_changes(const std::string& table, const Rights& before, const Rights& after,
                             ContractDifference& result) {
     for (const auto& [column, state] : after.states)
@@ -165,15 +207,15 @@ void describe_state_changes(const std::string& table, const Rights& before, cons
 
 }  // namespace
 
-void describe_rights_changes(const Json& before, const ContractDraft& draft,
+void describe_rights_changes(const ContractDraft& before, const ContractDraft& draft,
                              ContractDifference& result) {
     for (const auto& [table, entry] : loose::members_or_none(draft.payload, "collections")) {
-        const Json& earlier = loose::part_or_null(before, {"collections", table});
+        const Json& earlier = loose::part_or_null(before.payload, {"collections", table});
         if (earlier.find("rights") == nullptr && entry.find("rights") == nullptr) continue;
-        const auto old = rename_rights(Rights::parse(earlier), entry);
-        auto next = rename_rights(Rights::parse(entry), entry);
+        const auto old = rename_rights(Rights::parse(earlier), table, draft.payload);
+        auto next = rename_rights(Rights::parse(entry), table, draft.payload);
         if (old.divides_update() && !next.divides_update())
-            next.updates = find_whole_update(draft, table);
+            next.updates = find_action_right(draft, table, "update");
         const auto said = result.sentences.size();
         describe_state_changes(table, old, next, result);
         const auto old_grants = list_grants(old);
@@ -187,6 +229,7 @@ void describe_rights_changes(const Json& before, const ContractDraft& draft,
         if (said == result.sentences.size() &&
             !std::ranges::equal(old.steps, next.steps, {}, &StepRight::label, &StepRight::label))
             result.say({"rights.labels", "The labels of the steps of {} change."}, table);
+        describe_limited_creators(before, draft, table, result);
     }
 }
 

@@ -7,8 +7,9 @@
 
 namespace registers {
 
-/// Says which roles gain or lose columns and steps.  `before` is the earlier contract, or null.
-void describe_rights_changes(const base::Json& before, const ContractDraft& draft,
+/// Says which roles gain or lose columns and steps.  `before` has the records of the earlier
+/// contract and its functions, and can be empty.
+void describe_rights_changes(const ContractDraft& before, const ContractDraft& draft,
                              ContractDifference& result);
 
 /// Names the wallets that have one of the roles.  Without roles, these are all.
