@@ -1,5 +1,5 @@
 jot_module(read_model
-    USES base jose text contract registers ledger chain private_data engine api os
+    USES base jose text contract lang registers ledger chain private_data engine api os
     TESTS_USE testnet lang disk chain_store
     LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(postgres HOT

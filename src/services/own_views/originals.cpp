@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "api/records/record_filters.hpp"
 #include "api/records/record_request.hpp"
 #include "api/rights/read_rights.hpp"
 #include "base/loose_json.hpp"
@@ -51,10 +52,6 @@ bool is_closed_by_rights(const FilterValue& copy, const SavedView& view, api::Qu
     return !reader.may_show_in({name, copy.record.key}, *copy.original);
 }
 
-std::string spell_filter_value(const Json& value) {
-    return value.string() != nullptr ? *value.string() : base::write_json(value);
-}
-
 /// Looks for the originals of one filter, with the rights of the owner of its view.
 class OriginalSearch {
   public:
@@ -83,7 +80,7 @@ class OriginalSearch {
     [[nodiscard]] bool is_stored_column() const { return is_stored_; }
 
     [[nodiscard]] bool may_be_secret(const Json& value) const {
-        const auto text = spell_filter_value(value);
+        const auto text = api::write_filter_value(value);
         return value.boolean() == nullptr && text.find_first_not_of("0.") != std::string::npos &&
                std::ranges::count(choices_, text) == 0;
     }
@@ -108,7 +105,7 @@ class OriginalSearch {
         const auto& block = queries_.block();
         api::PrivateReader reader{node_, caller_, place.collection, &queries_};
         api::RecordRequest request{{.collection = place.collection,
-                                    .filters = {{member, spell_filter_value(value)}},
+                                    .filters = {{member, api::write_filter_value(value)}},
                                     .limit = 1},
                                    caller_};
         if (reader.refuse() ||

@@ -44,10 +44,10 @@ class ExtractMaker {
     }
 
     ExtractOrError run() && {
-        const auto derived = api::read_conditions(view_.list_conditions(true), today_, {});
+        const auto derived = api::read_conditions(view_.list_conditions(true), {today_});
         if (!derived || reader_.rights().rules().empty())
             return std::unexpected{"This node cannot apply the conditions of the view."};
-        for (const auto& filter : *derived)
+        for (const auto& filter : derived->filters)
             derived_filters_.push_back(
                 read_model::make_plain_filter(filter, listed_.type_of(filter.member).kind));
         extract_.columns.is_declared = true;

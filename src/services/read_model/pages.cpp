@@ -13,6 +13,7 @@
 
 #include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
+#include "read_model/linked/link_conditions.hpp"
 #include "read_model/outdated.hpp"
 #include "read_model/page_filler.hpp"
 #include "read_model/ranges_by_key.hpp"
@@ -62,6 +63,7 @@ class PageReader {
     /// If the query has one filter and no other condition, counts its records without reading them.
     /// The rules of the caller can be this filter.
     std::optional<std::int64_t> count_only_filter() {
+        if (collection_.links != nullptr) return std::nullopt;
         if (const auto* rules = collection_.find_row_rules(query_)) {
             auto joined = filters_.empty() ? rules->join_filters() : std::nullopt;
             if (!joined) return std::nullopt;
@@ -136,9 +138,7 @@ class PageReader {
         const auto& description = collection_.description;
         if (!is_key(member_))
             return sort_keys_of(member_, {}, collection_.read_record(record), description)[0];
-        auto row = database_.query("SELECT key FROM records WHERE id = ?", {record});
-        if (!row.next()) throw DamagedFile{"a record is missing"};
-        return sort_keys_of(member_, row.text(0), {}, description)[0];
+        return sort_keys_of(member_, collection_.read_key(record), {}, description)[0];
     }
 
     RecordPage sort_selected() {
@@ -236,7 +236,8 @@ std::expected<Verdict, api::QueryRefusal> test_version(std::int64_t id, std::str
                                                        const std::vector<Filter>& filters,
                                                        const Collection& collection,
                                                        const EarlierForm* form) {
-    if (filters.empty()) return Verdict::passes;
+    auto verdict = collection.links != nullptr ? collection.links->test(id) : Verdict::passes;
+    if (filters.empty() || verdict == Verdict::fails) return verdict;
     const auto& description = collection.description;
     const auto record = form ? form->show(parse_members(text)) : parse_members(text, description);
     if (form && has_incomparable_value(record, query, *form, description))
@@ -245,7 +246,6 @@ std::expected<Verdict, api::QueryRefusal> test_version(std::int64_t id, std::str
                               "compare the old values. Leave this filter out."}};
     auto erased = read_erased_names(collection.database, id, query.at);
     if (form) erased = form->show(std::move(erased));
-    auto verdict = Verdict::passes;
     for (const auto& filter : filters) {
         if (collection.is_derived(filter.member)) continue;
         const bool is_missing = filter.needs_whole_cell(description) &&

@@ -80,7 +80,7 @@ struct PrivateLoader {
         if (!terms.exists) return terms;
         const ledger::RecordKey key{name, row.text(0)};
         const auto stored = parse_members(row.view(1), description);
-        const auto revealed = columns.reads.empty()
+        const auto revealed = columns.reads.empty() && columns.in_conditions.empty()
                                   ? open_all(key, stored, terms, terms.text, [](const auto*) {})
                                   : open_columns(key, stored, terms);
         for (std::size_t at = 0; at < terms.text.size(); ++at)

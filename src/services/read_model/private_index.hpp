@@ -35,10 +35,16 @@ struct PrivateTerms {
     /// The restricted values that a contract has moved here.  Other roles open them.
     std::vector<ledger::ValueId> moved;
     std::string text;  // the words, and then the sort keys
-    // Only a collection with `read` rights has these two.
+    // Only a collection that `read` rights open or test has these two.
     std::shared_ptr<const api::RecordFacts> facts;
     std::vector<ColumnWords> columns;
 
+    /// Returns null unless `facts` are about these columns.  The index follows a new contract only
+    /// once the collection has had a private value.
+    [[nodiscard]] const api::RecordFacts* find_facts(const api::TableRights& table) const {
+        return facts && facts->cells.size() == table.description.members.size() ? facts.get()
+                                                                                : nullptr;
+    }
     /// Each word is between spaces.
     [[nodiscard]] std::string_view words() const { return {text.data(), word_bytes}; }
     /// Requires: the words are complete.

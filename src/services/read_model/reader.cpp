@@ -12,6 +12,7 @@
 #include "read_model/erased_cells.hpp"
 #include "read_model/histories.hpp"
 #include "read_model/linked/derived_cells.hpp"
+#include "read_model/linked/link_conditions.hpp"
 #include "read_model/linked/title_search.hpp"
 #include "read_model/pages.hpp"
 #include "read_model/row_rules.hpp"
@@ -62,8 +63,16 @@ Collection Reader::open_collection(const api::RecordQuery& query) {
     const auto* terms = has_terms ? private_index_->find(id) : nullptr;
     Collection collection{database_,     id, terms, query.reads_private, query.reads_own,
                           query.may_read};
-    if (query.partial_rights != nullptr)
-        collection.rules = std::make_shared<RowRules>(collection, *query.partial_rights);
+    if (const auto* rights = query.partial_rights) {
+        const auto open = [this](const std::string& name) {
+            return open_collection({.collection = name,
+                                    .reads_private = true,
+                                    .reads_own = true,
+                                    .may_read = [](const ledger::ValueId&) { return true; }});
+        };
+        collection.rules =
+            std::make_shared<RowRules>(collection, *rights, PathSelector{*rights, height_, open});
+    }
     return collection;
 }
 
@@ -89,6 +98,8 @@ Result Reader::read_linked(const api::RecordQuery& query,
             tables, query, registers::find_owning_contract(block_.state, query.collection),
             collection.description.derived);
     }
+    std::optional<LinkConditions> links;
+    if (!query.links.is_empty()) collection.links = &links.emplace(tables, query);
     try {
         return read(collection);
     } catch (const TooManyCells&) {

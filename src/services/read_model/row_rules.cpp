@@ -8,13 +8,14 @@
 
 namespace read_model {
 
-RowRules::RowRules(Collection collection, const api::ReadRights& rights)
-    : collection_{std::move(collection)}, rights_{rights} {
+RowRules::RowRules(Collection collection, const api::ReadRights& rights, PathSelector paths)
+    : collection_{std::move(collection)}, rights_{rights}, paths_{std::move(paths)} {
     collection_.reads_common = collection_.reads_own = true;
     collection_.may_read = [](const ledger::ValueId&) { return true; };
     for (const auto& held : rights.rules()) {
         const api::RecordQuery query{.collection = {}, .filters = held.filters};
         Rule rule{make_filters(collection_.database, query, collection_.description)};
+        rule.has_paths = !held.paths.empty();
         rule.is_indexed = !refuse_members(collection_, query, rule.filters, "");
         for (const auto& filter : rule.filters)
             rule.is_private |= collection_.is_private(filter.member);
@@ -22,14 +23,13 @@ RowRules::RowRules(Collection collection, const api::ReadRights& rights)
     }
 }
 
-bool RowRules::leaves_out_rows() const {
-    return std::ranges::none_of(rules_, [](const Rule& rule) { return rule.filters.empty(); });
-}
+bool RowRules::leaves_out_rows() const { return std::ranges::all_of(rules_, &Rule::has_condition); }
 
 std::optional<Filter> RowRules::join_filters() const {
     std::optional<Filter> joined;
     for (const auto& rule : rules_) {
-        if (rule.filters.size() != 1 || rule.is_private || !rule.is_indexed) return std::nullopt;
+        if (rule.filters.size() != 1 || rule.has_paths || rule.is_private || !rule.is_indexed)
+            return std::nullopt;
         if (!joined) joined = rule.filters[0];
         if (joined->index != rule.filters[0].index) return std::nullopt;
         joined->widen(rule.filters[0].ranges);
@@ -37,11 +37,12 @@ std::optional<Filter> RowRules::join_filters() const {
     return joined;
 }
 
-std::int64_t RowRules::estimate_count() const {
+std::int64_t RowRules::estimate_count() {
     std::int64_t sum = 0;
-    for (const auto& rule : rules_) {
-        auto fewest = kRecordsPerCollection;
-        for (const auto& filter : rule.filters)
+    for (std::size_t i = 0; i < rules_.size(); ++i) {
+        const auto& by_paths = select_by_paths(i);
+        auto fewest = by_paths ? std::ssize(*by_paths) : kRecordsPerCollection;
+        for (const auto& filter : rules_[i].filters)
             fewest = std::min(fewest, collection_.count(filter).value_or(fewest));
         sum += fewest;
     }
@@ -55,13 +56,17 @@ RecordIds RowRules::select(const std::optional<RecordIds>& selected) {
     RecordIds all;
     for (std::size_t i = 0; i < rules_.size(); ++i) {
         auto& rule = rules_[i];
-        if (rule.filters.empty() || !rule.is_indexed || collection_.members.empty()) continue;
-        auto ids = apply_filters(collection_, selected, rule.filters).value();
+        if (!rule.has_condition() || !rule.is_indexed || collection_.members.empty()) continue;
+        const auto& by_paths = select_by_paths(i);
+        auto ids = apply_filters(collection_, by_paths ? intersect(selected, *by_paths) : selected,
+                                 rule.filters)
+                       .value();
         const api::RecordFacts* testable = nullptr;  // neighbours share their facts
         if (rule.is_private)
             std::erase_if(ids, [&](std::int64_t record) {
-                const auto* facts =
-                    find_facts(collection_.private_terms->records().at(number_of(record)));
+                const auto* facts = collection_.private_terms->records()
+                                        .at(number_of(record))
+                                        .find_facts(rights_.columns());
                 if (facts == nullptr) return true;
                 if (facts != testable && rights_.may_test(rights_.rules()[i], *facts))
                     testable = facts;
@@ -75,10 +80,10 @@ RecordIds RowRules::select(const std::optional<RecordIds>& selected) {
     return all;
 }
 
-const api::RecordFacts* RowRules::find_facts(const PrivateTerms& terms) const {
-    // The index follows a new contract only once the collection has had a private value.
-    const auto count = rights_.columns().description.members.size();
-    return terms.facts && terms.facts->cells.size() == count ? terms.facts.get() : nullptr;
+const std::optional<RecordIds>& RowRules::select_by_paths(std::size_t number) {
+    auto& selected = rules_[number].by_paths;
+    if (!selected) selected = paths_.select(collection_, rights_.rules()[number]);
+    return selected;
 }
 
 const RowRules::Decision& RowRules::decide(std::int64_t record, const PrivateTerms& terms) {
@@ -86,8 +91,8 @@ const RowRules::Decision& RowRules::decide(std::int64_t record, const PrivateTer
     const auto number = static_cast<std::size_t>(record - first_record_);
     api::RuleSet passed;
     for (std::size_t i = 0; const auto& rule : rules_)
-        passed[i++] = (number < rule.passed.size() && rule.passed[number]) || rule.filters.empty();
-    const auto* facts = find_facts(terms);
+        passed[i++] = (number < rule.passed.size() && rule.passed[number]) || !rule.has_condition();
+    const auto* facts = terms.find_facts(rights_.columns());
     if (last_decision_ && last_decision_->facts == facts && last_decision_->passed == passed)
         return *last_decision_;
     for (auto [known, end] = decisions_.equal_range(facts); known != end; ++known) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "api/rights/read_rights.hpp"
+#include "read_model/linked/path_selector.hpp"
 #include "read_model/selection.hpp"
 
 namespace read_model {
@@ -19,14 +20,14 @@ namespace read_model {
 class RowRules {
   public:
     /// Requires: the rights are partial, and the collection has no rules yet.
-    RowRules(Collection collection, const api::ReadRights& rights);
+    RowRules(Collection collection, const api::ReadRights& rights, PathSelector paths);
 
     /// Returns false if a rule has no condition.
     [[nodiscard]] bool leaves_out_rows() const;
     /// Returns a filter that selects the same records, if one public column decides.
     [[nodiscard]] std::optional<Filter> join_filters() const;
     /// Returns at least the number of matches, and less than the count of any private filter.
-    [[nodiscard]] std::int64_t estimate_count() const;
+    [[nodiscard]] std::int64_t estimate_count();
     /// Returns those of the selected records, or of all, that the condition of a rule matches.
     /// Afterwards, no condition opens a record that was not selected.
     RecordIds select(const std::optional<RecordIds>& selected);
@@ -43,8 +44,13 @@ class RowRules {
         bool is_private = false;        // a filter needs private values
         bool is_indexed = true;         // otherwise no record passes
         std::vector<bool> passed = {};  // by the number of the record
+        bool has_paths = false;
+        std::optional<RecordIds> by_paths = {};  // the result of `select_by_paths`
+
+        [[nodiscard]] bool has_condition() const { return has_paths || !filters.empty(); }
     };
-    [[nodiscard]] const api::RecordFacts* find_facts(const PrivateTerms& terms) const;
+    /// Returns nullopt if the rule has none.
+    const std::optional<RecordIds>& select_by_paths(std::size_t number);
     /// What the caller may read of each record that has these facts and passes these rules.
     struct Decision {
         const api::RecordFacts* facts = nullptr;
@@ -57,6 +63,7 @@ class RowRules {
     Collection collection_;  // with the rights of the node
     std::int64_t first_record_ = collection_.first_record();
     const api::ReadRights& rights_;
+    PathSelector paths_;
     std::vector<Rule> rules_;  // in the order of `rights_`
     bool has_selected_ = false;
     std::unordered_multimap<const api::RecordFacts*, Decision> decisions_;

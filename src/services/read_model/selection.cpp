@@ -7,6 +7,7 @@
 
 #include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
+#include "read_model/linked/link_conditions.hpp"
 #include "read_model/row_rules.hpp"
 #include "read_model/schema.hpp"
 #include "text/normal_form.hpp"
@@ -34,13 +35,6 @@ bool role_opens_all(const Collection& collection, const PrivateTerms& terms) {
 /// nullopt means all records.
 using Selection = std::optional<RecordIds>;
 
-RecordIds intersect(const Selection& selected, RecordIds ids) {
-    if (!selected) return ids;
-    RecordIds common;
-    std::ranges::set_intersection(*selected, ids, std::back_inserter(common));
-    return common;
-}
-
 RecordIds scan_private(const Collection& collection, const Selection& selected,
                        const auto& matches) {
     const auto& records = collection.private_terms->records();
@@ -56,20 +50,6 @@ RecordIds scan_private(const Collection& collection, const Selection& selected,
         if (terms.exists && matches(record, terms)) ids.push_back(record);
         ++record;
     }
-    return ids;
-}
-
-RecordIds read_ranges(const Collection& collection, const Filter& filter) {
-    RecordIds ids;
-    for (const auto& [first, end] : filter.ranges)
-        for (auto row = collection.database.query(
-                 "SELECT record FROM sort_keys WHERE member = ? AND sort_key >= CAST(? AS BLOB) "
-                 "AND sort_key < CAST(? AS BLOB)",
-                 {collection.sorted_member(filter.index), first, end});
-             row.next();)
-            ids.push_back(row.integer(0));
-    if (!std::ranges::is_sorted(ids)) std::ranges::sort(ids);
-    ids.erase(std::ranges::unique(ids).begin(), ids.end());
     return ids;
 }
 
@@ -121,7 +101,7 @@ RecordIds test_values(const Collection& collection, Selection selected, const Fi
             return verdict != Verdict::fails;
         });
     if (!selected || std::ssize(*selected) * kSortKeysPerRecord >= count)
-        return intersect(selected, read_ranges(collection, filter));
+        return intersect(selected, collection.list_in_ranges(filter));
     std::erase_if(*selected, [&](std::int64_t record) {
         return !filter.passes(collection.read_record(record), collection.description);
     });
@@ -158,13 +138,13 @@ Candidates find_candidates(const Collection& collection, Selection selected,
     return candidates;
 }
 
-void apply_derived_filters(const Collection& collection, Candidates& candidates,
-                           const std::vector<Filter>& filters) {
+void test_each(const Collection& collection, Candidates& candidates,
+               const std::function<Verdict(std::int64_t)>& test) {
     auto& [selected, undecided] = candidates;
     if (!selected) selected = collection.list_records();
     RecordIds marked;
     std::erase_if(*selected, [&](std::int64_t record) {
-        const auto verdict = collection.derived->test(record, filters);
+        const auto verdict = test(record);
         if (verdict == Verdict::undecided) marked.push_back(record);
         return verdict == Verdict::fails;
     });
@@ -224,6 +204,13 @@ RecordIds unite(const RecordIds& a, const RecordIds& b) {
     return both;
 }
 
+RecordIds intersect(const Selection& selected, RecordIds ids) {
+    if (!selected) return ids;
+    RecordIds common;
+    std::ranges::set_intersection(*selected, ids, std::back_inserter(common));
+    return common;
+}
+
 const PrivateTerms& Collection::visible(std::int64_t record, const PrivateTerms& terms,
                                         const std::string& member) const {
     static const PrivateTerms kNone;
@@ -242,12 +229,32 @@ std::int64_t Collection::count_records() const {
 }
 
 RecordIds Collection::list_records() const {
-    return read_ranges(*this, {"", "", {{"", kAfterSortKeys}}});
+    return list_in_ranges({"", "", {{"", kAfterSortKeys}}});
 }
 
 std::optional<std::int64_t> Collection::find_record(const std::string& key) const {
     return database.find_integer("SELECT id FROM records WHERE collection = ? AND key = ?",
                                  {id, key});
+}
+
+std::string Collection::read_key(std::int64_t record) const {
+    auto row = database.query("SELECT key FROM records WHERE id = ?", {record});
+    if (!row.next()) throw DamagedFile{"a record is missing"};
+    return row.text(0);
+}
+
+RecordIds Collection::list_in_ranges(const Filter& filter) const {
+    RecordIds ids;
+    for (const auto& [first, end] : filter.ranges)
+        for (auto row = database.query(
+                 "SELECT record FROM sort_keys WHERE member = ? AND sort_key >= CAST(? AS BLOB) "
+                 "AND sort_key < CAST(? AS BLOB)",
+                 {sorted_member(filter.index), first, end});
+             row.next();)
+            ids.push_back(row.integer(0));
+    if (!std::ranges::is_sorted(ids)) std::ranges::sort(ids);
+    ids.erase(std::ranges::unique(ids).begin(), ids.end());
+    return ids;
 }
 
 const RecordIds& Collection::list_missing(const std::string& member) const {
@@ -256,7 +263,7 @@ const RecordIds& Collection::list_missing(const std::string& member) const {
     auto records = list_erased_records(database, id, description, member);
     if (description.replaced.contains(member) && members.contains(member)) {
         const auto absent = sort_key_of(nullptr);
-        records = unite(records, read_ranges(*this, {member, member, {{absent, kAfterSortKeys}}}));
+        records = unite(records, list_in_ranges({member, member, {{absent, kAfterSortKeys}}}));
     }
     // Otherwise each erased name leaves a gap, and the records need not be read.
     if (description.replaced.contains(member) || description.defaults.contains(member))
@@ -374,7 +381,7 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
     Selection named;
     Filter keys;
     for (const auto& key : query.keys) keys.ranges.push_back({key, key + '\0'});
-    if (!query.keys.empty()) named = read_ranges(collection, keys);
+    if (!query.keys.empty()) named = collection.list_in_ranges(keys);
     if (query.only_outdated) named = intersect(named, collection.list_outdated());
     auto candidates =
         find_candidates(collection, std::move(named), filters, collection.find_row_rules(query));
@@ -389,10 +396,13 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
             found = unite(found, intersect(selected, find(term, is_whole)));
         selected = std::move(found);
     }
+    if (collection.links != nullptr)
+        test_each(collection, candidates, std::bind_front(&LinkConditions::test, collection.links));
     const auto is_derived = [&](const Filter& one) { return collection.is_derived(one.member); };
     // Derived columns come last, so that they are computed for as few records as possible.
     if (std::ranges::any_of(filters, is_derived))
-        apply_derived_filters(collection, candidates, filters);
+        test_each(collection, candidates,
+                  [&](std::int64_t record) { return collection.derived->test(record, filters); });
     collection.undecided = std::ssize(candidates.list_undecided());
     if (!query.with_undecided) candidates.drop_undecided();
     return std::move(selected);

@@ -25,8 +25,11 @@ struct SortKeysMissing {
 using RecordIds = std::vector<std::int64_t>;
 
 RecordIds unite(const RecordIds& a, const RecordIds& b);
+/// nullopt means all records.
+RecordIds intersect(const std::optional<RecordIds>& selected, RecordIds ids);
 
 class DerivedCells;
+class LinkConditions;
 class RowRules;
 
 /// A collection in one snapshot of the file.
@@ -40,6 +43,7 @@ struct Collection {
     Members members = read_members(database, id);
     registers::Table description = read_description(database, id);
     DerivedCells* derived = nullptr;  // if it is set, `description` includes these columns
+    LinkConditions* links = nullptr;  // null unless the query has conditions on other records
     /// Each returns further matches of a search.
     std::vector<std::function<RecordIds(const text::SearchTerm&, bool is_whole)>> searches = {};
     mutable std::int64_t undecided = 0;    // records of the last selection
@@ -57,6 +61,9 @@ struct Collection {
     [[nodiscard]] RecordIds list_records() const;
     /// The record can be a deleted one.
     [[nodiscard]] std::optional<std::int64_t> find_record(const std::string& key) const;
+    [[nodiscard]] std::string read_key(std::int64_t record) const;
+    /// Returns the records that have a public sort key in the ranges.  Throws SortKeysMissing.
+    [[nodiscard]] RecordIds list_in_ranges(const Filter& filter) const;
     /// Returns the records in which this column is erased or not converted.
     [[nodiscard]] const RecordIds& list_missing(const std::string& member) const;
     [[nodiscard]] bool is_derived(const std::string& member) const;
@@ -102,8 +109,8 @@ std::optional<RecordIds> apply_filters(const Collection& collection,
                                        const std::vector<Filter>& filters,
                                        RowRules* rules = nullptr);
 
-/// Applies `keys`, `only_outdated`, the caller's rules, the filters and `search`.  Returns nullopt,
-/// which means all records, if the query has none of them.  Sets `undecided`.  Requires:
+/// Applies `keys`, `only_outdated`, the caller's rules, the filters, `links` and `search`.  Returns
+/// nullopt, which means all records, if the query has none of them.  Sets `undecided`.  Requires:
 /// `refuse_members` has no objection.
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
                                         const std::vector<Filter>& filters);

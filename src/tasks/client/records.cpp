@@ -202,10 +202,12 @@ ListedView RecordReader::prepare(const RecordSelection& selection) {
     const bool has_private_inputs =
         selection.with_derived &&
         std::ranges::any_of(collection_.derived, &ListedCollection::Member::is_private);
+    const bool has_paths =
+        std::ranges::any_of(view.tested, [](const std::string& one) { return one.contains('.'); });
     // Without a login, the derived cells have marks.
     const auto sign_in = [this] { node_.get_signed_in("/v1/collections", wallet_); };
-    reads_linked_ = (has_private_inputs || selection.searches_titles) && !skips_private_ &&
-                    try_private_request(collection_.name, sign_in).empty();
+    reads_linked_ = (has_private_inputs || has_paths || selection.searches_titles) &&
+                    !skips_private_ && try_private_request(collection_.name, sign_in).empty();
     return view;
 }
 

@@ -64,6 +64,7 @@ std::expected<Json, std::string> apply_time(RecordRequest& request, Queries& que
     if (const auto created = view.genesis->header().iat; time < created)
         return std::unexpected{"The network did not exist then. It began on " + write(created)};
     request.query.at = queries.find_height(time);
+    request.now = std::min(time, view.now);
     if (!request.today) request.today = zone.day_of(time);
     return Json::object({{"time", time.seconds}, {"utc_offset", zone.minutes}});
 }

@@ -44,6 +44,26 @@ struct RecordQuery {
         std::string value;  // a text, or a number, Boolean or list as JSON writes it
         FilterOperator op = FilterOperator::eq;
     };
+    /// Asks whether another collection has a record that passes all comparisons.
+    struct RowSearch {
+        struct Comparison {
+            Filter filter;           // with `refers`, an index finds the records
+            std::string other = {};  // the member of the listed record that has the value
+            bool is_negated = false;
+        };
+        std::string collection;
+        bool is_negated = false;
+        std::string reference = {};  // unless it is empty, it must name the listed record
+        std::vector<Comparison> comparisons = {};
+    };
+    /// The conditions of a view about other records.
+    struct Links {
+        std::vector<Filter> paths = {};  // `member` is a path, such as `course.teacher`
+        std::vector<RowSearch> searches = {};
+
+        [[nodiscard]] bool is_empty() const { return paths.empty() && searches.empty(); }
+    };
+
     std::string collection;
     std::vector<std::string> keys = {};  // empty: any key
     std::vector<Filter> filters = {};
@@ -69,6 +89,7 @@ struct RecordQuery {
     const ReadRights* partial_rights = nullptr;
     bool with_undecided = false;  // it keeps the records about which a filter cannot decide
     std::string caller = {};      // only the same one can continue after a private value
+    Links links = {};
 };
 
 struct RecordPage {

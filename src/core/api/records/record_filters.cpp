@@ -11,6 +11,8 @@
 #include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "contract/formats.hpp"
+#include "lang/rights/paths.hpp"
+#include "lang/rights/view_conditions.hpp"
 
 namespace api {
 
@@ -40,10 +42,6 @@ constexpr std::array<OperatorName, 9> kOperatorNames{
      {FilterOperator::in, "in", "in"},
      {FilterOperator::empty, "empty", "empty"},
      {FilterOperator::refers, "refers", "refers"}}};
-
-std::string write_filter_value(const Json& value) {
-    return value.string() != nullptr ? *value.string() : base::write_json(value);
-}
 
 /// Returns a sentence after a space, or an empty text.
 std::string suggest_one_of(const std::string& typed, const std::vector<std::string>& known) {
@@ -103,19 +101,67 @@ std::optional<std::string> find_filter_mistake(const std::string& collection,
     return std::nullopt;
 }
 
-/// Requires: there is a caller if the condition names it.
-std::optional<std::string> find_condition_value(const Json& condition, std::int64_t today,
-                                                const std::optional<ledger::Wallet>& caller) {
+std::optional<std::string> find_condition_value(const Json& condition,
+                                                const ConditionValues& values) {
+    const auto& [today, caller, now] = values;
     const auto variable = loose::text_or_empty(condition, "variable");
-    if (variable == "caller") return base::text(caller.value().id);
-    if (variable == "organisation") return std::string{caller.value().organisation()};
+    if (variable == "caller" && caller) return base::text(caller->id);
+    if (variable == "organisation" && caller) return std::string{caller->organisation()};
+    if (variable == "now" && now) return contract::write_instant(now->seconds);
     if (variable == "today")
         return contract::write_date(today + loose::number_or(condition, "days", 0));
     const Json* value = condition.find("value");
     return value != nullptr ? std::optional{write_filter_value(*value)} : std::nullopt;
 }
 
+std::optional<QueryFilter> read_comparison(const Json& condition,
+                                           const std::optional<std::string>& value) {
+    const auto* name = std::ranges::find(kOperatorNames, loose::text_or_empty(condition, "op"),
+                                         &OperatorName::in_view);
+    if (name == kOperatorNames.end() || !value) return std::nullopt;
+    QueryFilter filter{loose::text_or_empty(condition, "member"), *value, name->op};
+    return find_form_mistake(filter) ? std::nullopt : std::optional{std::move(filter)};
+}
+
+const Json::Array& list_where(const Json& owner) {
+    return loose::items_or_none(loose::member_or_null(owner, "where"));
+}
+
+std::optional<RecordQuery::RowSearch> read_row_search(const Json& condition,
+                                                      const ConditionValues& values) {
+    RecordQuery::RowSearch search{loose::text_or_empty(condition, "collection"),
+                                  loose::text_or_empty(condition, "op") == "none",
+                                  loose::text_or_empty(condition, "by")};
+    bool has_index = !search.reference.empty();
+    for (const Json& inner : list_where(condition)) {
+        auto other = loose::text_or_empty(inner, "other");
+        auto filter =
+            read_comparison(inner, other.empty() ? find_condition_value(inner, values) : "");
+        if (!filter || filter->op == FilterOperator::refers) return std::nullopt;
+        const bool is_negated = inner.find("not") != nullptr;
+        if (filter->op == FilterOperator::eq && !is_negated &&
+            loose::text_or_empty(inner, "variable") == "caller") {
+            filter->op = FilterOperator::refers;
+            has_index = true;
+        }
+        search.comparisons.push_back({std::move(*filter), std::move(other), is_negated});
+    }
+    if (!has_index || search.comparisons.size() > lang::kSearchComparisonsMax) return std::nullopt;
+    return search;
+}
+
+/// Takes a view or a condition.
+bool compares_with_caller(const Json& part) {
+    const auto variable = loose::text_or_empty(part, "variable");
+    return variable == "caller" || variable == "organisation" ||
+           std::ranges::any_of(list_where(part), compares_with_caller);
+}
+
 }  // namespace
+
+std::string write_filter_value(const Json& value) {
+    return value.string() != nullptr ? *value.string() : base::write_json(value);
+}
 
 std::vector<QueryFilter> take_filters(ListParameters& parameters) {
     std::vector<QueryFilter> filters;
@@ -162,20 +208,25 @@ std::optional<std::string> find_member_mistake(const std::string& collection,
     return describe_unknown_member(collection, member, description);
 }
 
-std::optional<std::vector<QueryFilter>> read_conditions(
-    const Json::Array& conditions, std::int64_t today,
-    const std::optional<ledger::Wallet>& caller) {
-    if (conditions.size() > kViewConditionsMax) return std::nullopt;
-    std::vector<QueryFilter> filters;
-    for (const Json& condition : conditions) {
-        const auto* name = std::ranges::find(kOperatorNames, loose::text_or_empty(condition, "op"),
-                                             &OperatorName::in_view);
-        const auto value = find_condition_value(condition, today, caller);
-        if (name == kOperatorNames.end() || !value) return std::nullopt;
-        filters.push_back({loose::text_or_empty(condition, "member"), *value, name->op});
-        if (find_form_mistake(filters.back())) return std::nullopt;
+std::optional<Conditions> read_conditions(const Json::Array& where, const ConditionValues& values) {
+    if (where.size() > kViewConditionsMax) return std::nullopt;
+    Conditions read;
+    for (const Json& condition : where) {
+        if (const auto op = loose::text_or_empty(condition, "op"); op == "some" || op == "none") {
+            auto search = read_row_search(condition, values);
+            if (!search || read.links.searches.size() == lang::kRowSearchesMax) return std::nullopt;
+            read.links.searches.push_back(std::move(*search));
+            continue;
+        }
+        auto filter = read_comparison(condition, find_condition_value(condition, values));
+        if (!filter) return std::nullopt;
+        // The path of `refers` leads into a nested member.
+        const auto steps =
+            filter->op == FilterOperator::refers ? 1 : lang::split_path(filter->member).size();
+        if (steps > lang::kPathReferencesMax + 1) return std::nullopt;
+        (steps > 1 ? read.links.paths : read.filters).push_back(std::move(*filter));
     }
-    return filters;
+    return read;
 }
 
 std::expected<ContractView, std::string> ContractView::find(const Json::Array& contracts,
@@ -204,26 +255,19 @@ std::string ContractView::group() const { return loose::text_or_empty(view_, "gr
 
 std::vector<std::string> ContractView::list_tested() const {
     std::vector<std::string> members;
-    for (const Json& condition : loose::items_or_none(loose::member_or_null(view_, "where")))
+    for (const Json& condition : list_where(view_))
         members.push_back(loose::text_or_empty(condition, "member"));
     return members;
 }
 
-bool ContractView::needs_caller() const {
-    return std::ranges::any_of(
-        loose::items_or_none(loose::member_or_null(view_, "where")), [](const Json& condition) {
-            const auto variable = loose::text_or_empty(condition, "variable");
-            return variable == "caller" || variable == "organisation";
-        });
-}
+bool ContractView::needs_caller() const { return compares_with_caller(view_); }
 
-std::expected<std::vector<QueryFilter>, std::string> ContractView::filters(
-    std::int64_t today, const std::optional<ledger::Wallet>& caller) const {
+std::expected<Conditions, std::string> ContractView::conditions(
+    const ConditionValues& values) const {
     const auto start = "The view `" + loose::text_or_empty(view_, "name");
-    if (needs_caller() && !caller)
+    if (needs_caller() && !values.caller)
         return std::unexpected{start + "` depends on who asks. Sign in with a wallet."};
-    const auto& conditions = loose::items_or_none(loose::member_or_null(view_, "where"));
-    if (auto filters = read_conditions(conditions, today, caller)) return std::move(*filters);
+    if (auto read = read_conditions(list_where(view_), values)) return std::move(*read);
     return std::unexpected{start + "` has an invalid condition, or more than 64. An admin must "
                                    "correct its contract."};
 }

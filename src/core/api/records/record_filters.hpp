@@ -27,11 +27,25 @@ std::optional<std::string> find_member_mistake(const std::string& collection,
                                                const std::string& member,
                                                const registers::Table& description);
 
-/// Turns the `where` of a view or a right into filters.  Returns nullopt if a condition is invalid,
-/// or if there are more than 64.  Requires: there is a caller if a condition names it.
-std::optional<std::vector<RecordQuery::Filter>> read_conditions(
-    const base::Json::Array& conditions, std::int64_t today,
-    const std::optional<ledger::Wallet>& caller);
+/// What the variables of a condition mean.  One that has no value makes its condition invalid.
+struct ConditionValues {
+    std::int64_t today = 0;
+    std::optional<ledger::Wallet> caller = {};
+    std::optional<base::Time> now = {};
+};
+
+struct Conditions {
+    std::vector<RecordQuery::Filter> filters = {};
+    RecordQuery::Links links = {};
+};
+
+/// Reads the `where` of a view or a right.  Returns nullopt if a condition is invalid, or if there
+/// are more than 64.
+std::optional<Conditions> read_conditions(const base::Json::Array& where,
+                                          const ConditionValues& values);
+
+/// Returns a value as a filter has it.
+std::string write_filter_value(const base::Json& value);
 
 /// A `view` in the description of a contract.
 class ContractView {
@@ -50,8 +64,8 @@ class ContractView {
     [[nodiscard]] std::vector<std::string> list_tested() const;
     /// Whether it compares with `caller` or `organisation`.
     [[nodiscard]] bool needs_caller() const;
-    [[nodiscard]] std::expected<std::vector<RecordQuery::Filter>, std::string> filters(
-        std::int64_t today, const std::optional<ledger::Wallet>& caller) const;
+    [[nodiscard]] std::expected<Conditions, std::string> conditions(
+        const ConditionValues& values) const;
 
   private:
     explicit ContractView(base::Json view) : view_{std::move(view)} {}

@@ -75,9 +75,9 @@ TEST(ContractView, has_the_given_day_and_needs_its_caller) {
         {"name":"Odd","collection":"fees","where":[{"op":"like"},7]}]}})")
                                     .value()};
     const auto filters_of = [&](const char* name) {
-        return ContractView::find(contracts, "fees", name).value().filters(0, std::nullopt);
+        return ContractView::find(contracts, "fees", name).value().conditions({});
     };
-    const auto filters = filters_of("Due soon").value();
+    const auto filters = filters_of("Due soon").value().filters;
     ASSERT_EQ(filters.size(), 2U);
     EXPECT_EQ(filters[0].value, "1970-01-31");
     EXPECT_EQ(filters[1].value, "[1,2]");

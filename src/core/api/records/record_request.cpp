@@ -29,9 +29,12 @@ std::expected<void, std::string> apply_view(RecordRequest& request, const ledger
     if (!view) return std::unexpected{view.error()};
     const auto caller = request.person ? ledger::find_wallet(state, *request.person)
                                        : find_caller_wallet(node, request.caller);
-    const auto filters = view->filters(query.today.value(), caller);
-    if (!filters) return std::unexpected{filters.error()};
-    query.filters.insert(query.filters.end(), filters->begin(), filters->end());
+    auto conditions =
+        view->conditions({query.today.value(), caller, request.now.value_or(node.now)});
+    if (!conditions) return std::unexpected{conditions.error()};
+    query.filters.insert(query.filters.end(), conditions->filters.begin(),
+                         conditions->filters.end());
+    query.links = std::move(conditions->links);
     if (!request.sort && !query.at) request.sort = view->sort();
     return {};
 }

@@ -23,6 +23,7 @@ struct RecordRequest {
     std::optional<std::string> sort = {};
     std::optional<std::int64_t> today = {};  // of the reader
     std::optional<registers::Moment> as_of = {};
+    std::optional<base::Time> now = {};  // of a view, if it is for an earlier time
     std::optional<lang::UtcOffset> zone = {};
     bool with_sign_offs = false;
     bool with_earlier = false;

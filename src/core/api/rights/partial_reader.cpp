@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "api/rights/partial_reader.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 
+#include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "private_data/snapshot.hpp"
 
@@ -11,16 +13,25 @@ namespace api {
 
 using base::Json;
 
+namespace {
+
+constexpr std::size_t kKeptRecordsMax = 64;
+
+}  // namespace
+
 PartialReader::PartialReader(const ReadRights& rights, const std::string& collection,
                              Queries& queries, const engine::View& view)
     : rights_{rights}, queries_{queries}, view_{view} {
-    for (const auto& rule : rights.rules())
+    for (const auto& rule : rights.rules()) {
         tests_.push_back(
             queries.make_record_test({.collection = collection, .filters = rule.filters}));
+        for (const auto& path : rule.paths)
+            path_tests_[&path] = queries.make_record_test(
+                {.collection = path.steps.back().collection, .filters = {path.filter}});
+    }
 }
 
 const PartialReader::TestedRecord& PartialReader::find_tested(const ledger::RecordKey& key) {
-    constexpr std::size_t kKeptRecordsMax = 64;
     if (!records_.contains(key.key)) {
         if (records_.size() == kKeptRecordsMax) records_.clear();
         records_.emplace(key.key, test_record(key));
@@ -43,19 +54,50 @@ bool PartialReader::may_show(const ledger::RecordKey& key, const ledger::Private
                                    {.has_common = is_common, .has_own = !is_common});
 }
 
-PartialReader::TestedRecord PartialReader::test_record(const ledger::RecordKey& key) const {
-    const auto& columns = rights_.columns();
-    TestedRecord record{{columns, queries_.list_entries(key, queries_.height(), false)}};
-    auto tested = Json::object();
+PartialReader::TestedRecord PartialReader::test_record(const ledger::RecordKey& key) {
+    auto record = open_record(rights_.columns(), key);
+    RuleSet passed;
+    for (std::size_t i = 0; i < tests_.size(); ++i) {
+        const auto& rule = rights_.rules()[i];
+        const auto passes = [&](const PathFilter& path) {
+            return passes_path(rule, path, record.tested);
+        };
+        passed[i] = tests_[i](record.tested) && std::ranges::all_of(rule.paths, passes);
+    }
+    return {std::move(record.origins), passed};
+}
+
+bool PartialReader::passes_path(const ReadRule& rule, const PathFilter& path, const Json& record) {
+    auto key = base::loose::text_or_empty(record, path.reference);
+    for (const auto& step : path.steps) {
+        const auto& [origins, tested] = find_reached(step, key);
+        if (origins.present().is_null() || !rights_.may_follow(rule, step, origins.facts())) break;
+        if (&step == &path.steps.back()) return path_tests_.at(&path)(tested);
+        key = base::loose::text_or_empty(tested, step.name());
+    }
+    return false;
+}
+
+/// The result is valid until the next call.
+const PartialReader::OpenedRecord& PartialReader::find_reached(const ReachedColumn& column,
+                                                               const std::string& key) {
+    const ledger::RecordKey record{column.collection, key};
+    if (const auto known = reached_.find(record); known != reached_.end()) return known->second;
+    if (reached_.size() == kKeptRecordsMax) reached_.clear();
+    return reached_.emplace(record, open_record(*column.table, record)).first->second;
+}
+
+PartialReader::OpenedRecord PartialReader::open_record(const TableRights& columns,
+                                                       const ledger::RecordKey& key) const {
+    OpenedRecord record{{columns, queries_.list_entries(key, queries_.height(), false)}};
     for (const auto column : columns.in_conditions) {
         const auto& member = columns.description.members[column];
         const auto open = [&](const std::string& digest) {
             return std::optional{open_tested(key, digest, column, record.origins)};
         };
         if (const Json* value = record.origins.present().find(member))
-            tested.set(member, contract::reveal(*value, open));
+            record.tested.set(member, contract::reveal(*value, open));
     }
-    for (std::size_t i = 0; i < tests_.size(); ++i) record.passed[i] = tests_[i](tested);
     return record;
 }
 

@@ -26,12 +26,21 @@ class PartialReader {
     bool publishes(const ledger::RecordKey& key);
 
   private:
+    using RecordTest = std::function<bool(const base::Json&)>;
+    struct OpenedRecord {
+        RecordOrigins origins;
+        base::Json tested = base::Json::object();  // the plain values that conditions use
+    };
     struct TestedRecord {
         RecordOrigins origins;
         RuleSet passed = {};
     };
     const TestedRecord& find_tested(const ledger::RecordKey& key);
-    [[nodiscard]] TestedRecord test_record(const ledger::RecordKey& key) const;
+    TestedRecord test_record(const ledger::RecordKey& key);
+    bool passes_path(const ReadRule& rule, const PathFilter& path, const base::Json& record);
+    const OpenedRecord& find_reached(const ReachedColumn& column, const std::string& key);
+    [[nodiscard]] OpenedRecord open_record(const TableRights& columns,
+                                           const ledger::RecordKey& key) const;
     /// Opens a value for a condition, with the rights of the node.
     base::Json open_tested(const ledger::RecordKey& key, const std::string& digest,
                            std::size_t column, RecordOrigins& origins) const;
@@ -39,8 +48,10 @@ class PartialReader {
     const ReadRights& rights_;
     Queries& queries_;
     const engine::View& view_;
-    std::vector<std::function<bool(const base::Json&)>> tests_;  // of each rule
-    std::map<std::string, TestedRecord> records_;                // by key
+    std::vector<RecordTest> tests_;  // of each rule
+    std::map<const PathFilter*, RecordTest> path_tests_;
+    std::map<ledger::RecordKey, OpenedRecord> reached_;
+    std::map<std::string, TestedRecord> records_;  // by key
 };
 
 }  // namespace api

@@ -4,11 +4,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
+#include <span>
 #include <utility>
 
 #include "api/records/record_filters.hpp"
 #include "api/rights/acceptance.hpp"
 #include "base/loose_json.hpp"
+#include "lang/rights/paths.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/organisation.hpp"
@@ -22,23 +24,9 @@ using base::Json;
 
 namespace {
 
-/// Returns nullopt if a condition is malformed, or is not about a stored column.
-std::optional<ReadRule> make_read_rule(const registers::ColumnRight& right,
-                                       const TableRights& columns,
-                                       const std::optional<ledger::Wallet>& reader,
-                                       std::int64_t today) {
-    auto filters = read_conditions(right.where, today, reader);
-    if (!filters) return std::nullopt;
-    ReadRule rule{right, std::move(*filters)};
-    for (const auto& member : columns.description.members)
-        rule.covered.push_back(right.covers(member));
-    for (const auto& filter : rule.filters) {
-        const auto column = columns.find_number(filter.member);
-        if (!column || columns.description.find_column(filter.member) != filter.member)
-            return std::nullopt;
-        rule.tested.push_back(*column);
-    }
-    return rule;
+/// Returns nullopt unless this is the present name of a stored column.
+std::optional<std::size_t> find_tested_column(const TableRights& table, const std::string& name) {
+    return table.description.find_column(name) == name ? table.find_number(name) : std::nullopt;
 }
 
 std::string describe_missing_role(const std::string& who,
@@ -79,8 +67,8 @@ ReadRights::ReadRights(const engine::View& view, const Caller& caller, std::stri
       viewer_{find_caller_wallet(view, caller)},
       reader_{person ? ledger::find_wallet(view.tip->state, *person) : viewer_},
       is_preview_{person && (!viewer_ || viewer_->id != *person)} {
-    const auto limit = find_role_reach(is_preview_ ? viewer_ : node_);
-    const auto role = find_role_reach(reader_);
+    const auto limit = find_role_reach(is_preview_ ? viewer_ : node_, collection_);
+    const auto role = find_role_reach(reader_, collection_);
     by_role_ = {role.common && limit.common, role.own && limit.own};
     // Where the role opens only one kind of values, no rule could open the other.
     if (!role.common && !role.own && queries != nullptr && node_ && reader_ && !reader_->revoked &&
@@ -105,13 +93,14 @@ ReadRights::ReadRights(const engine::View& view, const registers::PublishedView&
     for (const auto& member : published.tested_inputs)
         if (const auto column = columns().find_number(member)) tested.insert(*column);
     rules_.front().tested.assign(tested.begin(), tested.end());
-    by_rules_ = find_role_reach(node_);
+    by_rules_ = find_role_reach(node_, collection_);
 }
 
-ReadRights::Reach ReadRights::find_role_reach(const std::optional<ledger::Wallet>& wallet) const {
+ReadRights::Reach ReadRights::find_role_reach(const std::optional<ledger::Wallet>& wallet,
+                                              const std::string& collection) const {
     if (!node_ || !wallet) return {};
-    return {may_read(*node_, collection_) && may_read(*wallet, collection_),
-            may_read_own(*node_, collection_) && may_read_own(*wallet, collection_) &&
+    return {may_read(*node_, collection) && may_read(*wallet, collection),
+            may_read_own(*node_, collection) && may_read_own(*wallet, collection) &&
                 is_confirmed_colleague(*node_, *wallet)};
 }
 
@@ -124,11 +113,50 @@ Json ReadRights::read_columns(Queries& queries) {
     return owner;
 }
 
+/// Leaves out a right with a malformed condition.
 void ReadRights::add_rule(const registers::ColumnRight& right, const Json& contract) {
     // A caller can choose the day of a view, but not that of a right.
     const auto today = lang::read_utc_offset(contract).day_of(view_.now);
-    if (auto rule = make_read_rule(right, columns(), reader_, today))
-        rules_.push_back(std::move(*rule));
+    auto conditions = read_conditions(right.where, {today, reader_});
+    if (!conditions || !conditions->links.searches.empty()) return;
+    ReadRule rule{right, std::move(conditions->filters)};
+    rule.is_restricted = columns().description.is_for_owner;
+    for (const auto& member : columns().description.members)
+        rule.covered.push_back(right.covers(member));
+    const auto add_tested = [&](const std::string& member) {
+        const auto column = find_tested_column(columns(), member);
+        if (column) rule.tested.push_back(*column);
+        return column.has_value();
+    };
+    for (const auto& filter : rule.filters)
+        if (!add_tested(filter.member)) return;
+    for (const auto& filter : conditions->links.paths) {
+        auto path = read_path(filter, contract);
+        if (!path || !add_tested(path->reference)) return;
+        const auto& last = path->steps.back();
+        rule.is_restricted |= last.is_private() && last.table->description.is_for_owner;
+        rule.paths.push_back(std::move(*path));
+    }
+    rules_.push_back(std::move(rule));
+}
+
+std::optional<PathFilter> ReadRights::read_path(RecordQuery::Filter filter, const Json& contract) {
+    const auto names = lang::split_path(filter.member);
+    filter.member = names.back();
+    PathFilter path{names.front(), {}, std::move(filter)};
+    const auto* type = &columns().description.type_of(path.reference);
+    for (const auto& name : std::span{names}.subspan(1)) {
+        if (type->is_private || !type->is(registers::kTextType)) return std::nullopt;
+        auto& table = reached_[type->target];
+        if (!table)
+            table = std::make_shared<const TableRights>(
+                loose::part_or_null(contract, {"collections", type->target}));
+        const auto column = find_tested_column(*table, name);
+        if (!column || !table->in_conditions.contains(*column)) return std::nullopt;
+        path.steps.push_back({type->target, table, *column});
+        type = &table->description.type_of(name);
+    }
+    return path;
 }
 
 void ReadRights::read_rules(Queries& queries, Reach limit) {
@@ -175,7 +203,8 @@ std::optional<ReadObstacle> ReadRights::find_obstacle() const {
         return ReadObstacle{"node_lacks_role",
                             describe_missing_role("The wallet of this node", node_, collection_)};
     ReadObstacle no_role{"no_role", describe_missing_role("Your wallet", viewer_, collection_)};
-    if (const auto own = find_role_reach(viewer_); is_preview_ && !own.common && !own.own)
+    if (const auto own = find_role_reach(viewer_, collection_);
+        is_preview_ && !own.common && !own.own)
         return no_role;
     if (own_obstacle_) return own_obstacle_;
     if (has_role(reader_)) return find_staff_obstacle().value_or(no_role);
@@ -202,19 +231,34 @@ bool ReadRights::role_opens(const ledger::PrivateValue& value) const {
            (value.organisations.empty() || reads_own());
 }
 
-bool ReadRights::is_insider(const std::string& wallet) const {
-    const auto [known, is_new] = insiders_.try_emplace(wallet);
-    if (is_new) known->second = find_colleague(view_, wallet).has_value();
+bool ReadRights::is_set_by_insider(const RecordFacts& record, std::size_t column) const {
+    const auto change = record.changed_by.find(column);
+    if (change == record.changed_by.end()) return true;
+    const auto [known, is_new] = insiders_.try_emplace(change->second);
+    if (is_new) known->second = find_colleague(view_, change->second).has_value();
     return known->second;
 }
 
 bool ReadRights::reaches(const ReadRule& rule, const RecordFacts& record, CellFacts values) const {
     if (values.is_misplaced || (values.has_common && !by_rules_.common)) return false;
-    if (!values.has_own) return true;
-    return by_rules_.own && std::ranges::all_of(rule.tested, [&](std::size_t column) {
-               const auto change = record.changed_by.find(column);
-               return change == record.changed_by.end() || is_insider(change->second);
-           });
+    // Only a restricted rule asks who has changed the records on its paths.
+    const bool has_paths = !rule.paths.empty();
+    if (values.has_own && (!by_rules_.own || (has_paths && !rule.is_restricted))) return false;
+    if (!values.has_own && !(has_paths && rule.is_restricted)) return true;
+    return std::ranges::all_of(
+        rule.tested, [&](std::size_t column) { return is_set_by_insider(record, column); });
+}
+
+bool ReadRights::may_follow(const ReadRule& rule, const ReachedColumn& column,
+                            const RecordFacts& record) const {
+    const auto cell = record.cells.at(column.number);
+    const auto limit = find_role_reach(is_preview_ ? viewer_ : node_, column.collection);
+    if (cell.is_unknown || cell.is_misplaced ||
+        (column.is_private() && !limit.common && !limit.own))
+        return false;
+    if (cell.has_common && !limit.common) return false;
+    if (cell.has_own && (!limit.own || own_obstacle_ || !rule.is_restricted)) return false;
+    return !rule.is_restricted || is_set_by_insider(record, column.number);
 }
 
 bool ReadRights::may_test(const ReadRule& rule, const RecordFacts& record) const {

@@ -10,6 +10,7 @@
 #include <bitset>
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -27,12 +28,31 @@ inline constexpr std::size_t kReadRulesMax = 64;
 /// Has a bit for each of ReadRights::rules.
 using RuleSet = std::bitset<kReadRulesMax>;
 
+/// A column of a record that a condition reaches through a reference.
+struct ReachedColumn {
+    std::string collection;
+    std::shared_ptr<const TableRights> table;
+    std::size_t number = 0;
+
+    [[nodiscard]] const std::string& name() const { return table->description.members.at(number); }
+    [[nodiscard]] bool is_private() const { return table->description.has_private_part(name()); }
+};
+
+/// A comparison about another record.
+struct PathFilter {
+    std::string reference;             // in the record that the right opens
+    std::vector<ReachedColumn> steps;  // all but the last are references
+    RecordQuery::Filter filter;        // of the last one
+};
+
 /// A `read` right that the caller holds.
 struct ReadRule {
     registers::ColumnRight right;
     std::vector<RecordQuery::Filter> filters;  // its conditions for this caller and this day
     std::vector<bool> covered = {};            // by the number of the column
-    std::vector<std::size_t> tested = {};      // the columns of the filters
+    std::vector<std::size_t> tested = {};  // the columns of the filters, and those that begin paths
+    std::vector<PathFilter> paths = {};
+    bool is_restricted = false;  // its table or one of its paths has values of organisations
 };
 
 /// Says why values stay closed.
@@ -87,8 +107,12 @@ class ReadRights {
     /// Whether the rule may use the values that the record has in the columns of its conditions.
     /// Otherwise the record does not match, because the result would tell something about them.
     [[nodiscard]] bool may_test(const ReadRule& rule, const RecordFacts& record) const;
+    /// The same for a record on one of its paths.  It is true for each public column unless the
+    /// rule is restricted, or the cell is not converted.
+    [[nodiscard]] bool may_follow(const ReadRule& rule, const ReachedColumn& column,
+                                  const RecordFacts& record) const;
     /// Whether the caller may read `values`, which are or were in this column of the record.
-    /// `passed` has the rules whose filters the present record passes.
+    /// `passed` has the rules whose filters and paths the present record passes.
     [[nodiscard]] bool opens(const RecordFacts& record, RuleSet passed, std::size_t column,
                              CellFacts values) const;
     /// Whether a published view has this record.  It never has those of other organisations.
@@ -100,15 +124,17 @@ class ReadRights {
         bool common = false;
         bool own = false;
     };
-    [[nodiscard]] Reach find_role_reach(const std::optional<ledger::Wallet>& wallet) const;
+    [[nodiscard]] Reach find_role_reach(const std::optional<ledger::Wallet>& wallet,
+                                        const std::string& collection) const;
     /// Sets `columns_`, and returns the record of the contract.  Returns null if none counts.
     base::Json read_columns(Queries& queries);
     void add_rule(const registers::ColumnRight& right, const base::Json& contract);
+    std::optional<PathFilter> read_path(RecordQuery::Filter filter, const base::Json& contract);
     void read_rules(Queries& queries, Reach limit);
     [[nodiscard]] std::optional<ReadObstacle> find_staff_obstacle() const;
     [[nodiscard]] bool reaches(const ReadRule& rule, const RecordFacts& record,
                                CellFacts values) const;
-    [[nodiscard]] bool is_insider(const std::string& wallet) const;
+    [[nodiscard]] bool is_set_by_insider(const RecordFacts& record, std::size_t column) const;
 
     const engine::View& view_;
     std::string collection_;
@@ -119,6 +145,7 @@ class ReadRights {
     Reach by_role_;
     Reach by_rules_;
     std::optional<TableRights> columns_;
+    std::map<std::string, std::shared_ptr<const TableRights>> reached_;  // by collection
     std::vector<ReadRule> rules_;
     std::optional<ReadObstacle> own_obstacle_;
     std::optional<std::set<std::string>> published_derived_;

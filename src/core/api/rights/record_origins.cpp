@@ -53,11 +53,16 @@ bool is_undecided_cell(const registers::Table& table, const std::string& member,
 }  // namespace
 
 TableRights::TableRights(const Json& entry) : description{registers::Table::parse(entry)} {
-    if (description.is_declared) reads = registers::Rights::parse(entry).reads;
+    if (!description.is_declared) return;
+    auto rights = registers::Rights::parse(entry);
+    reads = std::move(rights.reads);
+    auto paths = std::move(rights.reached);
     for (const auto& right : reads)
         for (const Json& condition : right.where)
-            if (const auto column = find_number(loose::text_or_empty(condition, "member")))
-                in_conditions.insert(*column);
+            paths.push_back(loose::text_or_empty(condition, "member"));
+    for (const auto& path : paths)
+        if (const auto column = find_number(path.substr(0, path.find('.'))))
+            in_conditions.insert(*column);
 }
 
 std::optional<std::size_t> TableRights::find_number(const std::string& stored) const {

@@ -32,7 +32,7 @@ struct TableRights {
 
     registers::Table description;
     std::vector<registers::ColumnRight> reads;  // empty unless the collection is declared
-    std::set<std::size_t> in_conditions;        // of any of these rights
+    std::set<std::size_t> in_conditions;        // of any of these rights, or on a path of others
 };
 
 /// The private values in one column of a record.

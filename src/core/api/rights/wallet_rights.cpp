@@ -37,7 +37,8 @@ Json describe_reading(const ReadRights& rights, const registers::Table& descript
             rules.push_back(Json::object({{"columns", columns}, {"where", rule.right.where}}));
         }
         item = Json::object({{"access", "part"}, {"rules", rules}});
-        if (description.is_for_owner) obstacle = rights.own_obstacle();
+        if (std::ranges::any_of(rights.rules(), &ReadRule::is_restricted))
+            obstacle = rights.own_obstacle();
     }
     if (obstacle) {
         item.set("why", std::string{obstacle->code});
@@ -164,7 +165,8 @@ Response answer_rights(const ledger::Wallet& wallet, Queries* queries, const eng
             if (description.is_hidden) continue;
             const auto rights = registers::Rights::parse(entry);
             collections.set(member.name, held.describe(member.name, rights, description));
-            needs_acceptance |= description.is_for_owner && !rights.reads.empty();
+            needs_acceptance |=
+                description.is_for_owner && (!rights.reads.empty() || !rights.reached.empty());
         }
         if (needs_acceptance && queries && node && node->staff && !record.find("retired"))
             acceptances.push_back(describe_acceptance(view, record, *queries));

@@ -98,9 +98,7 @@ std::string CellReader::key_of(std::int64_t record) {
     if (prefers_passes()) load_keys();
     if (number_of(record) < keys_.size()) return keys_[number_of(record)];
     count_look_up();
-    auto row = database_.query("SELECT key FROM records WHERE id = ?", {record});
-    if (!row.next()) throw DamagedFile{"a record is missing"};
-    return records_.emplace(row.text(0), record).first->first;
+    return records_.emplace(collection_.read_key(record), record).first->first;
 }
 
 const std::vector<std::string>& CellReader::load_column(const std::string& member) {
