@@ -11,6 +11,7 @@
 #include "design/member_uses.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "lang/parser.hpp"
+#include "lang/rights/paths.hpp"
 #include "registers/types/kind.hpp"
 #include "text/latin_name.hpp"
 #include "text/normal_form.hpp"
@@ -28,6 +29,27 @@ Kind find_declared_kind(const lang::TypeExpr& type) {
     if (!type.choices.empty()) return Kind::choice;
     return type.name == "key" ? Kind::string
                               : registers::parse_kind(type.name).value_or(Kind::file);
+}
+
+Member describe_stored(const lang::File& file, const std::string& collection,
+                       const std::string& name) {
+    const auto declared = std::ranges::find(file.types, collection, &lang::TypeDeclaration::name);
+    if (declared == file.types.end())
+        refuse("no_member",
+               "No reference to a declared collection leads to " + lang::quoted(name) + '.');
+    const auto& members = declared->members;
+    const auto found = std::ranges::find(members, name, &lang::TypeExpr::Member::name);
+    if (found == members.end()) refuse_unknown_member(collection, name);
+    const bool is_private = found->type_expr.name == "private";
+    const auto& type = is_private ? found->type_expr.item.front() : found->type_expr;
+    return {.name = name,
+            .label = name,
+            .kind = find_declared_kind(type),
+            .decimals = static_cast<std::size_t>(type.decimals),
+            .choices = type.choices,
+            .target = type.target,
+            .is_optional = found->optional,
+            .is_private = is_private};
 }
 
 }  // namespace
@@ -93,20 +115,12 @@ Member EditedCollection::describe(const std::string& name) const {
                 .is_optional = true,
                 .is_private = derived->is_private,
                 .is_derived = true};
-    const auto& members =
-        std::ranges::find(file_.types, collection_.name, &lang::TypeDeclaration::name)->members;
-    const auto found = std::ranges::find(members, name, &lang::TypeExpr::Member::name);
-    if (found == members.end()) refuse_unknown_member(collection_.name, name);
-    const bool is_private = found->type_expr.name == "private";
-    const auto& type = is_private ? found->type_expr.item.front() : found->type_expr;
-    return {.name = name,
-            .label = name,
-            .kind = find_declared_kind(type),
-            .decimals = static_cast<std::size_t>(type.decimals),
-            .choices = type.choices,
-            .target = type.target,
-            .is_optional = found->optional,
-            .is_private = is_private};
+    Member member{.target = collection_.name};
+    if (name.empty()) refuse_unknown_member(collection_.name, name);
+    for (const auto& step : lang::split_path(name))
+        member = describe_stored(file_, member.target, step);
+    member.name = member.label = name;
+    return member;
 }
 
 std::vector<std::pair<TokenRange, TokenRange>> EditedCollection::list_checks(

@@ -35,8 +35,8 @@ class EditedCollection {
     [[nodiscard]] TokenRange find_member(const std::string& name) const;
     [[nodiscard]] const lang::MemberRules& find_rules(const std::string& name) const;
     [[nodiscard]] bool is_derived(const std::string& name) const;
-    /// Returns the type of a member, also of `owner` or a sign-off.  A list or a record has the
-    /// kind `file`.
+    /// Returns the type of a member, also of `owner`, a sign-off or the end of a path.  A list or a
+    /// record has the kind `file`.
     [[nodiscard]] Member describe(const std::string& name) const;
     /// Returns the statements `check CONDITION`, each with the tokens of its condition.
     [[nodiscard]] std::vector<std::pair<TokenRange, TokenRange>> list_checks(

@@ -11,6 +11,11 @@ namespace design {
 
 namespace {
 
+/// Whether this is the bracket of `exists(loans by …)` or `exists(loans where …)` in a view.
+bool begins_row_search(const SourceText& text, std::size_t index) {
+    return text.is(index, "(") && (text.is(index + 2, "by") || text.is(index + 2, "where"));
+}
+
 class UseRenamer {
   public:
     UseRenamer(SourceText& text, const Renaming& renaming) : text_{text}, renaming_{renaming} {}
@@ -24,7 +29,7 @@ class UseRenamer {
         }
         for (const auto declaration : declarations) {
             const auto [first, last] = declaration;
-            if (text_.is(first, "collection") && text_.is(first + 1, renaming_.collection))
+            if (text_.is(first, "collection"))
                 rename_in_rules(declaration);
             else if (text_.is(first, "view"))
                 rename_in_view(declaration);
@@ -49,16 +54,21 @@ class UseRenamer {
     }
 
     void rename_in_rules(TokenRange collection) {
+        const auto& owner = text_.at(collection.first + 1).text;
+        const bool is_own = owner == renaming_.collection;
+        if (!text_.is(collection.last, "}")) return;  // it has only a type
         for (const auto item : text_.list_items(collection)) {
             if (const auto name = find_member_name(text_, item)) {
                 const bool is_derived = text_.is(name - 1, "derived");
-                if (renaming_.changes_programs && !is_derived)
+                if (is_own && renaming_.changes_programs && !is_derived)
                     rename_in_member({name + 1, item.last});
                 continue;
             }
             const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
             const bool follows = renaming_.changes_programs || text_.is(item.first, "read");
-            if (word == item.first || (word != 0 && follows))
+            if (word != item.first && (word == 0 || !follows)) continue;
+            rename_in_paths(owner, {word + 1, item.last});
+            if (is_own)
                 rename_in_condition({word + 1, item.last},
                                     word != item.first && lang::is_caller_value(renaming_.from));
         }
@@ -75,9 +85,30 @@ class UseRenamer {
     }
 
     void rename_in_view(TokenRange view) {
-        if (!text_.is(find_view_collection(text_, view), renaming_.collection)) return;
+        const auto& listed = text_.at(find_view_collection(text_, view)).text;
+        rename_in_paths(listed, view);
+        for (auto index = view.first; index < view.last; ++index)
+            if (begins_row_search(text_, index) && text_.is(index + 1, renaming_.collection))
+                rename_in_condition({index + 3, text_.find_partner(index)});
+        if (listed != renaming_.collection) return;
         for (const auto index : list_view_members(text_, view))
             if (text_.is(index, renaming_.from)) text_.replace(index, renaming_.to);
+    }
+
+    /// Renames the steps that follow a reference in a condition about this collection.
+    void rename_in_paths(const std::string& collection, TokenRange range) {
+        std::string reached;  // by the path up to the previous name
+        for (auto index = range.first; index < range.last; ++index) {
+            if (text_.is(index, ".")) continue;
+            const auto& name = text_.at(index).text;
+            const bool is_first = !text_.is(index - 1, ".");
+            if (!is_first && reached == renaming_.collection && name == renaming_.from)
+                text_.replace(index, renaming_.to);
+            if (!text_.is(index + 1, ".")) continue;
+            reached = find_target(is_first ? collection : reached, name);
+            // In a search, the name of the view's collection means the listed record.
+            if (is_first && reached.empty() && name == collection) reached = collection;
+        }
     }
 
     /// In a right, `lab == organisation` is meant to say who has it.
@@ -96,14 +127,14 @@ class UseRenamer {
                 rename_in_condition({first + 1, last});
             for (auto index = first + 3; index < last; ++index)
                 if (text_.is(index, renaming_.from) && text_.is(index - 1, ".") &&
-                    is_reference(certified, text_.at(index - 2).text))
+                    find_target(certified, text_.at(index - 2).text) == renaming_.collection)
                     text_.replace(index, renaming_.to);
         }
     }
 
-    /// Whether this member of a collection refers to the collection of the renamed one.
-    [[nodiscard]] bool is_reference(const std::string& collection,
-                                    const std::string& member) const {
+    /// Returns the collection to which a member refers, or an empty text.
+    [[nodiscard]] std::string find_target(const std::string& collection,
+                                          const std::string& member) const {
         for (const auto declaration : text_.list_declarations()) {
             if (!text_.is(declaration.first, "collection") ||
                 !text_.is(declaration.first + 1, collection))
@@ -111,11 +142,11 @@ class UseRenamer {
             for (const auto item : text_.list_items(declaration))
                 if (text_.is(find_member_name(text_, item), member)) {
                     const auto next = text_.find(item, "ref") + 1;
-                    return text_.is(text_.is(next, "(") ? text_.find_partner(next) + 1 : next,
-                                    renaming_.collection);
+                    if (next == 1) return {};
+                    return text_.at(text_.is(next, "(") ? text_.find_partner(next) + 1 : next).text;
                 }
         }
-        return false;
+        return {};
     }
 
     void rename_in_condition(TokenRange range, bool may_mean_caller = false) {
@@ -225,8 +256,9 @@ std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange vi
     std::vector<std::size_t> members;
     bool is_due = false;
     for (auto index = find_view_collection(text, view) + 1; index < view.last; ++index) {
-        if (text.is(index, "[")) {
+        if (text.is(index, "[") || begins_row_search(text, index)) {
             index = text.find_partner(index);
+            is_due = false;
         } else if (!is_due) {
             is_due = std::ranges::any_of(kBeforeMember,
                                          [&](const char* word) { return text.is(index, word); });

@@ -37,6 +37,7 @@ bool may_be_secret(const EditedCollection& edited, const Member& member, const s
     if (!member.is_private || member.kind == Kind::boolean) return false;
     if (member.kind == Kind::integer || member.kind == Kind::decimal)
         return value.find_first_not_of("0.") != std::string::npos;
+    if (member.name.contains('.')) return std::ranges::count(member.choices, value) == 0;
     // The declaration has the choices of a member, and the texts that a formula can give.
     const auto [first, last] = edited.find_member(member.name);
     for (auto index = first; index < last; ++index)
@@ -69,7 +70,9 @@ std::string write_operand(const EditedCollection& edited, const Member& member,
     if (!other.empty()) return describe_checked(edited, other).name;
     if (variable == "today" && days != 0)
         return fmt::format("today {} {} days", days < 0 ? '-' : '+', std::abs(days));
-    if (variable == "today" || variable == "caller" || variable == "organisation") return variable;
+    if (variable == "today" || variable == "now" || variable == "caller" ||
+        variable == "organisation")
+        return variable;
     if (values.empty() || (values.size() > 1 && relation != "in")) refuse_comparison(comparison);
     auto literals = values;
     for (auto& literal : literals) {

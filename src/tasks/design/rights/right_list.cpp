@@ -55,7 +55,8 @@ class RightReader {
         if (next_ < item_.last) right.condition = text_.spell({next_, item_.last - 1});
         for (; next_ < item_.last; ++next_)
             if (const auto* member = find_rules(text_.at(next_).text);
-                member != nullptr && text_.at(next_).kind == lang::Token::Kind::name)
+                member != nullptr && text_.at(next_).kind == lang::Token::Kind::name &&
+                !text_.is(next_ - 1, "."))
                 right.tested.push_back(member->name);
     }
 
