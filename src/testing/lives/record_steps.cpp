@@ -233,6 +233,8 @@ bool run_pay(const Step& step) {
     if (!step.dice.chance("oversteps", 30))
         std::erase_if(changes,
                       [&](const auto& one) { return !declared.column(one.first).is_for_cashier; });
+    if (declared.limits_cashier() && step.dice.chance("moves", 30))
+        changes["tool"] = record->cell("tool").text == "T1" ? "T2" : "T1";
     changes["paid"] = step.world.model.make_unique_number() + ".50";
     return change_as(step, act, changes);
 }
@@ -363,7 +365,9 @@ bool run_change_tool(const Step& step) {
     const auto record = draw_record(step);
     if (!record || !model.declared.has_tools) return false;
     const Act act{"alice", "alpha", record->cell("tool").text};
-    const auto serial = fmt::format("S{}", step.number);
+    auto serial = fmt::format("S{}", step.number);
+    if (model.declared.has_paths && step.dice.chance("changes rights", 70))
+        serial = model.serials.at(act.key) == "1" ? "2" : "1";
     tell(step, act, "gives the serial " + serial + " to");
     check_answer(step.world, "the change of a tool", Expected::accepted,
                  product.change_tool(act, serial));

@@ -102,7 +102,8 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
         drawn.sign_offs.push_back({"checked", has("not author", 60), has("locks", 50)});
         drawn.has_certificate = has("certificate", 25);
     }
-    drawn.has_tools = has("reference", drawn.has_certificate ? 80 : 20);
+    drawn.has_tools = has("reference", drawn.has_certificate ? 80 : 30);
+    drawn.has_paths = drawn.has_tools && has("paths", 70);
     drawn.has_derived = has("derived", drawn.has_tools ? 90 : 40);
     add_pinned_columns(drawn);
     if (drawn.has_private && has("status", 50))
@@ -128,11 +129,14 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
                                  .is_pinned = true,
                                  .choices = {"applied", "granted", "suspended"},
                                  .has_steps = true});
-    if (drawn.has_private && has("read rights", 40)) {
+    if (drawn.has_private && has("read rights", drawn.has_paths ? 80 : 40)) {
         add_read_rights(dice, has("trainee", 60), drawn);
         drawn.opens_whole_rows = has("whole rows", 40);
     }
     drawn.has_extras = drawn.has_read_rights && has("extras", 0);
+    if (drawn.limits_cashier())
+        drawn.column("tool").is_for_cashier =
+            std::ranges::any_of(drawn.columns, &Column::is_for_cashier);
     if (drawn.has_extras)
         drawn.columns.push_back({.id = "visit",
                                  .type = Type::date,

@@ -81,6 +81,9 @@ struct Register {
     bool has_labels = false;
     bool has_derived = false;  // from `price` and `result`; checks/derived.cpp has their meaning
     bool has_read_rights = false;
+    /// The inspector also reads the items of a tool with the serial 1, or with extras of one in the
+    /// North.  Without extras, the cashier can change `tool`, but keeps off the serial 2.
+    bool has_paths = false;
     bool opens_whole_rows = false;  // the right of the inspector names no columns
     /// Items have a private file, and tools a private title.  The model knows neither, so only the
     /// test of two worlds asks for them.
@@ -88,6 +91,7 @@ struct Register {
     /// The names of all that was drawn.  The shrinker omits one after the other.
     std::vector<std::string> features;
 
+    [[nodiscard]] bool limits_cashier() const { return has_paths && !has_extras; }
     /// Returns those that are not removed.
     [[nodiscard]] std::vector<Column> list_columns() const;
     [[nodiscard]] Column& column(const std::string& id);

@@ -60,13 +60,17 @@ std::string write_partial_rights(const Register& declared) {
         if (column.opening == Opening::inspector) of_inspector.push_back(column.name);
     }
     if (!of_cashier.empty())
-        text += fmt::format("    update {} by cashier{};\n", fmt::join(of_cashier, ", "), reason);
+        text += fmt::format("    update {} by cashier{}{};\n", fmt::join(of_cashier, ", "), reason,
+                            declared.limits_cashier() ? R"( if tool.serial != "2")" : "");
     if (!of_trainee.empty())
         text += fmt::format("    read {} by trainee;\n", fmt::join(of_trainee, ", "));
     if (declared.opens_whole_rows) of_inspector.clear();
     if (declared.has_read_rights)
         text += fmt::format("    read {} by inspector if district == \"passed\";\n",
                             fmt::join(of_inspector, ", "));
+    if (declared.has_read_rights && declared.has_paths)
+        text += fmt::format("    read {} by inspector if tool.{};\n", fmt::join(of_inspector, ", "),
+                            declared.has_extras ? R"(site == "North")" : R"(serial == "1")");
     return text;
 }
 

@@ -21,6 +21,12 @@ bool has_moved(const std::vector<Version>& versions, const Column& column) {
            });
 }
 
+bool has_inspected_tool(const Model& model, const Version& record) {
+    if (!model.declared.has_paths) return false;
+    const auto tool = record.cell("tool").text;
+    return model.declared.has_extras ? tool == "T1" : model.serials.at(tool) == "1";
+}
+
 void check_partial_record(const Model& model, const Version& record, const Table& table) {
     const auto& versions = model.histories.at(record.key);
     const auto row = table.rows.contains(record.key) ? table.rows.at(record.key) : Row{};
@@ -53,7 +59,8 @@ Expected expect_reading(const Model& model, const std::string& key, std::size_t 
         return Expected::refused;
     const bool is_inspected =
         (model.declared.opens_whole_rows || column.opening == Opening::inspector) &&
-        versions.back().cell("district").show() == "passed";
+        (versions.back().cell("district").show() == "passed" ||
+         has_inspected_tool(model, versions.back()));
     if (!is_inspected && column.opening != Opening::trainee) return Expected::refused;
     // A row stays closed if another organisation has written its condition.
     const auto is_foreign = [](const Version& one) { return one.owner != "alpha"; };

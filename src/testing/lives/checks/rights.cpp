@@ -28,6 +28,11 @@ Expected expect_action(const Model& model, const Version& record, bool changes_v
 
 Expected expect_partial_change(const Model& model, const Act& act, const Values& changes) {
     const auto record = model.find(act.key);
+    if (act.user == kPartialUser && model.declared.limits_cashier()) {
+        const auto tool = record.cell("tool").text;
+        for (const auto& one : {tool, changes.contains("tool") ? changes.at("tool") : tool})
+            if (model.serials.at(one) == "2") return Expected::refused;
+    }
     for (const auto& [id, text] : changes)
         if (!may_change(act, model.declared.column(id), record.cell(id).text, text))
             return Expected::refused;
