@@ -11,6 +11,7 @@ const OWNED_SOURCE = `contract files version 1;
 collection cases owned {
     key id: string(1..9);
     note: private(owner) text;
+    area?: string("East", "West");
     create, update, delete by clerk;
     read by inspector;
 }
@@ -110,7 +111,6 @@ test("an admin makes a role, and sees what it means", async ({office, usualRegis
 
   await test.step("the column of a limit becomes public first", async () => {
     await chooseRights(office, "north", "Visits", {sees: "all", changes: "all"});
-    await expect(dialog).toContainText("A condition cannot use the columns behind Case.");
     await click("Add a condition");
     await expect(dialog.getByLabel("Column", {exact: true})).toHaveValue("district");
     await expect(dialog).not.toContainText("could open any record");
@@ -126,6 +126,21 @@ test("an admin makes a role, and sees what it means", async ({office, usualRegis
     await expect(dialog).toContainText("This change gives the role north to Olga");
     await click("Apply the change");
     await expect(main).toContainText("Changes all columns if District is North");
+  });
+
+  await test.step("a condition follows a reference, and adding sets all columns", async () => {
+    const choices = {sees: "all", where: ["Case → Area", "East"], changes: ["Case"]};
+    await chooseRights(office, "east", "Visits", choices);
+    await expect(dialog).toContainText("By changing Case, this role could open any record");
+    await limit.check();
+    await dialog.getByLabel("Adds records").check();
+    await expect(dialog).toContainText("this role can set all columns, also District and Remark.");
+    await expect(dialog).toContainText("with the role east can set all columns of a new record");
+    await dialog.getByLabel("Gets the new role: Nora").check();
+    await takePicture(office, "rights_path");
+    await click("Apply the change");
+    await expect(main).toContainText("Changes Case if Case → Area is East");
+    await expect(main).toContainText("Nora can open further records of Visits to themselves.");
   });
 
   await test.step("a wallet with 16 roles gets no further one", async () => {

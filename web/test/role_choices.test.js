@@ -51,7 +51,12 @@ test("a typed name becomes that of a role", () => {
 
 test("who changes the column of a condition can open records to themselves", () => {
   const find = (changed, formulas = [], fixed = []) =>
-    findSelfGrants({...RIGHTS, ...changed}, new Map(formulas), fixed).join();
+    findSelfGrants(changed.read ?? RIGHTS.read, () => ({
+      ...RIGHTS,
+      ...changed,
+      formulas: new Map(formulas),
+      fixed,
+    })).join();
   assert.equal(find({}), "");
   assert.equal(find({update: [{}]}), "district");
   assert.equal(find({}, [["district", "fee * 2"]]), "district");
@@ -62,4 +67,17 @@ test("who changes the column of a condition can open records to themselves", () 
   assert.equal(find({update: [{}]}, [], ["district"]), "");
   assert.equal(find({update: [NORTH]}), "");
   assert.equal(find({update: [{}], read: [NORTH, {where: []}]}), "");
+});
+
+test("each column on a path can open a record", () => {
+  const read = [{where: [{...NORTH.where[0], member: "holder.district"}], condition: "x"}];
+  const find = (updates) =>
+    findSelfGrants(read, (path) => ({
+      update: updates[path] ?? [],
+      steps: [],
+      formulas: new Map(),
+      fixed: [],
+    })).join();
+  assert.equal(find({holder: [{}], "holder.district": [{}]}), "holder,holder.district");
+  assert.equal(find({holder: read, "holder.district": [NORTH, {columns: ["name"]}]}), "");
 });

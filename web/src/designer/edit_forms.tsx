@@ -2,6 +2,7 @@
 // The form of each edit that adds a view, a check, a sign-off or a table to a register.
 import type {JSX} from "preact";
 import {useEffect, useRef} from "preact/hooks";
+import {listWithPaths} from "../registers/paths";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
 import {type TypedColumn, hasProtocol3, listColumns} from "./columns";
@@ -54,6 +55,9 @@ function ViewFields(props: FieldsProps): JSX.Element {
   const {edit, change, columns} = props;
   const words = t.designer.view;
   const none: Option = ["", words.none];
+  const reached = listWithPaths(edit.collection, listColumns).filter(
+    ({name, isDerived}) => hasProtocol3() && name.includes(".") && !isDerived,
+  );
   const orders = columns
     .filter(({kind}) => kind)
     .flatMap(({name, label}): Option[] => [
@@ -74,7 +78,8 @@ function ViewFields(props: FieldsProps): JSX.Element {
     <>
       <ViewNameFields {...props} />
       <Conditions
-        columns={columns}
+        columns={[...columns, ...reached]}
+        proposed={columns.findLast(({isPrivate}) => !isPrivate)}
         isCheck={false}
         value={edit.where!}
         onChange={(where) => change({where})}

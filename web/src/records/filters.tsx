@@ -5,13 +5,14 @@ import type {VNode} from "preact";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {type Member, isRevision} from "../registers/members";
+import {findPathEnd} from "../registers/paths";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {type SavedView, itemsOf, memberOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
 import "../texts/en_register";
-import {formatList, showDirections} from "../texts/format";
+import {formatList, labelOf, showDirections} from "../texts/format";
 import {Button} from "../ui/basics";
 
 export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
@@ -68,7 +69,9 @@ export function describeCondition(member: Member, condition: unknown): string {
     variable === "today"
       ? t.register.today(Number(days) || 0)
       : variable
-        ? t.register.variables[variable === "caller" ? "caller" : "organisation"]
+        ? t.register.variables[
+            variable === "caller" || variable === "now" ? variable : "organisation"
+          ]
         : formatList(
             values.map((one) => showValue(member, one)),
             "disjunction",
@@ -76,11 +79,28 @@ export function describeCondition(member: Member, condition: unknown): string {
   return words[(["ne", "lt", "le", "gt", "ge"] as const).find((one) => one === op) ?? "eq"](text);
 }
 
-const Words = ({member, text}: {member: Member; text: string}): VNode => (
+const Words = ({member, text}: {member: Pick<Member, "label">; text: string}): VNode => (
   <span>
     <b>{member.label}</b> <bdi>{showDirections(text)}</bdi>
   </span>
 );
+
+type ConditionProps = {collection: string; members: Member[]; condition: unknown};
+
+function ConditionWords({collection, members, condition}: ConditionProps): VNode {
+  const [searched, op, name] = ["collection", "op", "member"].map((part) =>
+    textOf(memberOf(condition, part)),
+  );
+  if (searched)
+    return (
+      <Words
+        member={{label: labelOf(searched)}}
+        text={t.register.matching[op === "none" ? op : "some"]}
+      />
+    );
+  const member = members.find((one) => one.name === name) ?? findPathEnd(collection, name);
+  return <Words member={member} text={describeCondition(member, condition)} />;
+}
 
 type ChipsProps = {
   members: Member[];
@@ -98,13 +118,11 @@ export function FilterChips({members, filters, view, onEdit, onRemove}: ChipsPro
   if (!filters.length && !view?.where.length) return null;
   return (
     <ul class="chips" aria-label={t.register.filters}>
-      {view?.where.flatMap((condition) =>
-        find(memberOf(condition, "member")).map((member) => (
-          <li class="fixed">
-            <Words member={member} text={describeCondition(member, condition)} />
-          </li>
-        )),
-      )}
+      {view?.where.map((condition) => (
+        <li class="fixed">
+          <ConditionWords collection={view.collection} members={members} condition={condition} />
+        </li>
+      ))}
       {filters.flatMap((filter) =>
         find(filter.member).map((member) => (
           <li key={member.name}>

@@ -2,8 +2,7 @@
 // Says which part of a table the user does not see, and who can change that.
 import type {VNode} from "preact";
 import {listConcealed} from "../registers/concealed";
-import {findMember, listMembers} from "../registers/members";
-import {scopeOfCollection} from "../registers/scope";
+import {findPathEnd} from "../registers/paths";
 import {describeCollection, memberOf, textOf} from "../state/descriptions";
 import {type ReadRule, listReadRules, readsSomeRows, rights} from "../state/rights";
 import {t} from "../texts";
@@ -15,10 +14,9 @@ import {listAdmins} from "../widgets/values";
 import {describeCondition} from "./filters";
 
 export function describeRule(collection: string, {where}: Pick<ReadRule, "where">): string {
-  const [members, scope] = [listMembers(collection), scopeOfCollection(collection)];
   return formatList(
     where.map((condition) => {
-      const member = findMember(members, scope, [textOf(memberOf(condition, "member"))]);
+      const member = findPathEnd(collection, textOf(memberOf(condition, "member")));
       return `${member.label} ${describeCondition(member, condition)}`;
     }),
   );

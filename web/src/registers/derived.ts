@@ -8,6 +8,7 @@ import {listReadRules} from "../state/rights";
 import {writeToday} from "../texts/format";
 import {labelExpression} from "./contract_words";
 import {type Member, listMembers, readMember} from "./members";
+import {listTestedTables} from "./paths";
 import {scopeOfCollection} from "./scope";
 
 const NEW_DAY: Topic = ":day";
@@ -79,12 +80,12 @@ export const readsOtherRecords = (collection: string, column: string): boolean =
     (entry) => memberOf(entry, "name") === column && textsOf(memberOf(entry, "reads")).length > 0,
   );
 
-/** Returns the events after which a result can differ. */
+/** Returns the events after which a result, or a condition on other records, can differ. */
 export function listDerivedTopics(collection: string): Topic[] {
-  return listEntries(collection).flatMap((entry) => [
-    NEW_DAY,
-    ...textsOf(memberOf(entry, "reads")),
-  ]);
+  const entries = listEntries(collection);
+  const read = entries.flatMap((entry) => textsOf(memberOf(entry, "reads")));
+  const tested = [collection, ...read].flatMap(listTestedTables);
+  return [...(entries.length > 0 ? [NEW_DAY] : []), ...read, ...tested];
 }
 
 export const isStoredPrivately = ({isPrivate, isDerived}: Member): boolean =>

@@ -4,6 +4,7 @@ import type {JSX} from "preact";
 import {type TypedColumn, listColumns, listNextTypes} from "../designer/columns";
 import {Tick} from "../designer/controls";
 import {ConversionSheet} from "../designer/conversion_sheet";
+import {findPathEnd} from "../registers/paths";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
@@ -19,10 +20,10 @@ type Props = {
 };
 
 function findPrivateColumn(table: string, chosen: RoleChoices): TypedColumn | undefined {
-  const tested = listConditionalRules(chosen).flatMap(({where}) => where);
-  return listColumns(table).find(
-    ({name, isPrivate}) => isPrivate && tested.some(({member}) => member === name),
-  );
+  return listConditionalRules(chosen)
+    .flatMap(({where}) => where.map(({member}) => findPathEnd(table, member)))
+    .flatMap(({scope, path}) => listColumns(scope.name).filter(({name}) => name === path[0]))
+    .find(({isPrivate}) => isPrivate);
 }
 
 export const canLimit = (table: string, chosen: RoleChoices): boolean =>
@@ -33,13 +34,17 @@ function Obstacle({table, value, onReturn}: Props): JSX.Element | null {
   if (listConditionalRules(value).length > 1) return <Note kind="bad" title={words.oneRule} />;
   const column = findPrivateColumn(table, value);
   if (!column) return null;
-  const {name, label} = column;
-  if (!listNextTypes(describeCollection(table), column).includes("choice"))
+  const {name, label, scope} = column;
+  if (!listNextTypes(describeCollection(scope.name), column).includes("choice"))
     return <Note kind="bad" title={words.staysPrivate(label)} />;
+  const {member} = listConditionalRules(value)[0].where.find(
+    (one) => findPathEnd(table, one.member).isPrivate,
+  )!;
   function finish(): void {
-    const next = listColumns(table).find((one) => one.label === label);
+    const next = listColumns(scope.name).find((one) => one.label === label);
     closeDialog();
-    if (next) onReturn(followPublicColumn(value, name, next.name));
+    if (next)
+      onReturn(followPublicColumn(value, member, member.slice(0, -name.length) + next.name));
   }
   const convert = (): void =>
     showDialog(

@@ -15,10 +15,11 @@ import {
   selectRights,
 } from "../members/table_rights";
 import {type Member, isSignOff} from "../registers/members";
+import {listWithPaths} from "../registers/paths";
 import {type Right, listFirstStates, readRight} from "../registers/rights";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
-import {labelOf} from "../texts/format";
+import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, closeDialog} from "../widgets/sheet";
 import {LimitField, canLimit} from "./limit_field";
@@ -42,7 +43,7 @@ const NO_READING: Reading = {columns: [], where: []};
 const toRight = ({columns, where}: Reading): Right =>
   readRight({
     columns: listChosen(columns),
-    where: where.map(({member, op, values}) => ({member, op, value: values})),
+    where: where.map(({values, ...rest}) => ({...rest, value: values})),
   });
 
 const hasPrivatePart = ({isPrivate, members}: Member): boolean =>
@@ -92,12 +93,11 @@ function ReadingFields({table, value, onChange}: FieldProps<Reading[]>): JSX.Ele
   const columns = listStoredColumns(table);
   const open = columns.filter((one) => !hasPrivatePart(one)).map(({name}) => name);
   // Unlike a view, a right can compare any column with a value, and a reference with a key.
-  const compared = columns.map((one) => ({
+  const compared = listWithPaths(table, listStoredColumns).map((one) => ({
     ...one,
     isPrivate: false,
     kind: one.kind === "ref" ? "string" : one.kind,
   }));
-  const references = columns.filter(({kind}) => kind === "ref").map(({name}) => name);
   const rules = value.length > 0 ? value : [NO_READING];
   return (
     <>
@@ -120,9 +120,6 @@ function ReadingFields({table, value, onChange}: FieldProps<Reading[]>): JSX.Ele
               value={rule.where}
               onChange={(where) => onChange(rules.with(index, {...rule, where}))}
             />
-          )}
-          {index === 0 && hasColumns(rule.columns) && references.length > 0 && (
-            <p class="under">{words.ownColumnsOnly(nameColumns(table, references))}</p>
           )}
           {index === rules.length - 1 && hasColumns(rule.columns) && (
             <Button class="quiet" icon="plus" onClick={() => onChange([...rules, NO_READING])}>
@@ -152,6 +149,7 @@ function WritingFields({table, value, onChange, children}: WritingProps): JSX.El
       (name) =>
         covers(value.update, name) && !value.read.some(({columns}) => covers(columns, name)),
     );
+  const unchanged = offered.map(({name}) => name).filter((name) => !covers(value.update, name));
   const tick = (right: "create" | "delete" | "erase"): JSX.Element => (
     <Tick
       label={words.lines[right]}
@@ -185,6 +183,9 @@ function WritingFields({table, value, onChange, children}: WritingProps): JSX.El
           <p class="under">{words.limit.notWholeRecords}</p>
         )}
         {tick("create")}
+        {value.create && hasColumns(value.update) && unchanged.length > 0 && (
+          <Note kind="warn" title={words.setsAll(nameColumns(table, unchanged))} />
+        )}
         {value.create && (
           <Ticks
             options={stepped.map((name) => [
@@ -221,7 +222,7 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
     [...rights.update, ...rights.steps].every(
       (one) => !one.condition || (before.isLimited && hasReadingCondition(rights, one)),
     );
-  const selfGrants = listSelfGrants(table, {
+  const selfGrants = listSelfGrants(table, [role], {
     ...rights,
     read: isPlain && isComplete ? read.map(toRight) : [],
     update: [readRight({columns: listChosen(chosen.update)})],
@@ -239,7 +240,7 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
           />
         )}
         {selfGrants.length > 0 && (
-          <Note kind="bad" title={t.rights.roleSelfGrant(nameColumns(table, selfGrants))} />
+          <Note kind="bad" title={t.rights.roleSelfGrant(formatList(selfGrants))} />
         )}
         <WritingFields table={table} value={chosen} onChange={setChosen}>
           {offersLimit && (

@@ -11,40 +11,67 @@ function leadsInto({from, to}: StateStep, comparison: unknown): boolean {
   return meets(to) && !from.every(meets);
 }
 
+/** What someone may change in one table. */
+export type Writing = Pick<TableRights, "update" | "steps"> & {
+  /** Those of the computed columns. */
+  formulas: Map<string, string>;
+  /** The columns that no update changes: keys and states. */
+  fixed: string[];
+};
+
+const identify = (member: unknown, comparison: unknown): string =>
+  JSON.stringify([
+    member,
+    ...["op", "variable"].map((part) => memberOf(comparison, part)),
+    memberOf(comparison, "days") || 0,
+    [memberOf(comparison, "value") ?? []].flat().map(String),
+  ]);
+
+/** `rest` is the path of the comparison from the written table on. */
+function mayMeet(
+  writing: Writing,
+  rest: string[],
+  comparison: unknown,
+  condition: string,
+): boolean {
+  const {update, steps, formulas, fixed} = writing;
+  const wanted = identify(rest.join("."), comparison);
+  // A single `update` is described only by the source of its condition.
+  const reachesOthers = (right: Right): boolean =>
+    !right.condition ||
+    (right.condition !== condition &&
+      !right.where.some((one) => identify(memberOf(one, "member"), one) === wanted));
+  const inputs = formulas.get(rest[0])?.match(/[a-z]\w*/g) ?? [rest[0]];
+  return inputs.some((input) =>
+    fixed.includes(input)
+      ? steps
+          .filter(reachesOthers)
+          .some((step) => step.column === input && leadsInto(step, comparison))
+      : update.filter(reachesOthers).some(({columns}) => !columns || columns.includes(input)),
+  );
+}
+
 /**
- * Returns the columns that someone with these rights can change so as to see a further record.
- * `formulas` has the computed columns, and `fixed` those that no update changes: keys and states.
+ * Returns the paths of the columns that a reader can change so as to see a further record.
+ * `findWriting` takes such a path, and gives the rights in the table at its end.
  */
-export function findSelfGrants(
-  {read, update, steps}: Pick<TableRights, "read" | "update" | "steps">,
-  formulas: Map<string, string>,
-  fixed: string[],
-): string[] {
+export function findSelfGrants(read: Right[], findWriting: (path: string) => Writing): string[] {
   const isNeedless = ({columns}: Right): boolean =>
     read.some(
       (other) =>
         other.where.length === 0 &&
         (!other.columns || columns?.every((name) => other.columns!.includes(name))),
     );
-  function mayMeet(comparison: unknown, reading: Right): boolean {
-    const name = textOf(memberOf(comparison, "member"));
-    const reachesOthers = ({condition}: Right): boolean =>
-      !condition || condition !== reading.condition;
-    const inputs = formulas.get(name)?.match(/[a-z]\w*/g) ?? [name];
-    return inputs.some((input) =>
-      fixed.includes(input)
-        ? steps
-            .filter(reachesOthers)
-            .some((step) => step.column === input && leadsInto(step, comparison))
-        : update.filter(reachesOthers).some(({columns}) => !columns || columns.includes(input)),
-    );
+  function listChangeable({condition}: Right, comparison: unknown): string[] {
+    const names = textOf(memberOf(comparison, "member")).split(".");
+    const paths = names.map((_, index) => names.slice(0, index + 1).join("."));
+    return paths.filter((path, index) => {
+      const there = index === 0 ? condition : condition.replaceAll(`${paths[index - 1]}.`, "");
+      return mayMeet(findWriting(path), names.slice(index), comparison, there);
+    });
   }
   const found = read
     .filter((right) => !isNeedless(right))
-    .flatMap((right) =>
-      right.where
-        .filter((one) => mayMeet(one, right))
-        .map((one) => textOf(memberOf(one, "member"))),
-    );
+    .flatMap((right) => right.where.flatMap((one) => listChangeable(right, one)));
   return [...new Set(found)];
 }

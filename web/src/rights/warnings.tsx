@@ -4,23 +4,34 @@ import type {JSX} from "preact";
 import {nameMember} from "../members/common";
 import {
   type TableRights,
-  nameColumns,
   listDeclaredTables,
   readTableRights,
   selectRights,
 } from "../members/table_rights";
+import {findPathEnd} from "../registers/paths";
 import {listFirstStates} from "../registers/rights";
 import {describeCollection} from "../state/descriptions";
 import {type Member, status} from "../state/network";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
-import {findSelfGrants} from "./self_grants";
+import {type Writing, findSelfGrants} from "./self_grants";
 
-export function listSelfGrants(table: string, held: TableRights): string[] {
-  if (held.read.length === 0) return [];
+function describeWriting(table: string, held: TableRights): Writing {
   const {computed, key} = describeCollection(table);
-  return findSelfGrants(held, computed, [...key, ...listFirstStates(table).keys(), "owner"]);
+  return {...held, formulas: computed, fixed: [...key, ...listFirstStates(table).keys(), "owner"]};
+}
+
+/** Returns the labels of the columns.  `held` are the rights of the roles in this table. */
+export function listSelfGrants(table: string, roles: string[], held: TableRights): string[] {
+  function findWriting(path: string): Writing {
+    const {name} = findPathEnd(table, path).scope;
+    return describeWriting(
+      name,
+      name === table ? held : selectRights(readTableRights(name), roles),
+    );
+  }
+  return findSelfGrants(held.read, findWriting).map((path) => findPathEnd(table, path).label);
 }
 
 /** Warns of people whose roles together open more than a reading right says. */
@@ -31,12 +42,12 @@ export function PeopleWarnings({people}: {people: Pick<Member, "id" | "roles">[]
     return people
       .filter(({roles}) => !roles.includes(`reads_${table}`))
       .flatMap(({id, roles}) => {
-        const columns = listSelfGrants(table, selectRights(rights, ["", ...roles]));
+        const columns = listSelfGrants(table, ["", ...roles], selectRights(rights, ["", ...roles]));
         return columns.length === 0 ? (
           []
         ) : (
           <Note kind="warn" title={words.selfGrant(nameMember(id), labelOf(table))}>
-            {words.selfGrantAdvice(nameColumns(table, columns))}
+            {words.selfGrantAdvice(formatList(columns))}
           </Note>
         );
       });

@@ -5,7 +5,7 @@ import {sleep} from "jotchain/time";
 import type {WaitingView} from "jotchain/types";
 import {t} from "../texts";
 import {formatNumber, writeToday} from "../texts/format";
-import {contracts, savedViews} from "./descriptions";
+import {contracts, memberOf, savedViews} from "./descriptions";
 import {keepRunning, notify} from "./events";
 import {readableCollections} from "./network";
 import {client, walletId} from "./session";
@@ -24,6 +24,11 @@ export function showWaiting(views = waitingViews.value): string {
   return views.some(({partial}) => partial) ? t.home.atLeast(total) : total;
 }
 
+const hasDeadlines = (): boolean =>
+  savedViews.value.some(
+    ({attention, where}) => attention && where.some((one) => memberOf(one, "variable") === "now"),
+  );
+
 function followCounts(collections: string[]): () => void {
   let day = writeToday();
   let hasFailed = false;
@@ -35,10 +40,10 @@ function followCounts(collections: string[]): () => void {
     if (views && !isStopped) waitingViews.value = views.filter(({count}) => count > 0);
     await sleep(PAUSE_SECONDS);
   });
-  // No event reports midnight.  A hidden tab gets no events at all, but its title is visible.
+  // No event reports midnight or a deadline.  A hidden tab gets none, but its title is visible.
   const timer = setInterval(() => {
     if (day !== writeToday()) notify();
-    else if (document.hidden || hasFailed) notify([":waiting"]);
+    else if (document.hidden || hasFailed || hasDeadlines()) notify([":waiting"]);
   }, CHECK_MS);
   return () => {
     isStopped = true;

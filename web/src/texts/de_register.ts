@@ -48,7 +48,8 @@ const texts: RegisterTexts = {
       days === 0
         ? "heute"
         : `heute ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "Tag" : "Tage"}`,
-    variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation"},
+    variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation", now: "jetzt"},
+    matching: {some: "hat einen passenden Eintrag", none: "hat keinen passenden Eintrag"},
 
     verbs: {
       update: "Korrigieren",

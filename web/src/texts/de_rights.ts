@@ -39,8 +39,8 @@ const texts: RightTexts = {
     addReading: "Regel für andere Einträge hinzufügen",
     changes: "Ändert",
     onlyBySteps: (columns) => `Nur Schritte ändern ${columns}.`,
-    ownColumnsOnly: (references) =>
-      `Eine Bedingung kann die Spalten hinter ${references} nicht verwenden. Um eine Rolle etwa auf einen Bezirk zu begrenzen, geben Sie dieser Tabelle eine eigene Spalte Bezirk.`,
+    setsAll: (columns) =>
+      `In einem neuen Eintrag kann diese Rolle alle Spalten ausfüllen, auch ${columns}.`,
     changesUnseen: (columns) => `Diese Rolle ändert ${columns}, ohne zu sehen, was dort steht.`,
     changesUnseenAdvice:
       "Wer diese Werte nicht durch eine andere Rolle sieht, überschreibt sie ungelesen.",

@@ -51,7 +51,8 @@ const texts = {
       days === 0
         ? "today"
         : `today ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "day" : "days"}`,
-    variables: {caller: "you", organisation: "your organisation"},
+    variables: {caller: "you", organisation: "your organisation", now: "now"},
+    matching: {some: "has a matching record", none: "has no matching record"},
 
     verbs: {
       update: "Correct",

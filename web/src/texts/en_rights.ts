@@ -39,8 +39,8 @@ const texts = {
     addReading: "Add a rule for other records",
     changes: "Changes",
     onlyBySteps: (columns: string): string => `Only steps change ${columns}.`,
-    ownColumnsOnly: (references: string): string =>
-      `A condition cannot use the columns behind ${references}. To keep a role to a district, for example, give this table a column District of its own.`,
+    setsAll: (columns: string): string =>
+      `In a new record, this role can set all columns, also ${columns}.`,
     changesUnseen: (columns: string): string =>
       `This role changes ${columns} without seeing what is there.`,
     changesUnseenAdvice:

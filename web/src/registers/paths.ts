@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+// A condition can follow references, as in `licence.holder.district`.
+import {describeCollection, isDeclared, memberOf, savedViews, textOf} from "../state/descriptions";
+import {listReadRules} from "../state/rights";
+import {type Member, findMember, listMembers} from "./members";
+import {scopeOfCollection} from "./scope";
+
+const REFERENCES_MAX = 2;
+
+/** Returns the member of each step, which has its collection in `scope`. */
+export function listPathSteps(collection: string, path: string): Member[] {
+  let table = collection;
+  return path.split(".", REFERENCES_MAX + 1).map((name) => {
+    const member = findMember(listMembers(table), scopeOfCollection(table), [name]);
+    table = member.target ?? "";
+    return member;
+  });
+}
+
+const joinSteps = <M extends Member>(references: Member[], last: M): M => ({
+  ...last,
+  name: [...references, last].map(({name}) => name).join("."),
+  label: [...references, last].map(({label}) => label).join(" → "),
+});
+
+/** Returns the last member of a path, with the name and the label of the whole. */
+export function findPathEnd(collection: string, path: string): Member {
+  const steps = listPathSteps(collection, path);
+  return joinSteps(steps.slice(0, -1), steps.at(-1)!);
+}
+
+/** Returns the columns that `list` gives for the collection, and then those behind its references. */
+export function listWithPaths<M extends Member>(
+  collection: string,
+  list: (table: string) => M[],
+  references: Member[] = [],
+): M[] {
+  const {computed, contract} = describeCollection(collection);
+  const own = list(collection);
+  const followed = own.filter(
+    ({name, isList, target = ""}) =>
+      references.length < REFERENCES_MAX &&
+      !isList &&
+      !computed.has(name) &&
+      isDeclared(target) &&
+      describeCollection(target).contract === contract,
+  );
+  return [
+    ...own.map((one) => joinSteps(references, one)),
+    ...followed.flatMap((one) => listWithPaths(one.target!, list, [...references, one])),
+  ];
+}
+
+/** Returns the tables whose changes can move a record into or out of a view or the user's rights. */
+export const listTestedTables = (collection: string): string[] =>
+  [...listReadRules(collection), ...savedViews.value.filter((one) => one.collection === collection)]
+    .flatMap(({where}) => where)
+    .flatMap(
+      (one) =>
+        textOf(memberOf(one, "collection")) ||
+        listPathSteps(collection, textOf(memberOf(one, "member")))
+          .slice(1)
+          .map(({scope}) => scope.name),
+    );
