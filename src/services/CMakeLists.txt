@@ -19,7 +19,7 @@ jot_module(published
     USES base text csv ledger lang registers private_data engine api read_model log os)
 jot_module(oidc USES base jose text http os TESTS_USE api LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
 jot_module(sign_on
-    USES base jose text ledger chain registers engine api store wallet log oidc os
+    USES base jose text contract ledger chain registers engine api store wallet log oidc os
     TESTS_USE testnet
     LINKS Threads::Threads)
 jot_module(service_accounts USES base jose text ledger registers engine api sign_on log http os)

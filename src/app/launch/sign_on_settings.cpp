@@ -28,6 +28,7 @@ class SignOnChecker {
     oidc::Settings check(const SignOnOptions& options) && {
         check_client();
         for (const auto& row : options.required_claims) add_required_claim(row);
+        if (!options.record.empty()) set_record(options.record);
         check_claims();
         for (const auto& row : options.roles) add_group(row);
         for (const auto& list : options.default_roles)
@@ -81,6 +82,9 @@ class SignOnChecker {
         require(!changing.contains(id), "--sign-on-id-claim",
                 " must name a claim that never changes. With " + id +
                     ", another person could later get the same wallet.");
+        require(!changing.contains(settings_.record_claim), "--sign-on-record",
+                " must name a claim that people cannot edit. With " + settings_.record_claim +
+                    ", a person could get the record of another.");
         require(!is_entra || id == "oid", "--sign-on-id-claim",
                 " must be oid for Entra, where sub changes with the application.");
         for (const auto& [option, claim] :
@@ -92,6 +96,15 @@ class SignOnChecker {
                 "--sign-on-require",
                 " must have hd=YOUR.DOMAIN for Google, or anyone with a Google account could sign "
                 "in.");
+    }
+
+    void set_record(const std::string& row) {
+        const auto sign = row.rfind('=');
+        require(sign != std::string::npos && sign > 0 && base::is_utf8(row) &&
+                    contract::is_name(row.substr(sign + 1)),
+                "--sign-on-record", " must be CLAIM=TABLE, such as member_number=members.");
+        settings_.record_claim = row.substr(0, sign);
+        settings_.record_table = row.substr(sign + 1);
     }
 
     void add_required_claim(const std::string& row) {
@@ -160,6 +173,10 @@ void add_sign_on_settings(cli::Command& command, SignOnOptions& options) {
         .add_text("--sign-on-name-claim CLAIM", given.name_claim,
                   "claim with the name or the staff number that names a wallet")
         .if_wrong("All members see the name, and it cannot be changed.");
+    command
+        .add_text("--sign-on-record CLAIM=TABLE", options.record,
+                  "give each person the record of this table whose key is in this claim")
+        .if_wrong("A person who can edit the claim can take a record that has no account yet.");
     command
         .add_text("--sign-on-groups-claim CLAIM", given.groups_claim,
                   "claim with the groups; it can be a path such as realm_access.roles")

@@ -11,10 +11,11 @@
 namespace launch {
 
 struct SignOnOptions {
-    oidc::Settings given;  // without what the lists below set
+    oidc::Settings given;  // without what the members below set
     std::vector<std::string> roles;
     std::vector<std::string> default_roles;
     std::vector<std::string> required_claims;
+    std::string record;
 };
 
 void add_sign_on_settings(cli::Command& command, SignOnOptions& options);

@@ -27,7 +27,8 @@ struct Account {
     /// A secret for `Provider::refresh`, or empty if the provider has given none.  It is a line of
     /// JSON with the provider's token and the last claims, and has less than 128 KiB.
     std::string refresh_token = {};
-    base::Json claims = {};  // all of them, for the operator's test; do not store or log them
+    base::Json claims = {};   // all of them, for the operator's test; do not store or log them
+    std::string record = {};  // the key of the person's own record, which is then also `name`
 };
 
 struct Failure {

@@ -72,6 +72,7 @@ std::string make_wallet_name(std::string_view given) {
 std::vector<std::string_view> list_used_claims(const Settings& settings) {
     std::vector<std::string_view> paths{"sub", settings.id_claim, settings.name_claim};
     if (!settings.roles_by_group.empty()) paths.emplace_back(settings.groups_claim);
+    if (!settings.record_claim.empty()) paths.emplace_back(settings.record_claim);
     for (const auto& [path, values] : settings.required_claims) paths.emplace_back(path);
     return paths;
 }
@@ -93,6 +94,18 @@ Result<std::vector<std::string>> read_roles(const base::Json& claims, const Sett
                                           "{}. Take the account out of some groups.",
                                           roles.size(), kAccountRolesMax));
     return std::vector<std::string>{roles.begin(), roles.end()};
+}
+
+/// Returns an empty text for a person without a record.
+Result<std::string> read_record_key(const base::Json& claims, const std::string& path) {
+    if (path.empty() || read_values(claims, path).empty()) return std::string{};
+    auto key = read_single(claims, path);
+    if (key.empty() || make_wallet_name(key) != key)
+        return refuse_account(
+            fmt::format("The claim {} must be the key of one record, with 1 to {} "
+                        "visible characters. Ask the provider's admin to correct it.",
+                        quote(path), kNameLettersMax));
+    return key;
 }
 
 }  // namespace
@@ -128,7 +141,10 @@ Result<Account> read_account(const base::Json& claims, const Settings& settings,
         return refuse_account(fmt::format("The claim {} must be the account's id, with 1 to {} "
                                           "bytes of text. The operator should check the settings.",
                                           quote(settings.id_claim), kIdBytesMax));
-    auto name = make_wallet_name(read_single(claims, settings.name_claim));
+    auto record = read_record_key(claims, settings.record_claim);
+    if (!record) return std::unexpected{record.error()};
+    auto name =
+        record->empty() ? make_wallet_name(read_single(claims, settings.name_claim)) : *record;
     if (name.empty()) name = former_name;
     // No other claim may replace it: the operator may have chosen a number to keep names secret.
     if (name.empty())
@@ -140,7 +156,8 @@ Result<Account> read_account(const base::Json& claims, const Settings& settings,
                    .id = std::move(id),
                    .name = std::move(name),
                    .roles = std::move(*roles),
-                   .claims = claims};
+                   .claims = claims,
+                   .record = std::move(*record)};
 }
 
 }  // namespace oidc

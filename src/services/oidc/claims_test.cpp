@@ -34,6 +34,19 @@ TEST_F(Claims, groups_add_their_roles_to_the_default_ones) {
     EXPECT_THAT(read("{}"), FailsWith(refused, "17 roles"));
 }
 
+TEST_F(Claims, the_key_of_a_record_names_the_wallet) {
+    const auto person = read("{}").value().name;
+    settings.record_claim = "number";
+    EXPECT_EQ(read(R"({"number":4711})").value().name, "4711");
+    EXPECT_EQ(read(R"({"number":["S1"],"name":null})").value().record, "S1");
+    EXPECT_EQ(read(R"({"number":""})").value().name, person);
+    EXPECT_THAT(read("{}").value().record, IsEmpty());
+    EXPECT_THAT(read(R"({"number":["S1","S2"]})"), FailsWith(refused, "one record"));
+    EXPECT_THAT(read(R"({"number":"S1 "})"), FailsWith(refused, "one record"));
+    EXPECT_THAT(read(R"({"number":")" + std::string(65, '1') + "\"}"),
+                FailsWith(refused, "1 to 64"));
+}
+
 TEST_F(Claims, a_path_can_have_names_with_dots) {
     settings.groups_claim = "resource_access.ledger.example.org.roles";
     const auto claims =

@@ -27,6 +27,9 @@ struct Settings {
     std::set<std::string> default_roles;
     /// An account needs one of the values of each of these claims.
     std::map<std::string, std::set<std::string>> required_claims;
+    /// The claim with the key of a person's own record, and its table.  Both or neither are empty.
+    std::string record_claim;
+    std::string record_table;
 
     bool confirm = false;           // the node has no manager's key; a person confirms changes
     std::int64_t hours = 10;        // of a session in which the provider cannot be asked again

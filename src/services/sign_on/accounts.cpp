@@ -44,6 +44,7 @@ Accounts read_accounts(std::string_view text) {
                         read_account_id<base::WalletId>(line, "linked"),
                         loose::text_or_empty(line, "new_key")};
         std::ranges::sort(account.roles);
+        account.record = loose::text_or_empty(line, "record");
         for (auto& role : loose::list_texts(line, "earlier_roles"))
             account.earlier_roles.insert(std::move(role));
         accounts.emplace(*wallet, std::move(account));
@@ -60,6 +61,7 @@ std::string write_accounts(const Accounts& accounts) {
                                   {"wallet", base::text(id)}});
         if (account.subject) line.set("subject", base::text(*account.subject));
         if (!account.request.empty()) line.set("request", account.request);
+        if (!account.record.empty()) line.set("record", account.record);
         if (account.linked) line.set("linked", base::text(*account.linked));
         if (!account.new_key.empty()) line.set("new_key", account.new_key);
         if (const auto& earlier = account.earlier_roles; !earlier.empty())

@@ -27,6 +27,7 @@ struct Account {
     std::string new_key = {};                   // the wallet token of a take-over that waits
     /// The roles of earlier answers, while the wallet has them.
     std::set<std::string> earlier_roles = {};
+    std::string record = {};  // the key of the person's own record, as the provider states it
 
     /// Takes the roles of a new answer.
     void set_roles(std::vector<std::string> next);

@@ -10,7 +10,9 @@
 #include <utility>
 
 #include "api/access/join_code.hpp"
+#include "api/functions/dry_run.hpp"
 #include "base/loose_json.hpp"
+#include "chain/next_block.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/organisations/staff_actions.hpp"
@@ -36,6 +38,7 @@ const char* name_of_kind(Change::Kind kind) {
         case Change::Kind::restore: return "restore";
         case Change::Kind::revoke: return "revoke";
         case Change::Kind::take_over: return "take_over";
+        case Change::Kind::record: return "record";
     }
     std::unreachable();
 }
@@ -69,10 +72,11 @@ Json::Array Change::actions() const {
     if (kind == Kind::restore) list.push_back(act_on("staff.restore", wallet));
     if (kind == Kind::node)
         list.push_back(act_on("staff.set_manager", wallet, Json::object({{"manager", true}})));
-    if (kind != Kind::add && give.size() + take.size() > 0)
+    if (kind != Kind::add && token.empty() && give.size() + take.size() > 0)
         list.push_back(act_on(
             "staff.set_roles", wallet,
             Json::object({{"give", strings_to_json(give)}, {"take", strings_to_json(take)}})));
+    if (link) list.push_back(link->action);
     return list;
 }
 
@@ -93,6 +97,8 @@ Json Change::describe() const {
     else
         item.set("actions", actions());
     if (has_same_name) item.set("same_name", true);
+    if (link)
+        item.set("record", Json::object({{"collection", link->collection}, {"key", link->key}}));
     return item;
 }
 
@@ -162,14 +168,16 @@ std::vector<Refusal> Decider::list_obstacles() const {
     std::vector<Refusal> obstacles;
     if (auto second = is_manager_ ? std::nullopt : find_second_node())
         obstacles.push_back(std::move(*second));
-    if (find_node_change()) obstacles.push_back({Reason::needs_manager});
+    if (!is_manager_ && find_node_change()) obstacles.push_back({Reason::needs_manager});
     if (!node_.has_backup) obstacles.push_back({Reason::no_backup});
     return obstacles;
 }
 
 std::vector<std::string> Decider::list_ungranted_roles() const {
     std::vector<std::string> roles;
-    for (const auto& role : managed_roles_)
+    auto needed = managed_roles_;
+    if (fills_records()) needed.insert(kLinkingRole);
+    for (const auto& role : needed)
         if (!obstacle_ && !ledger::may_give(organisation_, role, tip_.state)) roles.push_back(role);
     return roles;
 }
@@ -197,6 +205,9 @@ std::vector<std::string> Decider::list_warnings() const {
             "Single sign-on cannot give these roles, because {} is not granted them: {}. Correct "
             "the settings, or ask the admins for `jotchain organisation grant`.",
             organisation_.id, fmt::join(roles, ", ")));
+    if (!settings_.record_table.empty())
+        if (auto mistake = own_records().find_mistake(fills_records()))
+            warnings.push_back(std::move(*mistake));
     std::set<std::string> leftover;
     for (const auto& change : list_leftover_roles())
         leftover.insert(change.take.begin(), change.take.end());
@@ -281,6 +292,9 @@ void Decider::compare_roles(const Account& account, const std::vector<std::strin
 Decision Decider::decide_newcomer(const Account& account) const {
     if (has_active_link(account)) return {Refusal{Reason::own_key}};
     if (account.roles.empty()) return {Refusal{Reason::no_role}};
+    // The wallet would have the person's name, publicly and permanently.
+    if (account.record.empty() && own_records().has_reader_among(account.roles))
+        return {Refusal{Reason::no_record}};
     for (auto& obstacle : list_obstacles())
         if (obstacle.reason != Reason::needs_manager) return {std::move(obstacle)};
     const bool has_same_name = is_name_used(account.name);
@@ -301,7 +315,43 @@ Decision Decider::decide_newcomer(const Account& account) const {
     return {{}, std::move(change), true};
 }
 
+const OwnRecords& Decider::own_records() const {
+    if (!own_records_)
+        own_records_ = std::make_unique<OwnRecords>(tip_.state, settings_.record_table);
+    return *own_records_;
+}
+
+bool Decider::can_node_make(const Change& change) const {
+    if (!is_automatic()) return false;
+    ledger::Overlay discarded{&tip_.state};
+    const auto receipt = api::try_actions(
+        ledger::find_wallet(tip_.state, node_.manager).value(), change.actions(),
+        chain::next_block_context(tip_, node_.now), discarded, own_records().cache());
+    return receipt && receipt->status == contract::Status::applied;
+}
+
+void Decider::add_record_link(const Account& account, Decision& decision) const {
+    auto link = own_records().find_link(account.record, account.wallet);
+    if (!link) return;
+    const bool is_conflict = link->replaces_wallet;
+    auto linking =
+        decision.change.value_or(Change{Change::Kind::record, account.wallet, account.name, false});
+    linking.link = std::move(link);
+    if (is_conflict || (!linking.needs_person && !can_node_make(linking))) {
+        // The other change goes first, unless it would admit a second person for one record.
+        if (decision.change && (!is_conflict || linking.kind != Change::Kind::add)) return;
+        linking.needs_person = true;
+    }
+    decision.change = std::move(linking);
+}
+
 Decision Decider::decide(const Account& account) const {
+    auto decision = decide_wallet(account);
+    if (!decision.refusal && !account.record.empty()) add_record_link(account, decision);
+    return decision;
+}
+
+Decision Decider::decide_wallet(const Account& account) const {
     if (obstacle_) return {obstacle_};
     const auto wallet = ledger::find_wallet(tip_.state, account.wallet);
     if (!wallet) return decide_newcomer(account);
@@ -347,10 +397,16 @@ std::optional<Change> Decider::revoke_if_unused(const Account& account, base::Ti
 }
 
 std::optional<Change> Decider::find_node_change() const {
-    if (obstacle_ || settings_.confirm || is_manager_ || find_second_node()) return std::nullopt;
+    if (obstacle_ || settings_.confirm || (!is_manager_ && find_second_node())) return std::nullopt;
     const auto wallet = ledger::find_wallet(tip_.state, node_.manager);
-    return Change{wallet && wallet->revoked ? Change::Kind::restore : Change::Kind::node,
+    Change change{wallet && wallet->revoked ? Change::Kind::restore : Change::Kind::node,
                   node_.manager, "Single sign-on", true};
+    if (fills_records() && ledger::may_give(organisation_, kLinkingRole, tip_.state) &&
+        (!wallet || !std::ranges::binary_search(wallet->listed_roles(), std::string{kLinkingRole})))
+        change.give.emplace_back(kLinkingRole);
+    if (is_manager_ && change.give.empty()) return std::nullopt;
+    if (is_manager_) change.kind = Change::Kind::roles;
+    return change;
 }
 
 std::vector<Change> Decider::list_waiting(base::Time now) const {

@@ -9,6 +9,7 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -18,12 +19,13 @@
 #include "ledger/organisations/organisation.hpp"
 #include "oidc/settings.hpp"
 #include "sign_on/accounts.hpp"
+#include "sign_on/own_records.hpp"
 #include "sign_on/refusals.hpp"
 
 namespace sign_on {
 
 struct Change {
-    enum class Kind : std::uint8_t { node, add, roles, restore, revoke, take_over };
+    enum class Kind : std::uint8_t { node, add, roles, restore, revoke, take_over, record };
     Kind kind;
     base::WalletId wallet;
     std::string name;
@@ -32,6 +34,7 @@ struct Change {
     std::vector<std::string> take = {};
     std::string token = {};  // a wallet token
     bool has_same_name = false;
+    std::optional<RecordLink> link = {};
 
     /// What a manager signs.  A take-over has none, because the wallet itself signs it.
     [[nodiscard]] base::Json::Array actions() const;
@@ -52,6 +55,7 @@ struct NodeFacts {
     base::KeyId key;         // of the node's own wallet
     base::WalletId manager;  // with which it manages people
     bool has_backup = false;
+    base::Time now = {};
 };
 
 /// The arguments of the constructor must outlive it.  Not thread-safe.
@@ -81,7 +85,7 @@ class Decider {
     /// Returns the revocation if the wallet was long unused.
     [[nodiscard]] std::optional<Change> revoke_if_unused(const Account& account,
                                                          base::Time now) const;
-    /// Returns what makes the node's wallet a manager, without its token.
+    /// Returns what makes the node's wallet a manager with its role, without its token.
     [[nodiscard]] std::optional<Change> find_node_change() const;
     /// Returns the changes of people that wait for a manager.
     [[nodiscard]] std::vector<Change> list_waiting(base::Time now) const;
@@ -104,6 +108,15 @@ class Decider {
     [[nodiscard]] bool is_name_used(const std::string& name) const;
     [[nodiscard]] bool was_revoked_by_node(const ledger::Wallet& wallet) const;
     [[nodiscard]] Decision decide_newcomer(const Account& account) const;
+    [[nodiscard]] Decision decide_wallet(const Account& account) const;
+    /// Adds the link to the person's own record, if that is missing.
+    void add_record_link(const Account& account, Decision& decision) const;
+    [[nodiscard]] bool fills_records() const {
+        return !settings_.record_table.empty() && !settings_.confirm;
+    }
+    [[nodiscard]] const OwnRecords& own_records() const;
+    /// Returns true if the ledger would apply the change with the node's signature.
+    [[nodiscard]] bool can_node_make(const Change& change) const;
     void compare_roles(const Account& account, const std::vector<std::string>& listed,
                        Change& change) const;
 
@@ -117,6 +130,7 @@ class Decider {
     bool is_manager_ = false;
     mutable std::optional<std::set<std::string>> names_;  // folded; read when they are needed
     mutable std::optional<std::map<std::string, base::WalletId>> unknown_wallets_;
+    mutable std::unique_ptr<OwnRecords> own_records_;
 };
 
 }  // namespace sign_on

@@ -26,6 +26,9 @@ constexpr auto kReasonRows = std::to_array<ReasonRow>({
     {Reason::provider, "provider", false, "The provider has not confirmed the account."},
     {Reason::no_role, "no_role", false,
      "No group of this account gives it a role. Ask the people who manage your accounts."},
+    {Reason::no_record, "no_record", false,
+     "The provider does not say which record belongs to this account. Ask the people who manage "
+     "your accounts to add your number."},
     {Reason::revoked, "revoked", false,
      "The wallet of this account was revoked. A manager of the organisation can restore it."},
     {Reason::own_key, "own_key", false,

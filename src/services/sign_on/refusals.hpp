@@ -17,6 +17,7 @@ enum class Reason : std::uint8_t {
     origin,
     provider,
     no_role,
+    no_record,
     revoked,
     own_key,
     privileged,

@@ -76,7 +76,7 @@ Staff::Snapshot Staff::take_snapshot() const {
     if (!has_backup_ && node_.has_backup()) has_backup_ = true;
     const NodeFacts facts{
         base::id_from_text<base::KeyId>(node_.info.get()->wallet).value_or(base::KeyId{}),
-        wallet_of(keys_.of_manager()), has_backup_};
+        wallet_of(keys_.of_manager()), has_backup_, node_.now()};
     return {view, accounts, Decider{*view->tip, *node_.settings, facts, *accounts}};
 }
 
@@ -114,7 +114,11 @@ Decision Staff::admit(const Subject& subject, const oidc::Account* claims, bool 
     account.subject = subject;
     if (time.seconds - account.seen.seconds > kSeenSeconds) account.seen = time;
     if (claims != nullptr) {
-        account.name = claims->name;
+        // A renewal without the key must not give a waiting wallet the name of its person.
+        if (is_sign_in || account.record.empty() || !claims->record.empty()) {
+            account.name = claims->name;
+            account.record = claims->record;
+        }
         account.set_roles(claims->roles);
     }
     const bool has_wallet = ledger::find_wallet(now.view->tip->state, account.wallet).has_value();
@@ -237,6 +241,7 @@ api::Response Staff::decline(const Call& call) {
     auto& account = accounts.at(change->wallet);
     account.new_key.clear();
     account.request.clear();
+    if (change->kind == Change::Kind::record) account.record.clear();
     if (change->kind == Change::Kind::add) account.subject.reset();  // this ends its sessions
     save(std::move(accounts));
     return api::json_response(Json::object());
