@@ -393,6 +393,14 @@ struct View {
     std::vector<RowSearch> searches = {};
 };
 
+/// `show COLLECTION by REFERENCE where CONDITION: MEMBERS;` in a certificate
+struct ShownRows {
+    Token collection;
+    Token reference = {};
+    std::vector<View::Filter> filters = {};
+    std::vector<std::vector<Token>> shown = {};
+};
+
 /// `certificate "TITLE" for COLLECTION { … }`
 struct Certificate {
     Position position;
@@ -402,6 +410,7 @@ struct Certificate {
     std::vector<View::Filter> filters = {};      // of `while`
     std::optional<Token> until = {};
     std::vector<std::string> roles = {};
+    std::optional<ShownRows> rows = {};  // with these, `shown` can also name derived columns
 };
 
 /// What people call a collection, member, choice, action, parameter, view or certificate.

@@ -71,6 +71,14 @@ bool has_file_key(const Json& stored) {
                                &base::JsonMember::value);
 }
 
+std::vector<ledger::RecordKey> list_linked_rows(const Json& issued) {
+    const Json& rows = loose::member_or_null(issued, "rows");
+    std::vector<ledger::RecordKey> keys;
+    for (const auto& key : loose::list_texts(rows, "keys"))
+        keys.push_back({loose::text_or_empty(rows, "collection"), key});
+    return keys;
+}
+
 DeclaredCertificate::DeclaredCertificate(Json contract, std::string collection)
     : contract_{std::move(contract)}, collection_{std::move(collection)} {
     for (const auto& [name, described] : loose::members_or_none(contract_, "collections"))
@@ -114,8 +122,25 @@ bool DeclaredCertificate::may_sign(const Json& wallet, const std::string& organi
 }
 
 std::vector<RecordSelection::Condition> DeclaredCertificate::conditions(base::Time now) const {
+    return read_conditions(declared("where"), now);
+}
+
+std::string DeclaredCertificate::row_collection() const {
+    return loose::text_or_empty(declared("rows"), "collection");
+}
+
+std::vector<RecordSelection::Condition> DeclaredCertificate::row_conditions(base::Time now) const {
+    return read_conditions(loose::member_or_null(declared("rows"), "where"), now);
+}
+
+std::string DeclaredCertificate::find_row_parent(const Json& stored) const {
+    return loose::text_or_empty(stored, loose::text_or_empty(declared("rows"), "by"));
+}
+
+std::vector<RecordSelection::Condition> DeclaredCertificate::read_conditions(const Json& described,
+                                                                             base::Time now) const {
     std::vector<RecordSelection::Condition> conditions;
-    for (const Json& one : loose::items_or_none(declared("where"))) {
+    for (const Json& one : loose::items_or_none(described)) {
         const auto today = lang::read_utc_offset(contract_).day_of(now);
         const auto day = contract::write_date(today + loose::number_or(one, "days", 0));
         const auto value = one.find("value") ? *one.find("value") : Json{day.value_or("")};
@@ -128,15 +153,31 @@ std::vector<RecordSelection::Condition> DeclaredCertificate::conditions(base::Ti
 }
 
 ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& records) const {
-    const ledger::RecordKey own{collection_, text_of(issued, "record")};
-    ShownContent content{.sources = {{own, {}}}};
-    if (!records.contains(own)) return content;
-    for (const auto& path : texts_of(issued, "members")) {
+    ShownContent content;
+    content.values = show_record({collection_, text_of(issued, "record")},
+                                 texts_of(issued, "members"), records, content);
+    if (const Json* rows = issued.find("rows")) {
+        const auto paths = loose::list_texts(*rows, "members");
+        Json::Array shown;
+        for (const auto& key : list_linked_rows(issued))
+            shown.push_back(show_record(key, paths, records, content));
+        content.values.set(loose::text_or_empty(*rows, "collection"), std::move(shown));
+    }
+    return content;
+}
+
+Json DeclaredCertificate::show_record(const ledger::RecordKey& own,
+                                      const std::vector<std::string>& paths,
+                                      const SourceRecords& records, ShownContent& content) const {
+    auto values = Json::object();
+    content.sources.try_emplace(own);
+    if (!records.contains(own)) return values;
+    for (const auto& path : paths) {
         const auto dot = path.find('.');
         auto key = own;
-        auto member = describe(collection_).current_name(path.substr(0, dot));
+        auto member = describe(own.collection).current_name(path.substr(0, dot));
         if (dot != std::string::npos) {
-            const auto& target = describe(collection_).type_of(member).target;
+            const auto& target = describe(own.collection).type_of(member).target;
             const auto referred = loose::text_or_empty(records.at(own).stored, member);
             if (target.empty() || referred.empty()) continue;
             key = {target, referred};
@@ -149,10 +190,9 @@ ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& 
         if (stored.is_null() || registers::is_cleared(stored)) continue;
         const auto& cell = records.at(key).cells.column(member).cell;
         auto value = show_member_value(registers::write_marked_cell(cell));
-        if (!value.is_null() && !registers::is_cleared(value))
-            content.values.set(path, std::move(value));
+        if (!value.is_null() && !registers::is_cleared(value)) values.set(path, std::move(value));
     }
-    return content;
+    return values;
 }
 
 Json DeclaredCertificate::current_form(const std::string& collection, Json stored) const {

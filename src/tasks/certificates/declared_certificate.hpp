@@ -20,7 +20,8 @@ using SourceRecords = std::map<ledger::RecordKey, client::ListedRecord>;
 
 struct ShownContent {
     /// By the paths in `members` of the certificate's record.  Empty members are left out, and a
-    /// file has only `name` and `sha256`.
+    /// file has only `name` and `sha256`.  Linked rows are a list of such objects, under the name
+    /// of their collection.
     base::Json values = base::Json::object();
     /// The records that the values come from, whether they exist or not, each with the digests
     /// that the proof discloses.  That of a private file is never among them: it has the key.
@@ -34,6 +35,9 @@ struct ShownContent {
 
 /// Returns whether a stored record contains the key of a file, as it can in a closed network.
 bool has_file_key(const base::Json& stored);
+
+/// Returns the linked rows that the record of a certificate names.
+std::vector<ledger::RecordKey> list_linked_rows(const base::Json& issued);
 
 class DeclaredCertificate {
   public:
@@ -52,11 +56,22 @@ class DeclaredCertificate {
     [[nodiscard]] bool may_sign(const base::Json& wallet, const std::string& organisation) const;
     /// Returns the conditions of `while`.
     [[nodiscard]] std::vector<client::RecordSelection::Condition> conditions(base::Time now) const;
+    /// These two are empty unless it shows linked rows.
+    [[nodiscard]] std::string row_collection() const;
+    [[nodiscard]] std::vector<client::RecordSelection::Condition> row_conditions(
+        base::Time now) const;
+    /// Returns the key of the record that a linked row belongs to.
+    [[nodiscard]] std::string find_row_parent(const base::Json& stored) const;
     /// `issued` is the record of a certificate.  It can name members by their former names.
     [[nodiscard]] ShownContent show(const base::Json& issued, const SourceRecords& records) const;
     [[nodiscard]] base::Json current_form(const std::string& collection, base::Json stored) const;
 
   private:
+    [[nodiscard]] std::vector<client::RecordSelection::Condition> read_conditions(
+        const base::Json& described, base::Time now) const;
+    /// Returns the values of one record, and adds their sources to `content`.
+    base::Json show_record(const ledger::RecordKey& own, const std::vector<std::string>& paths,
+                           const SourceRecords& records, ShownContent& content) const;
     [[nodiscard]] const registers::Table& describe(const std::string& collection) const;
     [[nodiscard]] const base::Json& declared(std::string_view member) const;
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/loose_json.hpp"
+#include "base/percent.hpp"
 #include "certificates/status_list.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -132,6 +133,16 @@ std::optional<std::int64_t> find_expiry(const Json& issued, const Json& declarin
     const auto day = contract::parse_date(base::loose::text_or_empty(issued, "expires"));
     return day ? std::optional{lang::read_utc_offset(declaring).start_of(*day + 1).seconds}
                : std::nullopt;
+}
+
+bool fits_one_proof(const ShownContent& content) {
+    // The rest is for the contract, its collection, the site, the certificate and those who sign.
+    constexpr std::size_t kSourcesMax = chain::kProofRecordsMax - 7;
+    constexpr std::size_t kQueryBytesMax = 14'500;
+    std::string query;
+    for (const auto& source : content.sources)
+        query += "&record=" + base::percent_encode(record_name(source.first));
+    return content.sources.size() <= kSourcesMax && query.size() <= kQueryBytesMax;
 }
 
 std::string sign_record_credential(const Publication& publication, const Site& site,

@@ -14,6 +14,10 @@ std::string name_status_list(const Site& site);
 /// Returns the first second after the last day of a certificate's record, if it has such a day.
 std::optional<std::int64_t> find_expiry(const base::Json& issued, const base::Json& declaring);
 
+/// Returns whether one request for a proof can name all sources.  clients/js/src/linked_rows.js
+/// applies the same limits before a certificate is issued.
+bool fits_one_proof(const ShownContent& content);
+
 /// Signs with the wallet of the publication.  `content` is what `issued` shows of `records`.
 /// Throws RefusedError if a record is not final, or if the node has no proof.
 std::string sign_record_credential(const Publication& publication, const Site& site,

@@ -128,6 +128,7 @@ void RecordPublisher::publish(const std::set<std::string>& signers) {
             issued.push_back(std::move(record));
     });
     read_sources(issued);
+    read_row_parents(issued);
     for (const auto& one : issued) add_issued(one, signers);
     is_published_ = true;
     write_status_list();
@@ -166,6 +167,28 @@ void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
         publication_.read(declared_.collection(), selection, add, Publication::Values::only_public);
 }
 
+void RecordPublisher::read_row_parents(const std::vector<ListedRecord>& issued) {
+    const auto collection = declared_.row_collection();
+    RecordSelection selection{.conditions =
+                                  declared_.row_conditions(publication_.node().clock().now())};
+    for (const auto& one : issued)
+        for (const auto& row : list_linked_rows(one.stored))
+            if (row.collection == collection) selection.keys.push_back(row.key);
+    const auto add = [&](const ListedRecord& row) {
+        row_parents_[{collection, row.key}] = declared_.find_row_parent(row.stored);
+    };
+    if (!selection.keys.empty())
+        publication_.read(collection, selection, add, Publication::Values::only_public);
+}
+
+bool RecordPublisher::has_valid_rows(const Json& issued) const {
+    std::set<ledger::RecordKey> seen;
+    return std::ranges::all_of(list_linked_rows(issued), [&](const ledger::RecordKey& row) {
+        return seen.insert(row).second && row_parents_.contains(row) &&
+               row_parents_.at(row) == text_of(issued, "record");
+    });
+}
+
 // Compares values, not digests: a value that was submitted again has a new digest.  One that is
 // erased or not delivered counts as changed.  A certificate that is out of date has no file, so an
 // erased value also leaves the site.
@@ -176,7 +199,7 @@ void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std:
     const bool has_changed = is_undelivered ? publication_.was_outdated(issued.key)
                                             : member_of(shown, "shows") != Json{content.hash()};
     if (is_undelivered) publication_.summary().undelivered.push_back(issued.key);
-    if (has_changed || !content.is_as_signed(issued.stored) ||
+    if (has_changed || !content.is_as_signed(issued.stored) || !has_valid_rows(issued.stored) ||
         !certifiable_.contains(text_of(issued.stored, "record")))
         publication_.add_outdated(issued.key);
     if (!publication_.is_outdated(issued.key)) {
@@ -192,6 +215,8 @@ bool RecordPublisher::write_credential(const ListedRecord& issued, const ShownCo
                                        const std::set<std::string>& signers) {
     const auto file = find_credential_file(issued);
     if (!file) return leave_out(issued.key, "Its link is not valid.");
+    if (!fits_one_proof(content))
+        return leave_out(issued.key, "Its records do not fit into one proof.");
     auto credential = publication_.read_credential(*file);
     const auto reveals_key = [this](const auto& source) {
         return records_.contains(source.first) && has_file_key(records_.at(source.first).stored);

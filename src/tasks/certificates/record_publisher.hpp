@@ -31,6 +31,9 @@ class RecordPublisher {
     [[nodiscard]] client::RecordSelection select_own() const;
     void require_own_node() const;
     void read_sources(const std::vector<client::ListedRecord>& issued);
+    void read_row_parents(const std::vector<client::ListedRecord>& issued);
+    /// Returns whether each linked row is named once, belongs to the record and meets `where`.
+    [[nodiscard]] bool has_valid_rows(const base::Json& issued) const;
     void add_issued(const client::ListedRecord& issued, const std::set<std::string>& signers);
     /// Returns false if it has postponed the certificate, or left it out.
     bool write_credential(const client::ListedRecord& issued, const ShownContent& content,
@@ -43,6 +46,7 @@ class RecordPublisher {
     std::map<std::string, std::int64_t> indexes_;  // in the status list, by id
     SourceRecords records_;
     std::set<std::string> certifiable_;  // keys of the issuer's records that meet `while`
+    std::map<ledger::RecordKey, std::string> row_parents_;  // of the rows that meet `where`
     UnknownCertificates::Statuses reserved_;
     bool is_published_ = false;
 };

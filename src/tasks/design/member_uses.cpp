@@ -123,11 +123,13 @@ class UseRenamer {
     void rename_in_certificate(TokenRange certificate) {
         const auto& certified = text_.at(certificate.first + 3).text;
         for (const auto [first, last] : text_.list_items(certificate)) {
-            if (certified == renaming_.collection && !text_.is(first, "issue"))
-                rename_in_condition({first + 1, last});
+            const bool has_rows = text_.is(first, "show") && text_.is(first + 2, "by");
+            const auto& source = has_rows ? text_.at(first + 1).text : certified;
+            if (source == renaming_.collection && !text_.is(first, "issue"))
+                rename_in_condition({first + (has_rows ? 3 : 1), last});
             for (auto index = first + 3; index < last; ++index)
                 if (text_.is(index, renaming_.from) && text_.is(index - 1, ".") &&
-                    find_target(certified, text_.at(index - 2).text) == renaming_.collection)
+                    find_target(source, text_.at(index - 2).text) == renaming_.collection)
                     text_.replace(index, renaming_.to);
         }
     }

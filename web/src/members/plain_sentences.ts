@@ -24,6 +24,8 @@ const MEANINGS: Record<string, Meaning[]> = {
   "action.collections": ["action", "tables", "tables"],
   certificate: ["table"],
   "certificate.new": ["table", "columns"],
+  "certificate.rows": ["tables", "table", "columns"], // The columns are those of the second one.
+  "certificate.rows_ended": ["table", "table"],
   "certificate.shows": ["table", "columns"],
   choice: ["", "value"],
   collection: ["table", "columns"],

@@ -51,6 +51,15 @@ const texts: NodeSentences = {
   "certificate.until":
     "Die Bescheinigung für $1 hat ein anderes `until`. Die ausgestellten behalten ihren letzten " +
     "Tag.",
+  "certificate.rows": "Neue Bescheinigungen für $1 zeigen verknüpfte Zeilen aus $2 mit $3.",
+  "certificate.rows_ended":
+    "Die Bescheinigung für $1 zeigt keine Zeilen aus $2 mehr. Die mit solchen Zeilen " +
+    "ausgestellten veralten.",
+  "certificate.rows_where":
+    "Die Bescheinigung für $1 hat eine andere Bedingung für ihre Zeilen, die auch für die " +
+    "ausgestellten gilt.",
+  "certificate.formulas":
+    "Die Bescheinigung für $1 hat andere Formeln. Die ausgestellten behalten ihre.",
   "certificate.missing":
     "Die Bescheinigung für $1 fehlt, niemand könnte also die ausgestellten zurückziehen oder " +
     "veröffentlichen. Behalten Sie sie, notfalls mit einer Rolle, die niemand hat.",

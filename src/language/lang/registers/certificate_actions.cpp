@@ -25,7 +25,7 @@ namespace {
 
 constexpr std::string_view kCertificateCollections = R"(collection $ISSUED$OWNED: {
     record: string; members: [string]; expires?: date; index: int;
-    link: $PRIVATE string; shows: $PRIVATE string;$SIGNED
+    link: $PRIVATE string; shows: $PRIVATE string;$SIGNED$ROWS
     state: string; issued_at: int; issued_by: string; withdrawn_at?: int; withdrawn_by?: string;
 };
 collection $SITES$OWNED: {
@@ -43,7 +43,7 @@ struct ActionText {
 
 constexpr ActionText kCertificateActions[] = {
     {"certify_$ONE(id: key(45..45), record: key, link: $PRIVATE string(66..66), "
-     "shows: $PRIVATE string(64..64)) by $ISSUERS",
+     "shows: $PRIVATE string(64..64)$ROW_KEYS) by $ISSUERS",
      R"(require(exists($CERTIFIED[record]), $IS_MISSING);
 let _stored = $CERTIFIED[record];
 $CHECK_OWNER
@@ -55,6 +55,7 @@ $SITE.count = _index + 1;
 $ISSUED[id] = { record, members: $MEMBERS, index: _index, link, shows,
     state: "issued", issued_at: time, issued_by: caller };
 $SET_EXPIRY
+$SET_ROWS
 $CHECK_SIGNED
 emit("Certified $NOUN", { id, key: record });)"},
 
@@ -138,7 +139,9 @@ class CertificateWriter {
         add_names();
         words_["SIGNED"] = file.generation >= 4 ? " signed?: value;" : "";
         words_["CHECK_SIGNED"] = write_signed_values_check(certified_, file);
-        add_checks(describe_certificate(certificate, file).value());
+        const auto entry = describe_certificate(certificate, file).value();
+        add_checks(entry);
+        add_rows(entry.find("rows"));
     }
 
     std::string add_collections(File& file, TypeTable& types) const {
@@ -206,6 +209,19 @@ class CertificateWriter {
             !tests.empty(),
             R"(require($WHILE, "this $NOUN does not meet the condition of its certificate");)");
         words_["SET_EXPIRY"] = certificate_.until ? write_expiry(certificate_.until->text) : "";
+    }
+
+    /// The action reads no row, because 120 wide ones exceed the limits of a call.  The proof shows
+    /// that each belongs to the record and meets the condition.
+    void add_rows(const Json* rows) {
+        words_["ROWS"] = fill_if(rows != nullptr, " rows?: value;");
+        words_["ROW_KEYS"] = fill_if(rows != nullptr, ", rows: [key](0..120)");
+        words_["SET_ROWS"] = "";
+        if (rows == nullptr) return;
+        const auto write = [rows](const char* name) { return base::write_json(*rows->find(name)); };
+        words_["SET_ROWS"] = fmt::format(
+            "{}[id].rows = {{ keys: rows, collection: {}, members: {}, formulas: {} }};",
+            words_.at("ISSUED"), write("collection"), write("show"), write("formulas"));
     }
 
     [[nodiscard]] std::string write_expiry(const std::string& member) const {

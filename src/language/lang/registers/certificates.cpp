@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "lang/derived/derived_columns.hpp"
+#include "lang/registers/certificate_formulas.hpp"
 #include "lang/registers/presentation.hpp"
 #include "lang/types.hpp"
 
@@ -33,18 +35,19 @@ class CertificateDescriber {
         if (certificate_.title.empty() ||
             base::code_points(certificate_.title) > kCertificateTitleMax)
             throw Diagnostic{at, "the title of a certificate has 1 to 100 characters", ""};
-        if (certificate_.shown.empty())
+        if (certificate_.shown.empty() && !certificate_.rows)
             throw Diagnostic{at, "this certificate shows nothing", "add `show MEMBER, MEMBER;`"};
         if (certificate_.roles.empty())
             throw Diagnostic{at, "this certificate does not say who issues it",
                              "add `issue by ROLE;`"};
-        for (const auto& path : certificate_.shown) add_shown(path);
+        for (const auto& path : certificate_.shown) add_own(path);
         auto entry = Json::object(
             {{"roles", Json::Array(certificate_.roles.begin(), certificate_.roles.end())},
              {"title", certificate_.title},
-             {"where", describe_while()}});
+             {"where", describe_conditions(certificate_.filters, collection_, "`while`")}});
         if (certificate_.until) entry.set("until", add_until(*certificate_.until));
-        entry.set("show", std::move(shown_));
+        entry.set("show", shown_);
+        if (certificate_.rows) add_rows(*certificate_.rows, entry);
         return entry;
     }
 
@@ -55,8 +58,7 @@ class CertificateDescriber {
         return std::move(*result);
     }
 
-    [[nodiscard]] const Collection& find_certified() const {
-        const Token& name = certificate_.collection;
+    [[nodiscard]] const Collection& find_named(const Token& name) const {
         std::vector<std::string> known;
         const auto found = std::ranges::find_if(file_.collections, [&](const Collection& one) {
             return known.emplace_back(one.name) == name.text;
@@ -64,6 +66,12 @@ class CertificateDescriber {
         if (found == file_.collections.end())
             throw Diagnostic{name.position, "this contract has no collection " + quoted(name.text),
                              suggest_name(name.text, known)};
+        return *found;
+    }
+
+    [[nodiscard]] const Collection& find_certified() const {
+        const Token& name = certificate_.collection;
+        const Collection* found = &find_named(name);
         if (!found->declared || found->is_foreign)
             throw Diagnostic{name.position, quoted(name.text) + " cannot have a certificate",
                              "it must declare its members, and cannot be `foreign`"};
@@ -96,18 +104,54 @@ class CertificateDescriber {
         value_or_throw(find_member_type(target->type, path.back()));
     }
 
-    void add_shown(const std::vector<Token>& path) {
-        const auto type = value_or_throw(find_member_type(collection_.type, path.front()));
+    void add_own(const std::vector<Token>& path) {
+        const Token& name = path.front();
+        if (!certificate_.rows || path.size() > 1 ||
+            find_derived(collection_, name.text) == nullptr)
+            return add_shown(path, collection_, shown_);
+        if (std::ranges::count(derived_, name.text, &Token::text) > 0)
+            throw Diagnostic{name.position, quoted(name.text) + " is shown twice", ""};
+        derived_.push_back(name);
+    }
+
+    void add_rows(const ShownRows& rows, Json& entry) const {
+        const auto at = rows.collection.position;
+        const auto& linked = find_named(rows.collection);
+        if (!linked.declared || linked.is_foreign)
+            throw Diagnostic{at, "a certificate cannot show rows of " + quoted(linked.name),
+                             "it must declare its members, and cannot be `foreign`"};
+        if (is_shown(linked.name))
+            throw Diagnostic{at, quoted(linked.name) + " is also the name of a shown member", ""};
+        const auto type = value_or_throw(find_member_type(linked.type, rows.reference));
+        if (!is_ref(type) || type.limits->target != collection_.name)
+            throw Diagnostic{
+                rows.reference.position,
+                quoted(rows.reference.text) + " is not a " + quoted("ref " + collection_.name), ""};
+        Json::Array columns;
+        for (const auto& path : rows.shown) add_shown(path, linked, columns);
+        auto described =
+            Json::object({{"by", rows.reference.text},
+                          {"collection", linked.name},
+                          {"show", columns},
+                          {"where", describe_conditions(rows.filters, linked, "`where`")}});
+        entry.set("rows", described);
+        described.set("formulas", write_shown_formulas(derived_, collection_, entry, file_));
+        entry.set("rows", std::move(described));
+    }
+
+    void add_shown(const std::vector<Token>& path, const Collection& source,
+                   Json::Array& shown) const {
+        const auto type = value_or_throw(find_member_type(source.type, path.front()));
         auto name = path.front().text;
         if (path.size() > 1) {
             check_reference(path, type);
             name += '.' + path.back().text;
         }
-        if (is_shown(name))
+        if (std::ranges::count(shown, Json{name}) > 0)
             throw Diagnostic{path.back().position, quoted(name) + " is shown twice", ""};
-        if (shown_.size() == kShownMembersMax)
+        if (shown.size() == kShownMembersMax)
             throw Diagnostic{path.back().position, "a certificate can show at most 64 members", ""};
-        shown_.emplace_back(std::move(name));
+        shown.emplace_back(std::move(name));
     }
 
     [[nodiscard]] bool is_shown(const std::string& name) const {
@@ -118,26 +162,26 @@ class CertificateDescriber {
     std::string add_until(const Token& member) {
         if (!value_or_throw(find_member_type(collection_.type, member)).is(Type::Kind::date))
             throw Diagnostic{member.position, "`until` needs a public member of the type date", ""};
-        if (!is_shown(member.text)) add_shown({member});
+        if (!is_shown(member.text)) add_own({member});
         return member.text;
     }
 
-    [[nodiscard]] Json::Array describe_while() const {
-        const auto& filters = certificate_.filters;
-        auto conditions =
-            value_or_throw(describe_filters(filters, collection_.type, file_, "`while`"));
+    [[nodiscard]] Json::Array describe_conditions(const std::vector<View::Filter>& filters,
+                                                  const Collection& source,
+                                                  const std::string& word) const {
+        auto conditions = value_or_throw(describe_filters(filters, source.type, file_, word));
         for (std::size_t i = 0; i < filters.size(); ++i) {
             const Token& member = filters[i].member;
-            if (find_field(collection_.type, member.text)->type.has_private)
-                throw Diagnostic{member.position, "`while` cannot test a private member",
+            if (find_field(source.type, member.text)->type.has_private)
+                throw Diagnostic{member.position, word + " cannot test a private member",
                                  "a contract cannot read a private value"};
             const Json* variable = conditions[i].find("variable");
             if (variable != nullptr && *variable != Json{"today"})
-                throw Diagnostic{filters[i].value.position, "`while` cannot depend on who asks",
+                throw Diagnostic{filters[i].value.position, word + " cannot depend on who asks",
                                  "use a literal or `today`"};
             if (i == kWhileConditionsMax ||
                 base::write_json(conditions[i]).size() > kWhileValueBytesMax)
-                throw Diagnostic{member.position, "this `while` is too long",
+                throw Diagnostic{member.position, "this " + word + " is too long",
                                  "it can have 8 conditions of 1 KiB each"};
         }
         return conditions;
@@ -147,6 +191,7 @@ class CertificateDescriber {
     const File& file_;
     const Collection& collection_;
     Json::Array shown_;
+    std::vector<Token> derived_;
 };
 
 }  // namespace

@@ -348,6 +348,27 @@ bool parse_view_clause(Cursor& cursor, View& view) {
     return true;
 }
 
+void parse_shown_paths(Cursor& cursor, std::vector<std::vector<Token>>& shown) {
+    do {
+        auto& path = shown.emplace_back();
+        do path.push_back(cursor.expect_member_name());
+        while (cursor.accept("."));
+    } while (cursor.accept(","));
+}
+
+void parse_shown_rows(Cursor& cursor, Certificate& certificate) {
+    if (certificate.rows)
+        cursor.fail(cursor.peek().position, "a certificate can show only one list of linked rows");
+    ShownRows rows{cursor.expect_name("a collection")};
+    cursor.expect("by");
+    rows.reference = cursor.expect_member_name();
+    if (cursor.accept("where")) rows.filters = parse_filters(cursor);
+    cursor.expect(":", cursor.peek_is("||") ? "`where` has no `||`; write `member in [a, b]`"
+                                            : "write `show payments by invoice: day, amount;`");
+    parse_shown_paths(cursor, rows.shown);
+    certificate.rows = std::move(rows);
+}
+
 void parse_certificate_item(Cursor& cursor, Certificate& certificate) {
     const Token word = cursor.peek();
     const auto accept_once = [&](std::string_view keyword, bool is_declared) {
@@ -356,11 +377,10 @@ void parse_certificate_item(Cursor& cursor, Certificate& certificate) {
         return cursor.accept(keyword);
     };
     if (cursor.accept("show")) {
-        do {
-            auto& path = certificate.shown.emplace_back();
-            do path.push_back(cursor.expect_member_name());
-            while (cursor.accept("."));
-        } while (cursor.accept(","));
+        if (cursor.peek_is("by", 1))
+            parse_shown_rows(cursor, certificate);
+        else
+            parse_shown_paths(cursor, certificate.shown);
     } else if (accept_once("while", !certificate.filters.empty())) {
         certificate.filters = parse_filters(cursor);
     } else if (accept_once("until", certificate.until.has_value())) {

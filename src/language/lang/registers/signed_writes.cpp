@@ -254,6 +254,11 @@ std::vector<Diagnostic> find_sign_off_gaps(const File& file) {
         warn_of_locked_formulas(collection, warnings);
         for (const auto& certificate : file.certificates) {
             if (certificate.collection.text != collection.name) continue;
+            if (certificate.rows)
+                warnings.push_back(
+                    {certificate.rows->collection.position,
+                     "the certificate shows linked rows, which no sign-off of its record covers",
+                     "they can change after the signing", true});
             auto paths = certificate.shown;
             if (certificate.until) paths.push_back({*certificate.until});
             for (const auto& path : paths)

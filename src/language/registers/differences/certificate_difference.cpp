@@ -42,14 +42,43 @@ void describe_certificate_change(const std::string& collection, const Json& befo
                    collection);
 }
 
+void describe_shown_rows_change(const std::string& collection, const Json& before,
+                                const Json& after, ContractDifference& result) {
+    const auto differs = [&](const char* member) {
+        return loose::member_or_null(before, member) != loose::member_or_null(after, member);
+    };
+    if (!before.is_null() && differs("collection"))
+        result.say({"certificate.rows_ended",
+                    "The certificate of {} no longer shows rows of {}. Those that are issued with "
+                    "such rows become out of date."},
+                   collection, loose::text_or_empty(before, "collection"));
+    else if (!before.is_null() && (differs("where") || differs("by")))
+        result.say({"certificate.rows_where",
+                    "The certificate of {} has another condition for its rows, which also applies "
+                    "to those that are issued."},
+                   collection);
+    if (after.is_null()) return;
+    if (differs("collection") || differs("show"))
+        result.say({"certificate.rows", "New certificates of {} show linked rows of {} with {}."},
+                   collection, loose::text_or_empty(after, "collection"),
+                   fmt::format("{}", fmt::join(loose::list_texts(after, "show"), ", ")));
+    if (!before.is_null() && differs("formulas"))
+        result.say({"certificate.formulas",
+                    "The certificate of {} has other formulas. Those that are issued keep theirs."},
+                   collection);
+}
+
 }  // namespace
 
 void describe_certificate_changes(const Json& before, const Json& after,
                                   ContractDifference& result) {
     for (const auto& [name, entry] : loose::members_or_none(after))
-        if (const Json* certificate = entry.find("certificate"))
-            describe_certificate_change(name, loose::part_or_null(before, {name, "certificate"}),
-                                        *certificate, result);
+        if (const Json* certificate = entry.find("certificate")) {
+            const Json& old = loose::part_or_null(before, {name, "certificate"});
+            describe_certificate_change(name, old, *certificate, result);
+            describe_shown_rows_change(name, loose::member_or_null(old, "rows"),
+                                       loose::member_or_null(*certificate, "rows"), result);
+        }
     for (const auto& [name, entry] : loose::members_or_none(before)) {
         if (!entry.find("certificate") || loose::member_or_null(after, name).find("certificate"))
             continue;
