@@ -8,7 +8,7 @@ import urllib.parse
 from browser.attachments import attach, write_pdf
 from browser.devtools import Browser
 from browser.office import ANNA, INES, IVO, SCREENSHOTS, WEN, Page, npm
-from browser.papers import WebSite, choose_logo, count_printed_pages, scan
+from browser.papers import WebSite, choose_logo, count_printed_pages, scan, wait_until_final
 from harness import FOLDER, TESTS, Node, claims_of, wait_for
 from jotchain.encoding import from_base64url
 from laboratories import register_contract, sign_in
@@ -47,12 +47,6 @@ def verify_elsewhere(*credentials: str, **options: int) -> list:
 
 def publish(*options: object) -> dict:
     return json.loads(node.cli("site", site.folder, "--json", *options))
-
-
-def wait_until_final() -> None:
-    wait_for("finality", lambda: (status := node.get("/v1/status", signed_in=True))["pending"] == 0 and all(
-        row["height"] <= status["finality"]["final"]["height"]
-        for row in anna.request("/v1/transactions")["transactions"]))
 
 
 def enlist(person: object, organisation: str, post: str = "staff") -> str:
@@ -121,7 +115,7 @@ page.check_accessibility("certified_issued")
 assert count_printed_pages(page, "certified") == 1
 address, link = page.run("location.hash"), scan(page)
 withdrawn, ended, erased = run_step("issue", collection="calibrations", keys=["C2", "C3", "C4"])
-wait_until_final()
+wait_until_final(node, anna)
 
 # The site has no secret, and a second run changes nothing.
 assert publish()["issued"] == 4
@@ -162,7 +156,7 @@ anna.submit_and_follow(
 source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().partition("\ntest ")[0]
 register_contract(node, source.replace("version 4", "version 5").replace("manufacturer", "maker").replace(
     "maker: string(1..60);", "maker: string(1..60) was manufacturer;") + PASSES)
-wait_until_final()
+wait_until_final(node, anna)
 assert publish("--wallet", IVO.file.stem) | {"written": 0} == {
     "issued": 3, "outdated": 2, "withdrawn": 1, "written": 0, "deleted": 3}
 assert verify_elsewhere(first, *others) == [values, REFUSED, REFUSED, REFUSED]
@@ -203,7 +197,7 @@ assert "would reveal the key of a file" in run_step("refuse", collection="passes
 
 # When a key may no longer sign, the site drops it and signs its certificates again.
 anna.submit_and_follow({"action": "staff.set_roles", "wallet": ANNA.id, "give": [], "take": ["clerk"]})
-wait_until_final()
+wait_until_final(node, anna)
 assert publish("--wallet", IVO.file.stem)["issued"] == 4
 assert anna.record("passes_sites", "site")["published"]["left_out"] == [with_key["id"]]
 [again] = run_step("open", address=site.url, links=[link])

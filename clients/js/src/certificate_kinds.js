@@ -20,7 +20,7 @@ export const textsIn = (list) =>
  */
 export function readCertificateKind(contract, collection) {
   const entry = partOf(contract, "collections", collection);
-  const {title, show, where, until, roles} = Object(partOf(entry, "certificate"));
+  const {title, show, where, until, roles, rows} = Object(partOf(entry, "certificate"));
   const one = partOf(entry, "singular");
   if (typeof title !== "string" || typeof one !== "string") return undefined;
   return {
@@ -31,6 +31,15 @@ export function readCertificateKind(contract, collection) {
     roles: textsIn(roles),
     where: Array.isArray(where) ? where : [],
     until: textsIn([until])[0],
+    ...(isObject(rows) && {
+      rows: {
+        collection: textsIn([rows.collection]).join(),
+        by: textsIn([rows.by]).join(),
+        members: textsIn(rows.show),
+        where: Array.isArray(rows.where) ? rows.where : [],
+        formulas: textsIn([rows.formulas])[0] ?? "[]",
+      },
+    }),
     isOwned: !!entry.owned,
     issued: `${collection}_certificates`,
     sites: `${collection}_sites`,

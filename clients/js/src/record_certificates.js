@@ -8,8 +8,10 @@ import {KEYS_PER_REQUEST, readRows} from "./certificate_status.js";
 import {findDigests} from "./disclosures.js";
 import {isObject, randomBytes, toBase64url} from "./encoding.js";
 import {InputError} from "./errors.js";
+import {LINKED_ROWS_MAX, fitsOneProof, hasValidRows} from "./linked_rows.js";
 import {endOfDay} from "./record_credential.js";
-import {findSource, hashShownValues, readShownValues, resolveShown} from "./shown_values.js";
+import {computeShownFormulas} from "./shown_formulas.js";
+import {hashShownValues, listSources, readShownValues} from "./shown_values.js";
 import {nowSeconds} from "./time.js";
 import {apiPath} from "./transport.js";
 
@@ -19,6 +21,8 @@ const OBSTACLES = {
   hidden: "A private value of the certificate is not for you, or has not reached this node.",
   fileKey: "The certificate would reveal the key of a file. Declare that member as `private file`.",
   expired: "The certificate would have expired already.",
+  tooMany: `A certificate can show at most ${LINKED_ROWS_MAX} linked rows, and this record has more.`,
+  tooLarge: "The records of the certificate do not fit into one proof.",
 };
 
 /** @param {T.CertificateKind} kind @param {string} collection */
@@ -32,7 +36,7 @@ const hasFileKey = (value) =>
     ? "key" in value
     : typeof value === "object" && Object.values(value ?? {}).some(hasFileKey);
 
-/** Returns the conditions of `while` as parameters of a list. @param {T.CertificateKind} kind */
+/** Returns conditions as parameters of a list. @param {{where: unknown[]}} declared */
 function writeConditions({where}) {
   /** @type {Record<string, string[]>} */
   const query = {};
@@ -45,8 +49,9 @@ function writeConditions({where}) {
   return query;
 }
 
-/** Returns those keys whose records meet `while`.
- * @param {Client} client @param {T.CertificateKind} kind @param {string[]} keys */
+/** Returns those keys whose records meet the conditions.
+ * @param {Client} client @param {{collection: string, where: unknown[]}} kind
+ * @param {string[]} keys */
 async function selectCertifiable(client, kind, keys) {
   const requests = [];
   for (const rest = [...new Set(keys)]; rest.length > 0;) {
@@ -56,73 +61,104 @@ async function selectCertifiable(client, kind, keys) {
   return new Set((await Promise.all(requests)).flatMap(({records}) => records).map(({key}) => key));
 }
 
-/**
- * Returns what certificates would show now, and why they could not be issued.  The user must be a
- * reader of each collection with private values from which they show a member.
- * @param {Client} client @param {T.CertificateKind} kind
- * @param {{record: string, members: string[]}[]} requests @returns {Promise<T.CertifiedContent[]>}
- */
-export async function readCertified(client, kind, requests) {
-  /** @type {Map<string, Map<string, T.Row<any>>>} */
-  const rows = new Map();
+/** Reads the records that the certificates use, and returns a function that finds them.
+ * @param {Client} client @param {T.CertificateKind} kind @param {T.ShownSelection[]} requests */
+async function readSources(client, kind, requests) {
+  /** @type {Map<string, unknown>} */
+  const records = new Map();
   /** @param {string} collection @param {string} key */
-  const find = (collection, key) => rows.get(collection)?.get(key)?.value;
-  /** @param {T.RecordName[]} names */
-  const read = (names) =>
-    Promise.all(
-      [...new Set(names.map((one) => one.collection))].map(async (collection) =>
-        rows.set(
-          collection,
-          await readRows(
-            client,
-            collection,
-            names.flatMap((one) => (one.collection === collection ? one.key : [])),
-            hasPrivateValues(kind, collection),
-          ),
-        ),
-      ),
+  const find = (collection, key) => records.get(`${collection}/${key}`);
+  function readMissing() {
+    const names = requests
+      .flatMap((request) => listSources(kind, request, find))
+      .filter(({collection, key}) => !find(collection, key));
+    return Promise.all(
+      [...new Set(names.map((one) => one.collection))].map(async (collection) => {
+        const keys = names.flatMap((one) => (one.collection === collection ? one.key : []));
+        const rows = await readRows(client, collection, keys, hasPrivateValues(kind, collection));
+        for (const [key, {value}] of rows) records.set(`${collection}/${key}`, value);
+      }),
     );
-  /** @param {{record: string, members: string[]}} request */
-  const listSources = ({record, members}) => [
-    {collection: kind.collection, key: record},
-    ...members.flatMap((path) => findSource(kind, record, resolveShown(kind, path), find) ?? []),
-  ];
-  await read(requests.flatMap(listSources));
-  await read(requests.flatMap(listSources)); // This finds the records that they refer to.
-  const certifiable = await selectCertifiable(
+  }
+  await readMissing();
+  await readMissing(); // This finds the records that they refer to.
+  return find;
+}
+
+/** Returns a test whether a record meets `while`, and its rows their conditions on `today`.
+ * @param {Client} client @param {T.CertificateKind} kind @param {T.ShownSelection[]} requests */
+async function readConditions(client, kind, requests) {
+  const records = await selectCertifiable(
     client,
     kind,
     requests.map(({record}) => record),
   );
+  const keys = requests.flatMap(({rows}) => rows?.keys ?? []);
+  const current = kind.rows?.where.some((one) => partOf(one, "variable"))
+    ? await selectCertifiable(client, kind.rows, keys)
+    : new Set(keys);
+  /** @param {T.ShownSelection} request */
+  return ({record, rows}) =>
+    records.has(record) && (rows?.keys ?? []).every((key) => current.has(key));
+}
+
+/**
+ * Returns what certificates would show now, and why they could not be issued.  The user must be a
+ * reader of each collection with private values from which they show a member.
+ * @param {Client} client @param {T.CertificateKind} kind
+ * @param {T.ShownSelection[]} requests @returns {Promise<T.CertifiedContent[]>}
+ */
+export async function readCertified(client, kind, requests) {
+  const find = await readSources(client, kind, requests);
+  const meetsConditions = await readConditions(client, kind, requests);
+  /** @param {T.ShownSelection} request @param {boolean} isHidden */
+  function findObstacle(request, isHidden) {
+    const own = find(kind.collection, request.record);
+    const sources = listSources(kind, request, find);
+    if (!own) return "missing";
+    if (!meetsConditions(request) || !hasValidRows(kind, request, find)) return "condition";
+    if (isHidden) return "hidden";
+    if ((request.rows?.keys.length ?? 0) > LINKED_ROWS_MAX) return "tooMany";
+    if (request.rows && !fitsOneProof(kind, sources, find)) return "tooLarge";
+    if (sources.some((one) => hasFileKey(find(one.collection, one.key)))) return "fileKey";
+    const expires = endOfDay(kind.until && partOf(own, kind.until)) ?? Infinity;
+    return expires <= nowSeconds() ? "expired" : undefined;
+  }
 
   return Promise.all(
     requests.map(async (request) => {
-      const {record, members} = request;
-      const own = find(kind.collection, record);
+      const {record, members, rows} = request;
       const values = readShownValues(kind, request, find);
-      const expires = kind.until && partOf(own, kind.until);
-      /** @type {T.CertifiedContent["obstacle"]} */
-      const obstacle = !own
-        ? "missing"
-        : !certifiable.has(record)
-          ? "condition"
-          : findDigests(values).length > 0
-            ? "hidden"
-            : listSources(request).some((one) => hasFileKey(find(one.collection, one.key)))
-              ? "fileKey"
-              : (endOfDay(expires) ?? Infinity) <= nowSeconds()
-                ? "expired"
-                : undefined;
+      const isHidden = findDigests(values).length > 0;
       return {
         record,
         members,
         values,
-        obstacle,
+        ...(rows && {rows, derived: isHidden ? {} : computeShownFormulas(rows, values)}),
+        obstacle: findObstacle(request, isHidden),
         shows: await hashShownValues(values),
-        owner: kind.isOwned ? partOf(own, "owner") : undefined,
+        owner: kind.isOwned ? partOf(find(kind.collection, record), "owner") : undefined,
       };
     }),
   );
+}
+
+/**
+ * Returns what a new certificate would show.  It has all linked rows that meet the condition.
+ * @param {Client} client @param {T.CertificateKind} kind @param {string} record
+ */
+export async function draftCertified(client, kind, record) {
+  /** @type {T.ShownSelection} */
+  const request = {record, members: kind.members};
+  if (kind.rows) {
+    const {by, where, ...shown} = kind.rows;
+    const query = writeConditions({where: [{op: "eq", member: by, value: record}, ...where]});
+    /** @type {{keys: string[]}} */
+    const {keys} = await client.request(apiPath("keys", shown.collection), {query});
+    const order = new Intl.Collator("en", {numeric: true});
+    request.rows = {...shown, keys: keys.slice(0, LINKED_ROWS_MAX + 1).sort(order.compare)};
+  }
+  return (await readCertified(client, kind, [request]))[0];
 }
 
 /**
@@ -143,10 +179,17 @@ export const writeRecordLink = ({url}, id, link) =>
  * Returns the action that issues a certificate with exactly this content.
  * @param {T.CertificateKind} kind @param {T.CertifiedContent} content
  */
-export function certifyContent(kind, {record, shows, obstacle}) {
+export function certifyContent(kind, {record, rows, shows, obstacle}) {
   if (obstacle) throw new InputError(OBSTACLES[obstacle]);
   const link = `${toBase64url(randomBytes(16))}.${toBase64url(randomBytes(32))}`;
-  return {action: kind.actions.issue, id: `urn:uuid:${crypto.randomUUID()}`, record, link, shows};
+  return {
+    action: kind.actions.issue,
+    id: `urn:uuid:${crypto.randomUUID()}`,
+    record,
+    link,
+    shows,
+    ...(rows && {rows: rows.keys}),
+  };
 }
 
 /**
@@ -159,7 +202,7 @@ export async function createRecordCertificate(client, collection, record) {
     .map((contract) => readCertificateKind(contract, collection))
     .find(Boolean);
   if (!kind) throw new InputError(`No contract declares a certificate for ${collection}.`);
-  const [content] = await readCertified(client, kind, [{record, members: kind.members}]);
+  const content = await draftCertified(client, kind, record);
   const action = certifyContent(kind, content);
   /** @type {T.CertificateSite | undefined} */
   const site = await client.record(kind.sites, content.owner ?? "site");

@@ -10,6 +10,8 @@ import {isText, verifyFromPins} from "./credential.js";
 import {findDigests} from "./disclosures.js";
 import {decodeJson, isObject} from "./encoding.js";
 import {verify} from "./errors.js";
+import {hasValidRows} from "./linked_rows.js";
+import {computeShownFormulas} from "./shown_formulas.js";
 import {hashShownValues, readShownValues} from "./shown_values.js";
 import {isSignedBy, signingInput, thumbprint} from "./tokens.js";
 
@@ -118,7 +120,9 @@ export async function verifyRecordCredential(credential, trust) {
     issued.state === "issued" && Array.isArray(issued.members),
     "The certificate is not issued.",
   );
-  const values = readShownValues(kind, issued, (...name) => records.find(...name), stated);
+  const find = records.find.bind(records);
+  verify(hasValidRows(kind, issued, find), "A row does not belong to the certificate.");
+  const values = readShownValues(kind, issued, find, stated);
   verify(
     findDigests(values).length === 0 && (await hashShownValues(values)) === issued.shows,
     "The values are not those that were certified.",
@@ -136,6 +140,7 @@ export async function verifyRecordCredential(credential, trust) {
     values,
     record: issued.record,
     members: issued.members,
+    ...(issued.rows && {rows: issued.rows, derived: computeShownFormulas(issued.rows, values)}),
     time: issued.issued_at,
     expires: issued.expires,
     height: proven.height,

@@ -55,6 +55,23 @@ export function findSource(kind, key, {collection, via}, find) {
   return collection && typeof source === "string" ? {collection, key: source} : undefined;
 }
 
+/** The paths of linked rows begin in their own collection.
+ * @param {T.CertificateKind} kind @param {{collection: string}} rows @returns {T.CertificateKind} */
+export const kindOfRows = (kind, {collection}) => ({...kind, collection});
+
+/**
+ * Returns the records from which the values come, as far as `find` knows the references.
+ * @param {T.CertificateKind} kind @param {T.ShownSelection} request @param {FindRecord} find
+ * @returns {T.RecordName[]}
+ */
+export const listSources = (kind, {record, members, rows}, find) => [
+  {collection: kind.collection, key: record},
+  ...members.flatMap((path) => findSource(kind, record, resolveShown(kind, path), find) ?? []),
+  ...(rows?.keys.flatMap((key) =>
+    listSources(kindOfRows(kind, rows), {record: key, members: rows.members}, find),
+  ) ?? []),
+];
+
 /**
  * A file has only its name and hash.  No proof discloses those of a private file, because they are
  * one value with its key.  They then come from `stated`, and the certificate's hash confirms them.
@@ -74,12 +91,13 @@ function showValue(value, stated) {
 
 /**
  * Returns the values by path, without the empty ones.  A value that is not revealed stays sealed.
- * @param {T.CertificateKind} kind @param {{record: string, members: string[]}} issued
+ * Linked rows are a list of such objects, under the name of their collection.
+ * @param {T.CertificateKind} kind @param {T.ShownSelection} issued
  * @param {FindRecord} find @param {unknown} [stated] the values in a credential
  * @returns {Record<string, T.Json>}
  */
-export function readShownValues(kind, {record, members}, find, stated) {
-  return Object.fromEntries(
+export function readShownValues(kind, {record, members, rows}, find, stated) {
+  const own = Object.fromEntries(
     members.flatMap((path) => {
       const member = resolveShown(kind, path);
       const source = findSource(kind, record, member, find);
@@ -88,6 +106,16 @@ export function readShownValues(kind, {record, members}, find, stated) {
       return Array.isArray(value) && value.length === 0 ? [] : [[path, value]];
     }),
   );
+  if (!rows) return own;
+  const linked = rows.keys.map((key, index) =>
+    readShownValues(
+      kindOfRows(kind, rows),
+      {record: key, members: rows.members},
+      find,
+      partOf(stated, rows.collection)?.[index],
+    ),
+  );
+  return {...own, [rows.collection]: linked};
 }
 
 /** Returns the member `shows` of a certificate's record. @param {object} values */

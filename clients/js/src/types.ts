@@ -561,27 +561,37 @@ export interface Correction { course?: string; then: string; now?: string }
 export interface CertificateKind {
   contract: unknown; collection: string; title: string; isOwned: boolean;
   members: string[]; where: unknown[]; until?: string; roles: string[];
+  rows?: Omit<LinkedRows, "keys"> & {by: string; where: unknown[]};
   issued: string; sites: string; logos: string;
   actions: Record<"issue" | "withdraw" | "setSite" | "setLogo" | "setPins" | "publish", string>;
 }
 export interface ShownMember {
   collection: string; name: string; schema: unknown; via?: ShownMember;
 }
+/** The linked rows of a certificate.  `formulas` has its derived columns, as a text of JSON. */
+export interface LinkedRows {
+  collection: string; keys: string[]; members: string[]; formulas: string;
+}
+/** Says which values a declared certificate shows. */
+export interface ShownSelection { record: string; members: string[]; rows?: LinkedRows }
 /** A record of COLLECTION_certificates.  A withdrawal replaces its private values by `[]`. */
-export interface IssuedRecord {
-  record: string; members: string[]; expires?: string; index: number; owner?: string;
+export interface IssuedRecord extends ShownSelection {
+  expires?: string; index: number; owner?: string;
   link: string | Sealed | []; shows: string | Sealed | [];
   state: "issued" | "withdrawn";
   issued_at: number; issued_by: string; withdrawn_at?: number; withdrawn_by?: string;
 }
 /** What a declared certificate would show now.  `shows` is the hash of `values`. */
-export interface CertifiedContent {
-  record: string; members: string[]; values: Record<string, Json>; shows: string; owner?: string;
-  obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired";
+export interface CertifiedContent extends ShownSelection {
+  values: Record<string, Json>; shows: string; owner?: string;
+  obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired" | "tooMany" | "tooLarge";
+  derived?: RecordFacts["derived"];
 }
 /** What a declared certificate says, according to the final records after the block `height`. */
-export interface RecordFacts {
-  id: string; kind: CertificateKind; record: string; members: string[];
+export interface RecordFacts extends ShownSelection {
+  id: string; kind: CertificateKind;
+  /** The results of its formulas, if it has linked rows. */
+  derived?: Record<string, string | number>;
   values: Record<string, Json>; time: number; expires?: string; height: number;
   site: {url: string; name: string}; organisation?: {id: string; name: string};
   /** A node holds the key of the issuer in the block of the proof. */

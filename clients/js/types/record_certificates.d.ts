@@ -2,17 +2,20 @@
  * Returns what certificates would show now, and why they could not be issued.  The user must be a
  * reader of each collection with private values from which they show a member.
  * @param {Client} client @param {T.CertificateKind} kind
- * @param {{record: string, members: string[]}[]} requests @returns {Promise<T.CertifiedContent[]>}
+ * @param {T.CertificateRequest[]} requests @returns {Promise<T.CertifiedContent[]>}
  */
-export function readCertified(client: Client, kind: T.CertificateKind, requests: {
-    record: string;
-    members: string[];
-}[]): Promise<T.CertifiedContent[]>;
+export function readCertified(client: Client, kind: T.CertificateKind, requests: T.CertificateRequest[]): Promise<T.CertifiedContent[]>;
+/**
+ * Returns what a new certificate would show.  It has all linked rows that meet the condition.
+ * @param {Client} client @param {T.CertificateKind} kind @param {string} record
+ */
+export function draftCertified(client: Client, kind: T.CertificateKind, record: string): Promise<T.CertifiedContent>;
 /**
  * Returns the action that issues a certificate with exactly this content.
  * @param {T.CertificateKind} kind @param {T.CertifiedContent} content
  */
-export function certifyContent(kind: T.CertificateKind, { record, shows, obstacle }: T.CertifiedContent): {
+export function certifyContent(kind: T.CertificateKind, { record, rows, shows, obstacle }: T.CertifiedContent): {
+    rows?: string[] | undefined;
     action: string;
     id: string;
     record: string;
@@ -26,6 +29,7 @@ export function certifyContent(kind: T.CertificateKind, { record, shows, obstacl
 export function createRecordCertificate(client: Client, collection: string, record: string): Promise<{
     id: string;
     action: {
+        rows?: string[] | undefined;
         action: string;
         id: string;
         record: string;

@@ -11,14 +11,16 @@ export function resolveShown(kind: T.CertificateKind, path: string): T.ShownMemb
 export function findSource(kind: T.CertificateKind, key: string, { collection, via }: T.ShownMember, find: FindRecord): T.RecordName | undefined;
 /**
  * Returns the values by path, without the empty ones.  A value that is not revealed stays sealed.
- * @param {T.CertificateKind} kind @param {{record: string, members: string[]}} issued
+ * Linked rows are a list of such objects, under the name of their collection.
+ * @param {T.CertificateKind} kind @param {T.CertificateRequest} issued
  * @param {FindRecord} find @param {unknown} [stated] the values in a credential
  * @returns {Record<string, T.Json>}
  */
-export function readShownValues(kind: T.CertificateKind, { record, members }: {
-    record: string;
-    members: string[];
-}, find: FindRecord, stated?: unknown): Record<string, T.Json>;
+export function readShownValues(kind: T.CertificateKind, { record, members, rows }: T.CertificateRequest, find: FindRecord, stated?: unknown): Record<string, T.Json>;
+export function kindOfRows(kind: T.CertificateKind, { collection }: {
+    collection: string;
+}): T.CertificateKind;
+export function listSources(kind: T.CertificateKind, { record, members, rows }: T.CertificateRequest, find: FindRecord): T.RecordName[];
 export function hashShownValues(values: object): Promise<string>;
 export type FindRecord = (collection: string, key: string) => unknown;
 import type * as T from "./types.js";

@@ -988,6 +988,10 @@ export interface CertificateKind {
     where: unknown[];
     until?: string;
     roles: string[];
+    rows?: Omit<LinkedRows, "keys"> & {
+        by: string;
+        where: unknown[];
+    };
     issued: string;
     sites: string;
     logos: string;
@@ -999,10 +1003,21 @@ export interface ShownMember {
     schema: unknown;
     via?: ShownMember;
 }
-/** A record of COLLECTION_certificates.  A withdrawal replaces its private values by `[]`. */
-export interface IssuedRecord {
+/** The linked rows of a certificate.  `formulas` has its derived columns, as a text of JSON. */
+export interface LinkedRows {
+    collection: string;
+    keys: string[];
+    members: string[];
+    formulas: string;
+}
+/** Says which values a declared certificate shows. */
+export interface CertificateRequest {
     record: string;
     members: string[];
+    rows?: LinkedRows;
+}
+/** A record of COLLECTION_certificates.  A withdrawal replaces its private values by `[]`. */
+export interface IssuedRecord extends CertificateRequest {
     expires?: string;
     index: number;
     owner?: string;
@@ -1015,20 +1030,19 @@ export interface IssuedRecord {
     withdrawn_by?: string;
 }
 /** What a declared certificate would show now.  `shows` is the hash of `values`. */
-export interface CertifiedContent {
-    record: string;
-    members: string[];
+export interface CertifiedContent extends CertificateRequest {
     values: Record<string, Json>;
     shows: string;
     owner?: string;
-    obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired";
+    obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired" | "tooMany" | "tooLarge";
+    derived?: RecordFacts["derived"];
 }
 /** What a declared certificate says, according to the final records after the block `height`. */
-export interface RecordFacts {
+export interface RecordFacts extends CertificateRequest {
     id: string;
     kind: CertificateKind;
-    record: string;
-    members: string[];
+    /** The results of its formulas, if it has linked rows. */
+    derived?: Record<string, string | number>;
     values: Record<string, Json>;
     time: number;
     expires?: string;

@@ -32,6 +32,13 @@ def submit_final(node, *actions):
     wait_for("finality", lambda: node.get(f"/v1/transactions/{last}")["final"], WAIT_SECONDS / 10)
 
 
+def wait_until_final(node, client):
+    """Waits for all transactions, because a site proves only final records."""
+    wait_for("finality", lambda: (status := node.get("/v1/status", signed_in=True))["pending"] == 0 and all(
+        row["height"] <= status["finality"]["final"]["height"]
+        for row in client.request("/v1/transactions")["transactions"]))
+
+
 def add_students(node, courses, students):
     """`courses` are names by id.  `students` says for each name in how many of them the student has a B."""
     actions = [{"action": "add_course", "course": {"id": key, "name": name, "department": "History"}}

@@ -1,4 +1,4 @@
-// Issues, opens and forges declared certificates with the library for JavaScript, for record_certificates.py.
+// Issues, opens and forges declared certificates with the library for JavaScript, for the tests in tests/browser.
 const assert = require("node:assert/strict");
 const {createPrivateKey} = require("node:crypto");
 const {readFileSync} = require("node:fs");
@@ -70,7 +70,38 @@ async function forge({address, credential, strangers}) {
   return cases.map(([forged]) => forged);
 }
 
+/** Returns the verdict and the results of the formulas.  `library` can be that of an earlier release. */
+async function check({address, links, library}) {
+  const [site, {checkCertificateLink}] = [await readSite(address), library ? await import(library) : jot];
+  const checks = await Promise.all(links.map((link) => checkCertificateLink(link, site)));
+  return checks.map(({verdict, record}) => [verdict, record?.derived]);
+}
+
+/** Records certificates with rows of the issuer's own choice, each with the right hash of its values. */
+async function choose({collection, record, choices}) {
+  const [client, {readCertificateKind}, {certifyContent, readCertified}] =
+    await Promise.all([signIn(), source("certificate_kinds"), source("record_certificates")]);
+  const kind = (await client.contracts()).map((one) => readCertificateKind(one, collection)).find(Boolean);
+  const contents = await readCertified(client, kind,
+    choices.map((keys) => ({record, members: kind.members, rows: {...kind.rows, keys}})));
+  const actions = contents.map((content) => certifyContent(kind, {...content, obstacle: undefined}));
+  await client.submitAndFollow(actions);
+  return actions.map(({id}, at) => ({jti: id, values: contents[at].values}));
+}
+
+/** Signs a credential again with other claims, and with a proof of more records.  Returns each with its refusal. */
+async function resign({address, credential, cases, disclose}) {
+  const [client, site, clerk] = await Promise.all([signIn(), readSite(address), openKey("founder")]);
+  const claims = decode(credential.split(".")[1]);
+  const names = decode(claims.ledger_proof.split(".")[1]).records.map(({collection, key}) => `${collection}/${key}`);
+  return Promise.all(cases.map(async ({records, ...changes}) => {
+    if (records) changes.ledger_proof = await jot.createProof(client, clerk, {records: [...names, ...records], disclose});
+    const forged = `${await clerk.signToken("dc+sd-jwt", {...claims, ...changes})}~`;
+    return [forged, await jot.verifyRecordCredential(forged, site).then(() => "", ({message}) => message)];
+  }));
+}
+
 source("node").then(async (library) => {
   jot = library;
-  process.stdout.write(JSON.stringify(await {issue, refuse, open, forge}[step](input)), () => process.exit());
+  process.stdout.write(JSON.stringify(await {issue, refuse, open, forge, check, choose, resign}[step](input)), () => process.exit());
 });

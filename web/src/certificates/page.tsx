@@ -3,7 +3,7 @@
 // #certified/COLLECTION/new/KEY issues one.  The ledger has only the hash of what a certificate
 // shows, so the paper shows the present values, and only while they have this hash.
 import {isPublished} from "jotchain/certificate_status";
-import {certifyContent, readCertified, writeRecordLink} from "jotchain/record_certificates";
+import {certifyContent, draftCertified, writeRecordLink} from "jotchain/record_certificates";
 import type {CertificateKind, CertifiedContent, IssuedRecord} from "jotchain/types";
 import type {ComponentType, VNode} from "preact";
 import {save} from "../state/changes";
@@ -63,18 +63,22 @@ function IssuePage({kind, record}: KindProps & {record: string}): VNode {
     async () => {
       const owner = findIssuer(kind);
       const where = {record, state: "issued", ...(owner && {owner})};
-      const [[content], site, earlier] = await Promise.all([
-        readCertified(client, kind, [{record, members: kind.members}]),
+      const [content, site, earlier] = await Promise.all([
+        draftCertified(client, kind, record),
         readSiteAt(place),
         listAllRecords<IssuedRecord>(kind.issued, {where}).then((rows) => addStatus(kind, rows)),
       ]);
       return {
         content,
         site: site?.value,
-        valid: earlier.find(({value}) => value.status === "issued"),
+        // One that lacks a newer row is valid too, but is no reason not to issue.
+        valid: earlier.find(
+          ({value}) =>
+            value.status === "issued" && value.rows?.keys.length === content.rows?.keys.length,
+        ),
       };
     },
-    [kind.members],
+    [kind.members, kind.rows],
   );
   return (
     <Loaded query={query}>
@@ -106,7 +110,8 @@ function IssuePage({kind, record}: KindProps & {record: string}): VNode {
             notes={notes}
             back={[linkToRecord(kind.collection, record), wordingOf(kind).nameRecord(record)]}
             paper={
-              content.obstacle !== "hidden" && <RecordPaper {...{kind, site}} shown={content} />
+              content.obstacle !== "hidden" &&
+              content.obstacle !== "tooMany" && <RecordPaper {...{kind, site}} shown={content} />
             }
           >
             <p class="hint">{texts.reveals}</p>
@@ -164,11 +169,8 @@ async function open(kind: CertificateKind, ids: string[]): Promise<Opened[]> {
             value,
             value: {status, content, record},
           } = row;
-          const [successor] = await readCertified(
-            client,
-            kind,
-            status === "outdated" ? [{record, members: kind.members}] : [],
-          );
+          const successor =
+            status === "outdated" ? await draftCertified(client, kind, record) : undefined;
           const isShown =
             (status === "issued" || status === "expired") && value.shows === content?.shows;
           const link =

@@ -74,7 +74,7 @@ export function RecordPaper({kind, shown, site, issue}: Props): VNode {
       </p>
       <dl class="shown">
         {rows.map((row) => (
-          <div>
+          <div class={row.isLinked ? "listed-rows" : undefined}>
             <dt>{row.label}</dt>
             <dd>
               <RowValue {...row} />

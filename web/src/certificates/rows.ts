@@ -3,26 +3,33 @@
 // uses only the contract, and nothing of the application.
 import {partOf, textsIn} from "jotchain/certificate_kinds.js";
 import {isObject} from "jotchain/encoding.js";
-import {resolveShown} from "jotchain/shown_values.js";
-import type {CertificateKind, CertifiedContent, ShownMember} from "jotchain/types";
+import {kindOfRows, resolveShown} from "jotchain/shown_values.js";
+import type {CertificateKind, CertifiedContent, LinkedRows, ShownMember} from "jotchain/types";
 import {type Place, findLabel, inWords, itemOf, memberOf, plainSchemaOf} from "../registers/places";
 import {propertiesOf} from "../registers/properties";
 import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
 
 export type Language = {code: string; locale: string; yes: string; no: string};
-export type Shown = Pick<CertifiedContent, "record" | "members" | "values">;
+export type Shown = Pick<CertifiedContent, "record" | "members" | "values" | "rows" | "derived">;
 /** A row has a text, or files, or a table whose first line is its head. */
 export type ShownRow = {
   label: string;
   text?: string;
   files?: {name: string; sha256: string}[];
   table?: string[][];
+  /** The table has linked rows, and takes the whole width. */
+  isLinked?: boolean;
 };
 
 /** The beginning of the id, by which a list finds a certificate. */
 export const numberOf = (id: string): string => id.replace("urn:uuid:", "").slice(0, 8);
 
 const isFile = ({schema}: Place): boolean => propertiesOf(schema).has("@file");
+
+const placeOf = ({collection, name, schema}: ShownMember): Place => ({
+  path: `${collection}.${name}`,
+  schema,
+});
 
 export class CertificateWording {
   constructor(
@@ -41,18 +48,36 @@ export class CertificateWording {
     return `${this.findLabel(`singular:${collection}`) ?? singular} ${key}`;
   }
 
-  listRows({members, values}: Shown): ShownRow[] {
-    const placeOf = ({collection, name, schema}: ShownMember): Place => ({
-      path: `${collection}.${name}`,
-      schema,
-    });
-    return members
+  listRows({members, values, rows, derived = {}}: Shown): ShownRow[] {
+    const own = members
       .filter((path) => Object.hasOwn(values, path))
       .map((path) => {
         const member = resolveShown(this.kind, path);
-        const label = [member.via ?? [], member].flat().map((one) => this.label(placeOf(one)));
-        return {label: label.join(": "), ...this.describe(placeOf(member), values[path])};
+        return {label: this.labelMember(member), ...this.describe(placeOf(member), values[path])};
       });
+    const results = Object.entries(derived).map(([name, value]) => ({
+      label: this.labelMember(resolveShown(this.kind, name)),
+      text: typeof value === "string" ? formatDecimalIn(this.language.locale, value) : `${value}`,
+    }));
+    return rows ? [...own, this.describeLinked(rows, values[rows.collection]), ...results] : own;
+  }
+
+  private describeLinked(rows: LinkedRows, shown: unknown): ShownRow {
+    const columns = rows.members.map((path) => resolveShown(kindOfRows(this.kind, rows), path));
+    const writeCells = (row: unknown): string[] =>
+      rows.members.map((path, at) => this.write(placeOf(columns[at]), partOf(row, path)));
+    return {
+      label: this.findLabel(rows.collection) ?? inWords(rows.collection),
+      table: [columns.map((one) => this.labelMember(one)), ...[shown].flat().map(writeCells)],
+      isLinked: true,
+    };
+  }
+
+  private labelMember(member: ShownMember): string {
+    return [member.via ?? [], member]
+      .flat()
+      .map((one) => this.label(placeOf(one)))
+      .join(": ");
   }
 
   private findLabel(name: string): string | undefined {

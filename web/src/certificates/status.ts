@@ -2,7 +2,7 @@
 // Whether the certificates of records still agree with them, and who is their issuer.
 import {hasPrivateValues, isOutOfDate, readCertified} from "jotchain/record_certificates";
 import {endOfDay} from "jotchain/record_credential";
-import {resolveShown} from "jotchain/shown_values";
+import {kindOfRows, resolveShown} from "jotchain/shown_values";
 import {nowSeconds} from "jotchain/time";
 import type {CertificateKind, CertifiedContent, IssuedRecord, Row} from "jotchain/types";
 import {me, nameOrganisation, network} from "../state/network";
@@ -37,13 +37,18 @@ export function placeOf(kind: CertificateKind): SitePlace {
   };
 }
 
+const listShownCollections = (kind: CertificateKind, members: string[]): string[] => [
+  kind.collection,
+  ...members.map((path) => resolveShown(kind, path).collection),
+];
+
 /** The collections that the pages read. */
 export const listTopics = (kind: CertificateKind): string[] => [
   ...new Set([
     kind.issued,
     kind.sites,
-    kind.collection,
-    ...kind.members.map((path) => resolveShown(kind, path).collection),
+    ...listShownCollections(kind, kind.members),
+    ...(kind.rows ? listShownCollections(kindOfRows(kind, kind.rows), kind.rows.members) : []),
   ]),
 ];
 

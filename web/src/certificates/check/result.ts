@@ -59,7 +59,9 @@ function renderRecord(t: Texts, record: RecordFacts) {
     element("h2", {}, wording.title),
     element("p", {}, wording.nameRecord(record.record)),
     element("dl", {}, ...wording.listRows(record).map((row) =>
-      element("div", {}, element("dt", {}, row.label), element("dd", {}, ...renderValue(row))))),
+      element("div", {class: row.isLinked ? "listed-rows" : ""},
+        element("dt", {}, row.label), element("dd", {}, ...renderValue(row))))),
+    record.rows && element("p", {}, t.chosenRows),
     element("p", {class: "under"}, `${t.number} ${numberOf(record.id)}`));
 }
 

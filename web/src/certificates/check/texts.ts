@@ -67,6 +67,8 @@ const en = {
   student: (id: string, department: string) => `Student ${id}, ${department}`,
   number: "No.", transcript: "Transcript of records", certificate: "Certificate",
   otherGrades: (count: number) => count === 1 ? "1 other grade" : `${count} other grades`,
+  chosenRows: "Each row is in the register. This page cannot tell whether a row was left out or " +
+    "has been added since. Any totals are computed from the rows shown.",
   notShown: "Not shown", howWeKnow: "How we know", network: "ID of the register:",
   signed: (name: string) => `${name} signed it, and was allowed to issue certificates.`,
   recorded: (block: number) => `The name and the grades are in the register, in block ${block}.`,
@@ -158,6 +160,8 @@ const de: Texts = {
   student: (id, department) => `Matrikelnummer ${id}, ${department}`,
   number: "Nr.", transcript: "Leistungsübersicht", certificate: "Zeugnis",
   otherGrades: (count) => count === 1 ? "1 weitere Note" : `${count} weitere Noten`,
+  chosenRows: "Jede Zeile steht im Register. Ob eine Zeile weggelassen wurde oder seitdem " +
+    "hinzukam, kann diese Seite nicht erkennen. Berechnete Werte beruhen auf den gezeigten Zeilen.",
   notShown: "Nicht gezeigt", howWeKnow: "Woher wir das wissen", network: "Kennung des Registers:",
   signed: (name) => `${name} hat es signiert und durfte Zeugnisse ausstellen.`,
   recorded: (block) => `Der Name und die Noten stehen im Register, in Block ${block}.`,
