@@ -15,6 +15,7 @@ ROWS = 'by student where state == "final" && attempt <= 2'
 FORMULAS = {
     "credits": f"sum(results.earned {ROWS})",
     "average": f"if_error(sum(results.weighted {ROWS}) / credits, none)",
+    "mean": f"average(results.grade {ROWS} && grade <= 4.0)",
     "best": f"min(results.grade {ROWS})",
     "spread": f"max(results.grade {ROWS}) - best",
     "odd": f'count(results {ROWS} && (course.name == "COURSE 2" || !(grade > 1.5) && grade != 1.3))',

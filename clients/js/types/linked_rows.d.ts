@@ -1,8 +1,8 @@
 /**
  * Returns whether each row is named once, belongs to the record and meets the condition.
- * @param {T.CertificateKind} kind @param {T.CertificateRequest} issued @param {FindRecord} find
+ * @param {T.CertificateKind} kind @param {T.ShownSelection} issued @param {FindRecord} find
  */
-export function hasValidRows(kind: T.CertificateKind, { record, rows }: T.CertificateRequest, find: FindRecord): boolean;
+export function hasValidRows(kind: T.CertificateKind, { record, rows }: T.ShownSelection, find: FindRecord): boolean;
 /** @param {T.CertificateKind} kind @param {T.RecordName[]} sources @param {FindRecord} find */
 export function fitsOneProof({ contract }: T.CertificateKind, sources: T.RecordName[], find: FindRecord): boolean;
 export const LINKED_ROWS_MAX: 120;

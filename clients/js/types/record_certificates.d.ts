@@ -2,9 +2,9 @@
  * Returns what certificates would show now, and why they could not be issued.  The user must be a
  * reader of each collection with private values from which they show a member.
  * @param {Client} client @param {T.CertificateKind} kind
- * @param {T.CertificateRequest[]} requests @returns {Promise<T.CertifiedContent[]>}
+ * @param {T.ShownSelection[]} requests @returns {Promise<T.CertifiedContent[]>}
  */
-export function readCertified(client: Client, kind: T.CertificateKind, requests: T.CertificateRequest[]): Promise<T.CertifiedContent[]>;
+export function readCertified(client: Client, kind: T.CertificateKind, requests: T.ShownSelection[]): Promise<T.CertifiedContent[]>;
 /**
  * Returns what a new certificate would show.  It has all linked rows that meet the condition.
  * @param {Client} client @param {T.CertificateKind} kind @param {string} record

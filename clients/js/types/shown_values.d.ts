@@ -12,15 +12,15 @@ export function findSource(kind: T.CertificateKind, key: string, { collection, v
 /**
  * Returns the values by path, without the empty ones.  A value that is not revealed stays sealed.
  * Linked rows are a list of such objects, under the name of their collection.
- * @param {T.CertificateKind} kind @param {T.CertificateRequest} issued
+ * @param {T.CertificateKind} kind @param {T.ShownSelection} issued
  * @param {FindRecord} find @param {unknown} [stated] the values in a credential
  * @returns {Record<string, T.Json>}
  */
-export function readShownValues(kind: T.CertificateKind, { record, members, rows }: T.CertificateRequest, find: FindRecord, stated?: unknown): Record<string, T.Json>;
+export function readShownValues(kind: T.CertificateKind, { record, members, rows }: T.ShownSelection, find: FindRecord, stated?: unknown): Record<string, T.Json>;
 export function kindOfRows(kind: T.CertificateKind, { collection }: {
     collection: string;
 }): T.CertificateKind;
-export function listSources(kind: T.CertificateKind, { record, members, rows }: T.CertificateRequest, find: FindRecord): T.RecordName[];
+export function listSources(kind: T.CertificateKind, { record, members, rows }: T.ShownSelection, find: FindRecord): T.RecordName[];
 export function hashShownValues(values: object): Promise<string>;
 export type FindRecord = (collection: string, key: string) => unknown;
 import type * as T from "./types.js";

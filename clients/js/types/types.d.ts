@@ -1011,13 +1011,13 @@ export interface LinkedRows {
     formulas: string;
 }
 /** Says which values a declared certificate shows. */
-export interface CertificateRequest {
+export interface ShownSelection {
     record: string;
     members: string[];
     rows?: LinkedRows;
 }
 /** A record of COLLECTION_certificates.  A withdrawal replaces its private values by `[]`. */
-export interface IssuedRecord extends CertificateRequest {
+export interface IssuedRecord extends ShownSelection {
     expires?: string;
     index: number;
     owner?: string;
@@ -1030,7 +1030,7 @@ export interface IssuedRecord extends CertificateRequest {
     withdrawn_by?: string;
 }
 /** What a declared certificate would show now.  `shows` is the hash of `values`. */
-export interface CertifiedContent extends CertificateRequest {
+export interface CertifiedContent extends ShownSelection {
     values: Record<string, Json>;
     shows: string;
     owner?: string;
@@ -1038,7 +1038,7 @@ export interface CertifiedContent extends CertificateRequest {
     derived?: RecordFacts["derived"];
 }
 /** What a declared certificate says, according to the final records after the block `height`. */
-export interface RecordFacts extends CertificateRequest {
+export interface RecordFacts extends ShownSelection {
     id: string;
     kind: CertificateKind;
     /** The results of its formulas, if it has linked rows. */
