@@ -192,9 +192,42 @@ class Checker {
         expressions_.pop_scope();
     }
 
+    /// Gives a stored record the literal defaults that it lacks, so that a collection can get such
+    /// a member without a change of its handwritten actions.
+    void add_defaults(const Expr& target, Expr& stored, Expr unchecked) {
+        if (!target.collection || !stored.type.is(record) || !diagnostics_.empty()) return;
+        const Collection& collection = *expressions_.collections.at(target.parts[0].text);
+        if (!collection.declared) return;
+        Expr completed;
+        completed.kind = Expr::Kind::with;
+        completed.position = stored.position;
+        // Only the members of the outermost literal are converted to the types of the collection.
+        if (unchecked.kind == Expr::Kind::object || unchecked.kind == Expr::Kind::with)
+            completed = std::move(unchecked);
+        else
+            completed.parts.push_back(std::move(unchecked));
+        const auto given = completed.names.size();
+        for (const auto& member : collection.declared->members) {
+            const Field& field = *find_field(collection.type, member.name);
+            if (!member.value || member.is_initial ||
+                find_field(stored.type, member.name) != nullptr ||
+                !read_typed_literal(*member.value, field.type, file_))
+                continue;
+            completed.names.push_back(member.name);
+            completed.parts.push_back(resolve_constant(*member.value, file_));
+        }
+        if (completed.names.size() == given) return;
+        expressions_.check(completed);
+        stored = std::move(completed);
+    }
+
     void check_statement(Statement& statement) {
         auto& parts = statement.parts;
+        std::optional<Expr> unchecked;
+        if (statement.kind == Statement::Kind::assign && function_->generated_for.empty())
+            unchecked = parts[1];
         for (auto& part : parts) expressions_.check(part);
+        if (unchecked) add_defaults(parts[0], parts[1], std::move(*unchecked));
         using enum Statement::Kind;
         switch (statement.kind) {
             case let: return check_let(statement);
