@@ -39,3 +39,28 @@ export function findFormatMismatch(format, text) {
   if (/^(key$|ref:)/.test(format) && (!/^\P{Cc}+$/u.test(text) || toBytes(text).length > 128))
     return "must have 1 to 128 bytes and no control characters";
 }
+
+/** @param {string} decimal */
+const toUnits = (decimal) => BigInt(decimal.replace(".", ""));
+
+/**
+ * Returns the least and the greatest value, if the schema is that of a decimal with a range.
+ * @param {{format?: string, description?: string}} schema @returns {string[] | undefined}
+ */
+export function readDecimalRange({format = "", description = ""}) {
+  const decimals = Number(/^decimal:([1-9])$/.exec(format)?.[1]);
+  const range = /^from (\S+) to (\S+)$/.exec(description)?.slice(1);
+  if (!decimals || !range?.every((limit) => isDecimal(limit, decimals))) return;
+  return toUnits(range[0]) <= toUnits(range[1]) ? range : undefined;
+}
+
+/**
+ * Returns the reason if a text that has the format of the schema is outside its range.
+ * @param {{format?: string, description?: string}} schema @param {string} text
+ * @returns {string | undefined}
+ */
+export function findRangeMismatch(schema, text) {
+  const [min, max] = readDecimalRange(schema)?.map(toUnits) ?? [];
+  if (min !== undefined && (toUnits(text) < min || toUnits(text) > max))
+    return `must be ${schema.description}`;
+}

@@ -7,7 +7,7 @@ import {
   canonicalJson, encodeJson, isObject, parseJson, randomBytes, toBase64url, toBytes,
 } from "./encoding.js";
 import {ArgumentError} from "./errors.js";
-import {findFormatMismatch} from "./formats.js";
+import {findFormatMismatch, findRangeMismatch} from "./formats.js";
 
 /** @type {Record<string, [string, (value: unknown) => boolean]>} */
 const TYPES = {
@@ -79,7 +79,7 @@ function findMismatch(schema, value) {
   if (schema.type === "string" || schema.type === "array")
     return checkRange([...value].length, "have a length of",
       schema.minLength ?? schema.minItems, schema.maxLength ?? schema.maxItems) ??
-      findFormatMismatch(schema.format ?? "", value);
+      findFormatMismatch(schema.format ?? "", value) ?? findRangeMismatch(schema, value);
 }
 
 const SALT_BYTES = 16;

@@ -2,6 +2,7 @@
 """The keyword `format` of a schema (docs/SPEC.md, section 5)."""
 import datetime
 import re
+from decimal import Decimal
 
 
 def _is_date(text: str) -> bool:
@@ -39,3 +40,12 @@ def find_format_mismatch(name: str, text: str) -> str | None:
     if (name == "key" or name.startswith("ref:")) and not _is_key(text):
         return "must have 1 to 128 bytes and no control characters"
     return None
+
+
+def find_range_mismatch(name: str, description: str, text: str) -> str | None:
+    """Returns the reason if a text of this format is outside the range that the description of a decimal states."""
+    decimal, limits = re.fullmatch("decimal:([1-9])", name), re.fullmatch(r"from (\S+) to (\S+)", description)
+    if not decimal or not limits or not all(_is_decimal(limit, int(decimal[1])) for limit in limits.groups()):
+        return None
+    lowest, highest = map(Decimal, limits.groups())
+    return None if lowest > highest or lowest <= Decimal(text) <= highest else f"must be {description}"

@@ -7,7 +7,7 @@ from typing import Any
 from .disclosures import DISCLOSURE_CHARACTERS_MAX, digest_of, is_sealed
 from .encoding import canonical_json, encode_json, parse_json
 from .errors import ArgumentError
-from .formats import find_format_mismatch
+from .formats import find_format_mismatch, find_range_mismatch
 
 TYPES = {"array": (list, "a list"), "boolean": (bool, "true or false"), "integer": (int, "a whole number"),
          "object": (dict, "an object"), "string": (str, "text")}
@@ -38,7 +38,10 @@ def _find_mismatch(schema, value):
             return f"must {verb} at least {schema[lowest]}"
         if size > schema.get(highest, size):
             return f"must {verb} at most {schema[highest]}"
-    return find_format_mismatch(schema.get("format", ""), value) if expected is str else None
+    if expected is not str:
+        return None
+    name = schema.get("format", "")
+    return find_format_mismatch(name, value) or find_range_mismatch(name, schema.get("description", ""), value)
 
 
 class Sealer:

@@ -7,22 +7,50 @@
 #include "lang/cursor.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/file_types.hpp"
+#include "lang/registers/literals.hpp"
 
 namespace lang {
 
 namespace {
+
+constexpr const char* kDecimalHint =
+    "write decimal(2) for a number with two decimals, or decimal(1, 1.0..5.0) for one with a range";
+
+/// Returns a limit of a decimal in units of its last digit.
+std::int64_t parse_decimal_limit(Cursor& cursor, int decimals, const char* what) {
+    const Position position = cursor.peek().position;
+    const int sign = cursor.accept("-") ? -1 : 1;
+    auto literal = parse_quantity(cursor);
+    if (!literal) {
+        literal.emplace().kind = Expr::Kind::integer;
+        literal->number = cursor.expect_integer(what);
+    }
+    const auto units = read_decimal_units(*literal, decimals);
+    if (!units)
+        cursor.fail(position, "this limit is no decimal(" + std::to_string(decimals) + ')',
+                    "a limit has at most the decimals of its type, and 18 digits with them");
+    return sign * *units;
+}
+
+void parse_range(Cursor& cursor, TypeExpr& type) {
+    const auto parse_limit = [&](const char* what) {
+        return type.decimals > 0 ? parse_decimal_limit(cursor, type.decimals, what)
+                                 : cursor.expect_integer(what);
+    };
+    const Position position = cursor.peek().position;
+    type.min = parse_limit("the lower limit");
+    cursor.expect("..", "write limits as 1..20");
+    type.max = parse_limit("the upper limit");
+    if (*type.min > *type.max)
+        cursor.fail(position, "the lower limit is greater than the upper limit");
+}
 
 void parse_limits(Cursor& cursor, TypeExpr& type) {
     if (cursor.peek().kind == Token::Kind::text) {
         do type.choices.push_back(cursor.expect_string("an allowed value"));
         while (cursor.accept(","));
     } else {
-        const Position position = cursor.peek().position;
-        type.min = cursor.expect_integer("the lower limit");
-        cursor.expect("..", "write limits as 1..20");
-        type.max = cursor.expect_integer("the upper limit");
-        if (*type.min > *type.max)
-            cursor.fail(position, "the lower limit is greater than the upper limit");
+        parse_range(cursor, type);
     }
     cursor.expect(")");
 }
@@ -58,14 +86,17 @@ void parse_readers(Cursor& cursor, TypeExpr& type) {
 void parse_format_argument(Cursor& cursor, TypeExpr& type) {
     if (type.name == "ref") parse_reference(cursor, type);
     if (type.name != "decimal") return;
-    constexpr const char* kHint = "write decimal(2) for a number with two decimals";
-    cursor.expect("(", kHint);
+    cursor.expect("(", kDecimalHint);
     const auto decimals = cursor.expect_integer("the number of decimals");
-    if (cursor.peek_is(",")) cursor.expect(")", kHint);
+    // SQL has decimal(10, 2).
+    if (cursor.peek_is(",") && cursor.peek_is(")", 2)) cursor.expect(")", kDecimalHint);
     if (decimals < 1 || decimals > contract::kDeclaredDecimalsMax)
         cursor.fail(type.position, "a decimal has 1 to 9 decimals", "use int for whole numbers");
     type.decimals = static_cast<int>(decimals);
-    cursor.expect(")", kHint);
+    if (cursor.accept(",")) parse_range(cursor, type);
+    cursor.expect(")", kDecimalHint);
+    if (cursor.peek_is("("))
+        cursor.fail(type.position, "the range of a decimal follows its decimals", kDecimalHint);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/assert.hpp"
+#include "contract/decimal_range.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "lang/ownership.hpp"
@@ -58,6 +59,10 @@ Json format_schema(const TypeExpr& type_expr) {
     const auto& name = type_expr.name;
     auto schema = Json::object({{"format", name}, {"type", "string"}});
     if (name == "decimal") schema.set("format", "decimal:" + std::to_string(type_expr.decimals));
+    if (name == "decimal" && type_expr.min && type_expr.max)
+        schema.set(
+            "description",
+            contract::DecimalRange{type_expr.decimals, *type_expr.min, *type_expr.max}.describe());
     if (name == "ref") schema.set("format", "ref:" + type_expr.target);
     if (name == "time") schema.set("format", "instant");
     if (name == "date" || name == "decimal" || names_later_format(name)) return schema;
@@ -382,10 +387,11 @@ void TypeTable::check_limits(const TypeExpr& type_expr, const Type& type) {
     if (!type_expr.choices.empty() && !type.is(text))
         report(position, "only string can have a list of allowed values",
                "write string(\"open\", \"closed\")");
-    if (!type_expr.min) return;
+    if (!type_expr.min || type.is(decimal)) return;  // the parser has checked its range
     if (!type.is(integer) && !type.is(text) && !type.is(list))
         report(position, type.name + " cannot have limits",
-               "types with limits are int(0..100), string(1..20) and [T](0..10)");
+               "types with limits are int(0..100), decimal(1, 1.0..5.0), string(1..20) and "
+               "[T](0..10)");
     if (!type.is(integer) && *type_expr.min < 0) report(position, "a length cannot be negative");
     if (*type_expr.min < -base::kJsonIntegerMax || *type_expr.max > base::kJsonIntegerMax)
         report(position, "this limit is too large",

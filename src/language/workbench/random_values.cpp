@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "contract/decimal_range.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "workbench/test_files.hpp"
@@ -126,6 +127,9 @@ std::string RandomValues::make_string(const Json& schema) {
     if (is(Format::Kind::wallet))
         return base::text(
             test_wallet_id(random_.one_in(16) ? "unknown" : random_.pick(kRandomWallets)));
+    if (const auto range = contract::DecimalRange::of_schema(schema))
+        return contract::write_decimal(make_integer(range->min, range->max), range->decimals)
+            .value();
     if (is(Format::Kind::decimal)) return make_decimal(format->decimals);
     if (is(Format::Kind::ref) && !random_.one_in(16))
         if (const auto keys = session_.records.keys(format->collection); !keys.empty())

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/base64url.hpp"
+#include "contract/decimal_range.hpp"
 #include "contract/schema.hpp"
 
 namespace contract {
@@ -78,7 +79,8 @@ base::RuleResult<void> check_plain(const Json& value, const Json& schema, const 
     const auto& parsed = known.at(description);
     if (!parsed)
         return Refusal{Fault::bad_arguments, at + ": the schema of the private value is not valid"};
-    const auto valid = parsed->check(value);
+    auto valid = parsed->check(value);
+    if (valid) valid = check_decimal_ranges(parsed->document(), value);
     if (valid) return {};
     const auto& detail = valid.error().detail;
     return Refusal{Fault::bad_arguments, at + detail.substr(detail.starts_with("/:") ? 1 : 0)};

@@ -15,6 +15,7 @@
 #include "client/files/file_arguments.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
+#include "contract/decimal_range.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "registers/schema.hpp"
@@ -105,7 +106,8 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
         if (count >= schema_limit(schema, "minItems", 0) &&
             count <= schema_limit(schema, "maxItems", count))
             return std::nullopt;
-    } else if (contract::Schema::parse(schema)->check(value)) {
+    } else if (contract::Schema::parse(schema)->check(value) &&
+               contract::check_decimal_ranges(schema, value)) {
         return std::nullopt;
     }
     const bool lacks_quotes = schema.find("format") && !value.string();
@@ -345,7 +347,9 @@ std::expected<Json, std::string> ArgumentFields::make_action(const Texts& texts)
 std::optional<std::string> ArgumentFields::find_mistake(const Json& action) const {
     if (action.members() == nullptr) return "An action must be a JSON object.";
     // The search below parses the schema of each value, which is too slow for all rows of a file.
-    if (plain_schema_ && plain_schema_->check(action, "action")) return std::nullopt;
+    if (plain_schema_ && plain_schema_->check(action, "action") &&
+        contract::check_decimal_ranges(plain_schema_->document(), action))
+        return std::nullopt;
     auto arguments = action;
     arguments.erase("action");
     return find_member_mistake(schema_.document(), arguments, "");

@@ -134,6 +134,11 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
     next.label = move_labels(edited, old, next);
     auto type =
         keeps_type ? old_type + write_retired(rules.retired_choices) : write_member_type(next);
+    // A number keeps its range when it gets more decimals.
+    if (!keeps_type && (old.kind == Kind::integer || old.kind == Kind::decimal) &&
+        old_type.contains(".."))
+        type = fmt::format("decimal({}, {}", next.decimals,
+                           text::clean(old_type.substr(old_type.find_last_of("(,") + 1)));
     if (keeps_type && edit.characters) type = write_resized_type(edited, edit);
 
     text.replace(item, fmt::format("{}?: {}{}{}{};", next.name,

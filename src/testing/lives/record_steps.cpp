@@ -270,6 +270,20 @@ bool run_blank_reason(const Step& step) {
                         step.world.product.call(act, "delete_item"));
 }
 
+bool run_leave_range(const Step& step) {
+    const auto record = draw_record(step);
+    auto columns = step.world.model.declared.list_columns();
+    std::erase_if(columns, [](const Column& one) { return !one.has_range; });
+    if (!record || columns.empty()) return false;
+    const auto act = draw_act_with_reason(step, *record);
+    auto changes = draw_changes(step, *record, false);
+    changes[step.dice.pick("ranged", columns, &Column::id).id] =
+        step.dice.chance("is low", 50) ? "0.49" : "99999999.76";
+    tell(step, act, "corrects", changes);
+    return check_answer(step.world, "a decimal outside its range", Expected::refused,
+                        step.world.product.update(act, changes));
+}
+
 bool run_sign(const Step& step) {
     auto& [model, story, product] = step.world;
     if (model.declared.sign_offs.empty()) return false;
@@ -427,6 +441,7 @@ std::vector<StepKind> list_record_steps() {
             {"take a step", 10, run_take_step},
             {"delete", 2, run_delete},
             {"give a blank reason", 1, run_blank_reason},
+            {"leave a range", 3, run_leave_range},
             {"sign", 16, run_sign},
             {"unsign", 6, run_unsign},
             {"recompute", 3, run_recompute},

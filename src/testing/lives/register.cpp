@@ -122,6 +122,8 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
         if (const auto id = fmt::format("col{}", letter); has(id, percent))
             drawn.columns.push_back(draw_column(dice.about(id), id, drawn.has_private));
     if (has("cashier", 55)) add_cashier_columns(drawn);
+    if (has("ranges", 60))
+        for (auto& column : drawn.columns) column.has_range = column.type == Type::decimal;
     if (has("steps", 55))
         drawn.columns.push_back({.id = "stage",
                                  .type = Type::choice,

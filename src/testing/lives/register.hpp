@@ -25,6 +25,8 @@ enum class Type : std::uint8_t {
 
 /// A check keeps an integer at or below this, and a date at or after today.
 inline constexpr int kCheckedMax = 500;
+/// All drawn decimals are in this range, which those with `has_range` declare.
+inline constexpr const char* kDecimalRange = "0.50..99999999.75";
 inline constexpr int kForeverDays = 1'000'000;
 
 /// Which `read` right names a column.  That of an inspector holds where `district` is "passed".
@@ -52,6 +54,7 @@ struct Column {
     bool has_steps =
         false;  // they lead from each choice to the next, and only the last needs a reason
     std::set<std::string> published = {};  // the ids of the columns that its view publishes
+    bool has_range = false;
 
     [[nodiscard]] bool is_computed() const { return !input.empty(); }
     [[nodiscard]] bool is_number() const { return type == Type::integer || type == Type::decimal; }

@@ -13,7 +13,8 @@ namespace lives {
 namespace {
 
 constexpr const char* kDerivedOfTools =
-    "    derived earned: decimal(2) = sum(items.price by tool where result != \"failed\");\n";
+    "    derived earned: decimal(2) = sum(items.price by tool where result != \"failed\");\n"
+    "    derived mean = average(items.price by tool where result != \"failed\");\n";
 
 constexpr const char* kExtrasOfTools = R"(    maker: private string(1..40);
     site: private string(1..40);
@@ -88,7 +89,8 @@ std::string write_items(const Register& declared) {
         text += fmt::format("    derived third: decimal(2) = price / 3 + (today - {});\n",
                             write_day(0));
     if (declared.has_derived && declared.has_tools)
-        text += "    derived rest: decimal(2) = tool.earned - price;\n";
+        text += "    derived rest: decimal(2) = tool.earned - price;\n"
+                "    derived above = tool.mean + 1;\n";
     text += fmt::format("    create by clerk;\n    update, delete by clerk{};\n",
                         declared.needs_reasons ? " with reason" : "");
     if (declared.declares_erase) text += "    erase by officer;\n";
@@ -108,7 +110,8 @@ std::string write_type(const Column& column) {
         case Type::choice:
             return fmt::format(R"(string("{}"))", fmt::join(column.choices, R"(", ")"));
         case Type::integer: return "int";
-        case Type::decimal: return "decimal(2)";
+        case Type::decimal:
+            return column.has_range ? fmt::format("decimal(2, {})", kDecimalRange) : "decimal(2)";
         case Type::date: return "date";
         case Type::time: return "time";
         case Type::boolean: return "bool";

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The fields of a form for any schema.
+import {readDecimalRange} from "jotchain/formats";
 import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
@@ -39,7 +40,8 @@ function hintOf(draft: Draft) {
   const {today, utcOffset} = describeCollection(scope.name);
   const ifEmpty = !today.includes(draft.place) ? t.register.hasDefault
     : t.register.defaultDay(formatDate(writeToday(utcOffset)));
-  return [hintIn(scope, path) || schema.description, !isWallet(schema) && advice,
+  const description = !readDecimalRange(schema) && schema.description;
+  return [hintIn(scope, path) || description, !isWallet(schema) && advice,
     isHidden && isSealed(draft.initial) && t.allowed.replacesHidden,
     isHidden && t.forms.keepHidden, draft.hasComputedDefault && ifEmpty]
     .filter(Boolean).map((text) => asSentence(String(text))).join(" ");

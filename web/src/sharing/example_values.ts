@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Invents values that fit a schema.  None of them comes from a private value.
+import {readDecimalRange} from "jotchain/formats";
 import type {Schema} from "jotchain/types";
 import {plainSchema, propertiesOf} from "../registers/properties";
 
@@ -16,7 +17,7 @@ export type Samples = {
 const CHARACTERS_MAX = 1000;
 
 function makeText(
-  {format, minLength = 0, maxLength}: Schema,
+  {format, description, minLength = 0, maxLength}: Schema,
   samples: Samples,
 ): string | undefined {
   const [kind, detail] = String(format).split(":");
@@ -26,7 +27,10 @@ function makeText(
     case "instant":
       return `${samples.today}T12:00:00Z`;
     case "decimal":
-      return samples.number.toFixed(/^\d$/.test(detail) ? Number(detail) : 0);
+      return (
+        readDecimalRange({format, description})?.[0] ??
+        samples.number.toFixed(/^\d$/.test(detail) ? Number(detail) : 0)
+      );
     case "ref":
       return samples.existing.get(`ref:${detail}`);
     case "wallet":

@@ -46,7 +46,10 @@ const texts: ColumnTexts = {
     examplesTitle: "Beispiele",
     examples: [
       ["Preis * Menge * (1 + 19%)", "Rechnen. Eine leere Zelle zählt als 0."],
-      ["Betrag - SUMME(Zahlungen.Betrag)", "Einträge, die auf diesen verweisen. Auch MIN und MAX."],
+      [
+        "Betrag - SUMME(Zahlungen.Betrag)",
+        "Einträge, die auf diesen verweisen. Auch MITTELWERT, MIN und MAX.",
+      ],
       ['Raum.Plätze - ANZAHL(Buchungen WHERE Stand <> "storniert")', "Ein verknüpfter Eintrag."],
       ['WENN(Frist < HEUTE(); "überfällig"; "")', "Eine Bedingung."],
       ["EDATUM([Erteilt am]; 12)", "Ein Datum, zwölf Monate später."],
@@ -95,6 +98,7 @@ const texts: ColumnTexts = {
       months: "Monate",
       caller: "die angemeldete Person",
       sum: "SUMME",
+      average: "MITTELWERT",
       count: "ANZAHL",
     },
     sentences: {

@@ -309,18 +309,18 @@ const texts: DesignerTexts = {
       formula_choice:
         '"$1" steht in dieser Spalte nicht zur Auswahl. Schreiben Sie einen dieser Werte: $2',
       formula_conditional:
-        'Nennen Sie statt $1 eine Tabelle, die auf diese verweist, etwa SUMME(Zahlungen.Betrag WHERE Art = "Karte") oder ANZAHL(Zahlungen). MIN und MAX schreiben Sie wie SUMME.',
+        'Nennen Sie statt $1 eine Tabelle, die auf diese verweist, etwa SUMME(Zahlungen.Betrag WHERE Art = "Karte") oder ANZAHL(Zahlungen). MITTELWERT, MIN und MAX schreiben Sie wie SUMME.',
       formula_look_up:
         "Schreiben Sie statt $1 die Spalte, die auf die andere Tabelle verweist, einen Punkt und die gesuchte Spalte, etwa Kurs.Preis.",
       formula_mean:
-        "Teilen Sie statt $1 eine Summe, etwa SUMME(Zahlungen.Betrag) / ANZAHL(Zahlungen). Den Mittelwert einer ganzen Spalte zeigt die Zeile unter der Tabelle.",
+        "$1 nimmt die Einträge, die auf diesen verweisen, etwa MITTELWERT(Zahlungen.Betrag). Innerhalb eines Eintrags teilen Sie eine Summe. Den Mittelwert einer ganzen Spalte zeigt die Zeile unter der Tabelle.",
       formula_join:
         "Eine Formel kann Texte nicht mit $1 verbinden. Geben Sie jedem Text eine eigene Spalte. Bedingungen verbinden Sie mit UND(Gebühr > 0; Frist < HEUTE()).",
       formula_function: "Ein Register kennt die Funktion $1 nicht. Es kennt diese: $2",
       formula_count:
         "ANZAHL braucht eine Tabelle, deren Einträge auf diese verweisen, etwa ANZAHL(Zahlungen). Eine ganze Spalte zählt die Zeile unter der Tabelle.",
       formula_table:
-        "$1 ist eine Tabelle. Schreiben Sie sie in SUMME, ANZAHL, MIN oder MAX, oder beginnen Sie mit der Spalte, die auf sie verweist.",
+        "$1 ist eine Tabelle. Schreiben Sie sie in SUMME, ANZAHL, MITTELWERT, MIN oder MAX, oder beginnen Sie mit der Spalte, die auf sie verweist.",
       formula_reference: "$1 ist kein Verweis auf eine Tabelle dieses Registers.",
       formula_unlinked: "Keine Spalte von $1 verweist auf diese Tabelle.",
       formula_by: "Geben Sie an, welche Spalte auf diese Tabelle verweist, etwa mit BY [$1].",

@@ -121,6 +121,8 @@ const texts: RegisterTexts = {
     exportExact: "Unveränderte CSV-Datei exportieren",
 
     date: (example) => `ein Datum wie ${example}`,
+    decimalInRange: (decimals, min, max) =>
+      `eine Zahl von ${min} bis ${max} mit höchstens ${decimals} Nachkommastelle${decimals === 1 ? "" : "n"}`,
     decimal: (decimals, example) =>
       `eine Zahl wie ${example} mit höchstens ${decimals} Nachkommastelle${decimals === 1 ? "" : "n"}`,
     instant: (example) => `ein Tag mit Uhrzeit wie ${example}`,

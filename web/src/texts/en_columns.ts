@@ -46,7 +46,10 @@ const texts = {
     examplesTitle: "Examples",
     examples: [
       ["Price * Quantity * (1 + 19%)", "Arithmetic. An empty cell counts as 0."],
-      ["Amount - SUM(Payments.Amount)", "The records that refer to this one. Also MIN and MAX."],
+      [
+        "Amount - SUM(Payments.Amount)",
+        "The records that refer to this one. Also AVERAGE, MIN and MAX.",
+      ],
       ['Room.Seats - COUNT(Bookings WHERE State <> "cancelled")', "A column of a linked record."],
       ['IF(Due < TODAY(), "late", "")', "A condition."],
       ["EDATE([Issued on], 12)", "A date, twelve months later."],
@@ -95,6 +98,7 @@ const texts = {
       months: "months",
       caller: "the user",
       sum: "SUM",
+      average: "AVERAGE",
       count: "COUNT",
     },
     /** These replace the node's sentences with the same codes.  `$1` is the first value. */

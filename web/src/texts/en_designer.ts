@@ -296,18 +296,18 @@ const texts = {
         "$1 cannot take a whole column of this table. The row below the table has such totals. Give it several values, as in $1(Fee, Tax), or the records that refer to this one, as in $1(Payments.Amount).",
       formula_choice: '"$1" is not a choice of its column. Write one of these: $2',
       formula_conditional:
-        'Instead of $1, name a table that refers to this one, as in SUM(Payments.Amount WHERE Method = "Card") or COUNT(Payments). MIN and MAX work like SUM.',
+        'Instead of $1, name a table that refers to this one, as in SUM(Payments.Amount WHERE Method = "Card") or COUNT(Payments). AVERAGE, MIN and MAX work like SUM.',
       formula_look_up:
         "Instead of $1, write the column that refers to the other table, a dot, and the column that you need, as in Course.Price.",
       formula_mean:
-        "Instead of $1, divide a sum, as in SUM(Payments.Amount) / COUNT(Payments). The row below the table has the mean of a whole column.",
+        "$1 takes the records that refer to this one, as in AVERAGE(Payments.Amount). Within a record, divide a sum. The row below the table has the mean of a whole column.",
       formula_join:
         "A formula cannot join texts with $1. Give each text its own column. To join conditions, write AND(Fee > 0, Due < TODAY()).",
       formula_function: "A register has no function $1. It has these: $2",
       formula_count:
         "COUNT takes a table whose records refer to this one, as in COUNT(Payments). The row below the table counts a whole column.",
       formula_table:
-        "$1 is a table. Write it inside SUM, COUNT, MIN or MAX, or begin with the column that refers to it.",
+        "$1 is a table. Write it inside SUM, COUNT, AVERAGE, MIN or MAX, or begin with the column that refers to it.",
       formula_reference: "$1 is not a reference to a table of this register.",
       formula_unlinked: "No column of $1 refers to this table.",
       formula_by: "Say which column refers to this table, as in BY [$1].",

@@ -120,6 +120,8 @@ const texts = {
     exportExact: "Export exact CSV",
 
     date: (example: string): string => `a date such as ${example}`,
+    decimalInRange: (decimals: number, min: string, max: string): string =>
+      `a number from ${min} to ${max} with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}`,
     decimal: (decimals: number, example: string): string =>
       `a number with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}, such as ${example}`,
     instant: (example: string): string => `a day and a time such as ${example}`,

@@ -119,7 +119,7 @@ class TermParser {
         for (const auto& row : list_operations())
             if (row.notation == Notation::call) words.push_back(row.word);
         cursor_.fail(name.position, "a derived column cannot call " + quoted(name.text),
-                     fmt::format("it can call sum, count, {}", fmt::join(words, ", ")));
+                     fmt::format("it can call sum, count, average, {}", fmt::join(words, ", ")));
     }
 
     Term parse_referring(Operation operation) {

@@ -71,7 +71,8 @@ TermType infer_term_type(const Term& term) {
     if (kind != TermType::Kind::number) return {kind};
     if (is_any({Operation::round, Operation::round_up, Operation::round_down}))
         return {kind, std::max(read_rounding_digits(term), 0)};
-    int decimals = has_time || term.operation == Operation::divide ? kQuotientDecimalsMin : 0;
+    int decimals =
+        has_time || is_any({Operation::divide, Operation::average_of}) ? kQuotientDecimalsMin : 0;
     for (const Term& part : term.parts)
         decimals = term.operation == Operation::multiply ? decimals + part.type.decimals
                                                          : std::max(decimals, part.type.decimals);

@@ -53,6 +53,7 @@ constexpr auto kOperationRows = std::to_array<OperationRow>({
     {Operation::months, Notation::call, "months", "ddn"},
     {Operation::sum_of, Notation::aggregate, "sum", "snn snbn"},
     {Operation::count_of, Notation::aggregate, "count", "snn snbn"},
+    {Operation::average_of, Notation::aggregate, "average", "snn snbn"},
     {Operation::least_of, Notation::aggregate, "min", "snn snbn sdd sdbd"},
     {Operation::greatest_of, Notation::aggregate, "max", "snn snbn sdd sdbd"},
 });

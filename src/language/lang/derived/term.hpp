@@ -75,6 +75,7 @@ enum class Operation : std::uint8_t {
     // and which meet the condition parts[2] if there is one.  parts[1] is the value of each.
     sum_of,
     count_of,
+    average_of,
     least_of,
     greatest_of,
 };

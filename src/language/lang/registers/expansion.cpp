@@ -15,6 +15,7 @@
 #include "lang/registers/file_types.hpp"
 #include "lang/registers/formulas.hpp"
 #include "lang/registers/generated_actions.hpp"
+#include "lang/registers/literals.hpp"
 #include "lang/registers/numbers.hpp"
 #include "lang/registers/readers.hpp"
 #include "lang/registers/reasons.hpp"
@@ -30,7 +31,7 @@ namespace lang {
 namespace {
 
 /// Makes the action begin with a refusal for each `ref` in its arguments that has no record, and
-/// for each file that breaks its limits.
+/// for each file or decimal that breaks its limits.
 void require_valid_arguments(Function& action, const File& file, TypeTable& types,
                              std::vector<Diagnostic>& diagnostics) {
     SourceWriter out;
@@ -52,6 +53,12 @@ void require_valid_arguments(Function& action, const File& file, TypeTable& type
                     "require(exists({0}[{1}].owner) && {0}[{1}].owner == organisation, {2});",
                     target->name, value, write_refusal(kRecordForeign, {{noun}})));
         });
+        out.walk(parameter.name, parameter.name, field, has_decimal_range,
+                 [&](auto& value, auto& path, const Type& type) {
+                     out.add(fmt::format(R"(require({}, "{} {}");)",
+                                         write_decimal_range_test(value, type), path,
+                                         describe_limits(type)));
+                 });
         out.walk(parameter.name, parameter.name, field, is_file,
                  [&](auto& value, auto& path, const Type& type) {
                      list_file_tests(value, type, [&](auto& test, auto& message) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "contract/decimal_range.hpp"
 #include "lang/cursor.hpp"
 #include "lang/ownership.hpp"
 #include "lang/registers/declarations.hpp"
@@ -54,6 +55,8 @@ std::string write_type(const TypeExpr& type) {
                write_type(type.item.front());
     }
     if (type.name == "file" && type.max) return limits_of_file(type).to_source();
+    if (type.decimals > 0 && type.min && type.max)
+        return contract::DecimalRange{type.decimals, *type.min, *type.max}.to_source();
     std::string text = type.target.empty() ? type.name : "ref " + type.target;
     if (type.name == "{}") text = "{ " + write_members(type.members, "; ") + " }";
     if (type.name == "[]") text = '[' + write_type(type.item.front()) + ']';

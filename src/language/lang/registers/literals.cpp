@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "contract/decimal_range.hpp"
 #include "contract/formats.hpp"
 #include "lang/types.hpp"
 
@@ -27,6 +28,10 @@ std::optional<std::string> spell_decimal(const Expr& literal, const Type& type) 
     if (!is_number || missing < 0) return std::nullopt;
     const auto units = contract::scale_rounded(literal.number, contract::power_of_ten(missing), 1);
     return units ? contract::write_decimal(*units, type.decimals) : std::nullopt;
+}
+
+contract::DecimalRange read_decimal_range(const Type& type) {
+    return {type.decimals, type.limits->min.value(), type.limits->max.value()};
 }
 
 bool has_kind(const Expr& literal, const Type& type) {
@@ -64,6 +69,7 @@ std::optional<Diagnostic> find_broken_limit(const Expr& literal, const Type& typ
     auto size = literal.kind == Expr::Kind::list ? std::ssize(literal.parts) : literal.number;
     if (literal.kind == Expr::Kind::text)
         size = static_cast<std::int64_t>(base::code_points(literal.text));
+    if (type.is(Type::Kind::decimal)) size = read_decimal_units(literal, type.decimals).value();
     if (!min || !max || (size >= *min && size <= *max)) return std::nullopt;
     return Diagnostic{literal.position, "this value " + describe_limits(type), ""};
 }
@@ -94,7 +100,22 @@ int count_decimals(const Expr& literal) {
     return static_cast<int>(literal.text.size() - literal.text.find('.') - 1);
 }
 
+std::optional<std::int64_t> read_decimal_units(const Expr& literal, int decimals) {
+    const auto text = spell_decimal(literal, make_decimal_type(decimals));
+    return text ? contract::parse_decimal(*text, decimals) : std::nullopt;
+}
+
+bool has_decimal_range(const Type& type) {
+    return type.is(Type::Kind::decimal) && type.limits && type.limits->min;
+}
+
+std::string write_decimal_range_test(const std::string& value, const Type& type) {
+    const auto range = read_decimal_range(type);
+    return fmt::format("{0} >= {1} && {0} <= {2}", value, range.write_min(), range.write_max());
+}
+
 std::string describe_limits(const Type& type) {
+    if (has_decimal_range(type)) return "must be " + read_decimal_range(type).describe();
     if (!type.limits->min || !type.limits->max) return "is not one of the allowed values";
     const auto range = fmt::format("{} to {}", *type.limits->min, *type.limits->max);
     if (type.is(Type::Kind::integer)) return "must be from " + range;

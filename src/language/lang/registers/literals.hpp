@@ -23,6 +23,11 @@ const Expr& resolve_constant(const Expr& expr, const File& file);
 /// Returns the number of digits after the point of a literal.
 int count_decimals(const Expr& literal);
 
+/// Returns a number in units of the last of these decimals, or nullopt if it does not fit them.
+std::optional<std::int64_t> read_decimal_units(const Expr& literal, int decimals);
+bool has_decimal_range(const Type& type);
+/// Returns the condition that the expression `value` is in the range of this decimal type.
+std::string write_decimal_range_test(const std::string& value, const Type& type);
 /// Says what the limits of a type require, such as "must be from 0 to 5".
 std::string describe_limits(const Type& type);
 

@@ -66,6 +66,7 @@ std::string write_limit_test(const std::string& value, const Type& type) {
     for (const auto& choice : choices)
         test += (test.empty() ? "" : " || ") + value + " == " + quote_json(choice);
     if (!min || !max) return test;
+    if (has_decimal_range(type)) return write_decimal_range_test(value, type);
     if (type.is(Type::Kind::integer))
         return fmt::format("{0} >= {1} && {0} <= {2}", value, *min, *max);
     // A string that is not empty needs no second count of its characters.

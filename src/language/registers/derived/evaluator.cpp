@@ -40,6 +40,7 @@ class DerivedEvaluator::Run {
             case Operation::least:
             case Operation::greatest: return fill_number(term, fold_parts(term, key));
             case Operation::sum_of:
+            case Operation::average_of:
             case Operation::count_of: return fold_referring(term, key, Operation::add);
             case Operation::least_of: return fold_referring(term, key, Operation::least);
             case Operation::greatest_of: return fold_referring(term, key, Operation::greatest);
@@ -140,16 +141,21 @@ class DerivedEvaluator::Run {
         const auto keys = source_.list_referring(plan_->inputs[reference.input], key);
         if (!keys) return Operand::of_mark(keys.error());
         auto result = step == Operation::add ? Operand{} : Operand::of_empty_cell(term.type);
+        std::int64_t values = 0;
         for (const auto& other : *keys) {
             if (term.parts.size() > 2) {
                 auto condition = compute(term.parts[2], other);
                 if (condition.is_marked()) return condition;
                 if (!condition.is_true()) continue;
             }
-            result = fold(step, std::move(result), compute(term.parts[1], other));
-            if (result.is_marked()) break;
+            auto next = compute(term.parts[1], other);
+            if (next.is_present()) ++values;
+            result = fold(step, std::move(result), std::move(next));
+            if (result.is_marked()) return result;
         }
-        return result;
+        if (term.operation != Operation::average_of) return result;
+        if (values == 0) return Operand::of_empty_cell(term.type);
+        return fold(Operation::divide, std::move(result), {Fraction{values}});
     }
 
     std::shared_ptr<const DerivedPlan> plan_;

@@ -98,6 +98,15 @@ void expect_derived(const DerivedCases& cases) {
     }
 }
 
+TEST(Derived, an_average_skips_empty_values_and_is_never_partial) {
+    expect_derived({{"average(bookings.paid by course)", "10.00"},
+                    {"average(bookings.share by course)", "2.22"},
+                    {"d1 * 9", "20.00"},
+                    {R"(average(bookings.hidden by course where state != "on"))", "1.00"},
+                    {R"(average(bookings.paid by course where state == "on"))", "null"},
+                    {"average(bookings.hidden by course)", "withheld"}});
+}
+
 TEST(Derived, columns_round_only_the_result_and_count_a_blank_as_zero) {
     expect_derived({{"500 / 7", "71.43"},
                     {"d0 * 7", "500.00"},

@@ -219,6 +219,7 @@ Operand apply_operation(Operation operation, std::span<const Operand> operands) 
         case Operation::if_error:
         case Operation::sum_of:
         case Operation::count_of:
+        case Operation::average_of:
         case Operation::least_of:
         case Operation::greatest_of: break;
     }

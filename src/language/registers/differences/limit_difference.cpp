@@ -25,6 +25,11 @@ constexpr auto kLimitWordings = std::to_array<LimitWording>({
     {"minimum", {"member.number_min", "{} takes numbers from {} instead of {}."}},
 });
 
+/// The limit of a decimal is a string.
+std::string write_limit(const Json& limit) {
+    return limit.string() != nullptr ? *limit.string() : base::write_json(limit);
+}
+
 /// Adds a sentence for each of the choices that `others` lacks.
 void name_further_choices(Wording wording, const Sentence& subject, const Json& choices,
                           const Json& others, ContractDifference& result) {
@@ -66,7 +71,7 @@ void describe_limit_changes(const Sentence& subject, const std::string& path, Js
         compare(limit.keyword, [&](const Json& old, const Json& next) {
             // The limits of choices only follow from their list.
             if (!has_choices)
-                result.say(limit.wording, subject, base::write_json(next), base::write_json(old));
+                result.say(limit.wording, subject, write_limit(next), write_limit(old));
         });
     if (before != after) result.say({"member.type", "{} changes its type or its limits."}, subject);
 }

@@ -2,6 +2,7 @@
 #include "registers/differences/schema_members.hpp"
 
 #include "base/loose_json.hpp"
+#include "contract/decimal_range.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "registers/schema.hpp"
@@ -31,6 +32,10 @@ void add_schema_members(Json schema, const std::string& path, SchemaMember membe
             add_schema_members(property, path.empty() ? name : path + '.' + name, inner, members);
         }
         return;
+    }
+    if (const auto range = contract::DecimalRange::of_schema(schema)) {
+        schema.set("minimum", range->write_min());
+        schema.set("maximum", range->write_max());
     }
     const Json* items = schema.find("items");
     if (schema.members())

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "contract/decimal_range.hpp"
 #include "registers/types/value_type.hpp"
 
 namespace registers {
@@ -21,8 +22,20 @@ std::string write_zeros(const MemberType& type) {
 
 std::string describe_decimal(const Json& schema) {
     const auto decimals = read_member_type(schema).decimals;
-    return fmt::format("a number with at most {} {} after the point, and {} before it", decimals,
-                       decimals == 1 ? "digit" : "digits", contract::kDecimalDigitsMax - decimals);
+    const auto digits = fmt::format("with at most {} {} after the point", decimals,
+                                    decimals == 1 ? "digit" : "digits");
+    if (const auto range = contract::DecimalRange::of_schema(schema))
+        return fmt::format("a number {} {}", range->describe(), digits);
+    return fmt::format("a number {}, and {} before it", digits,
+                       contract::kDecimalDigitsMax - decimals);
+}
+
+Json make_decimal_example(const Json& schema) {
+    const auto decimals = read_member_type(schema).decimals;
+    const auto [low, high] = read_limits(schema);
+    return contract::write_decimal(std::clamp(contract::power_of_ten(decimals), low, high),
+                                   decimals)
+        .value();
 }
 
 /// Makes 1.500 of 1.5 and of 1.5000.  Returns a number that would need rounding as it is.
@@ -76,11 +89,11 @@ constinit const ValueType kDecimalType{
     .describe = describe_decimal,
     .write_source =
         [](const Json& schema) {
+            if (const auto range = contract::DecimalRange::of_schema(schema))
+                return range->to_source();
             return fmt::format("decimal({})", read_member_type(schema).decimals);
         },
-    .make_example = [](const Json& schema) -> Json {
-        return "1." + write_zeros(read_member_type(schema));
-    },
+    .make_example = make_decimal_example,
     .read = read_decimal,
     .is_comparable =
         [](const std::string& text) { return make_decimal_sort_key(text).has_value(); },

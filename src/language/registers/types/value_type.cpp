@@ -3,6 +3,7 @@
 #include <limits>
 
 #include "base/loose_json.hpp"
+#include "contract/decimal_range.hpp"
 #include "contract/file_schema.hpp"
 #include "registers/types/kind.hpp"
 #include "registers/types/value_type.hpp"
@@ -47,6 +48,9 @@ std::pair<std::int64_t, std::int64_t> read_limits(const Json& schema) {
     const auto type = loose::text_or_empty(schema, "type");
     const auto format = loose::text_or_empty(schema, "format");
     const bool is_key = format == "key" || format.starts_with("ref:");
+    if (const auto range = contract::DecimalRange::of_schema(schema))
+        return {range->min, range->max};
+    if (format.starts_with("decimal:")) return {-kNone, kNone};
     if (type == "integer")
         return {loose::number_or(schema, "minimum", -kNone),
                 loose::number_or(schema, "maximum", kNone)};

@@ -84,7 +84,7 @@ struct MemberType {
 /// The schema of a private value counts as a list.
 MemberType read_member_type(const base::Json& schema);
 
-/// Returns the limits of an integer, or of the length of a text or a list.
+/// Returns the limits of a number in units of its last digit, or of the length of a text or a list.
 std::pair<std::int64_t, std::int64_t> read_limits(const base::Json& schema);
 /// Returns `(1..32)`, or an empty text if there is no upper limit.
 std::string write_limits(const base::Json& schema);

@@ -81,6 +81,8 @@ TEST(FormulaEdits, choose_the_kind_and_show_the_formula_as_it_was_written) {
              {"-Km * Client.Rate", "derived x = -km * client.rate"},
              {"[Fee (€)] - SUM(Payments.Amount)",
               "derived x = amount - sum(payments.amount by bill)"},
+             {"AVERAGE(Payments.Amount WHERE Id > 1)",
+              "derived x = average(payments.amount by bill where id > 1)"},
              {"COUNT(Moves BY To WHERE Id <> 1)", "derived x = count(moves by to where id != 1)"},
              {R"(DATEDIF([Sent on], TODAY(), "Y"))", "derived x = years(sent, today)"},
              {R"(IF(AND(State = "Granted", Open > 0, ISBLANK(Extra)), "a ""b""", ""))",

@@ -51,6 +51,7 @@ constexpr auto kFormulaWords = std::to_array<FormulaWord>({
     {Operation::months, "DATEDIF", "DATEDIF"},
     {Operation::sum_of, "SUM", "SUMME"},
     {Operation::count_of, "COUNT", "ANZAHL"},
+    {Operation::average_of, "AVERAGE", "MITTELWERT"},
     {Operation::least_of, "MIN", "MIN"},
     {Operation::greatest_of, "MAX", "MAX"},
     {Operation::least, "MIN", "MIN"},
@@ -65,18 +66,16 @@ struct FunctionAdvice {
 };
 
 constexpr auto kFunctionAdvice = std::to_array<FunctionAdvice>({
-    {",sumif,sumifs,countif,countifs,counta,minifs,maxifs,"
+    {",sumif,sumifs,countif,countifs,counta,minifs,maxifs,averageif,averageifs,"
+     "mittelwertwenn,mittelwertwenns,"
      "summewenn,summewenns,zählenwenn,zählenwenns,anzahl2,minwenns,maxwenns,",
      "formula_conditional",
      "Instead of {0}, name a table that refers to this one, as in SUM(Payments.Amount WHERE Method "
-     "= \"Card\") or COUNT(Payments). MIN and MAX work like SUM."},
+     "= \"Card\") or COUNT(Payments). AVERAGE, MIN and MAX work like SUM."},
     {",vlookup,hlookup,xlookup,lookup,index,match,sverweis,wverweis,xverweis,verweis,vergleich,",
      "formula_look_up",
      "Instead of {0}, write the column that refers to the other table, a dot, and the column that "
      "you need, as in Course.Price."},
-    {",average,averageif,averageifs,mittelwert,mittelwertwenn,mittelwertwenns,", "formula_mean",
-     "Instead of {0}, divide a sum, as in SUM(Payments.Amount) / COUNT(Payments). The row below "
-     "the table has the mean of a whole column."},
     {",&,concat,concatenate,textjoin,textkette,verketten,textverketten,", "formula_join",
      "A formula cannot join texts with {0}. Give each text its own column. To join conditions, "
      "write AND(Fee > 0, Due < TODAY())."},

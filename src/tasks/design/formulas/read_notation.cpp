@@ -265,6 +265,7 @@ class NotationReader {
             lang::describe_operation(operation).notation == lang::Notation::aggregate;
         if (is_total)
             if (auto term = read_referring(operation)) return std::move(*term);
+        if (operation == Operation::average_of) refuse_whole_column(operation);
         std::vector<Term> parts;
         do parts.push_back(read_infix());
         while (cursor_.accept(",") || cursor_.accept(";"));
@@ -279,6 +280,12 @@ class NotationReader {
             refuse_formula("formula_count",
                            "COUNT takes a table whose records refer to this one, as in "
                            "COUNT(Payments). The row below the table counts a whole column.");
+        if (total == Operation::average_of)
+            refuse_formula("formula_mean",
+                           "{0} takes the records that refer to this one, as in "
+                           "{0}(Payments.Amount). Within a record, divide a sum. The row below the "
+                           "table has the mean of a whole column.",
+                           name_operation(total, scope_));
         refuse_formula("formula_whole_column",
                        "{0} cannot take a whole column of this table. The row below the table has "
                        "such totals. Give it several values, as in {0}(Fee, Tax), or the records "
@@ -386,10 +393,11 @@ class NotationReader {
     [[noreturn]] void refuse_name() {
         const auto start = cursor_;
         if (const auto table = accept_table(); table && cursor_.accept("."))
-            refuse_formula("formula_table",
-                           "{} is a table. Write it inside SUM, COUNT, MIN or MAX, or begin with "
-                           "the column that refers to it.",
-                           scope_.label_of(*table));
+            refuse_formula(
+                "formula_table",
+                "{} is a table. Write it inside SUM, COUNT, AVERAGE, MIN or MAX, or begin with "
+                "the column that refers to it.",
+                scope_.label_of(*table));
         cursor_ = start;
         const auto name = make_label(cursor_.take_name());
         if (cursor_.accept("(")) refuse_function(name, scope_);

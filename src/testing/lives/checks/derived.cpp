@@ -33,14 +33,33 @@ Derivation derive_third(const Model& model, const Version& record, std::int64_t 
     return {((cents + 1) / 3) + (100 * day), fate};
 }
 
-/// Returns the prices of the items of the same tool that have not failed, less the item's own.
+/// Returns the items of the same tool that have not failed.
+std::vector<Version> list_counted_items(const Model& model, const Version& record, int day) {
+    auto items = model.list_records(day);
+    std::erase_if(items, [&](const Version& other) {
+        return other.cell("tool").text != record.cell("tool").text ||
+               other.cell("result").text == "failed";
+    });
+    return items;
+}
+
+/// Returns 1 more than the average price of those counted items that have one.
+Derivation derive_above(const Model& model, const Version& record, int day) {
+    Derivation sum;
+    std::int64_t count = 0;
+    for (const auto& other : list_counted_items(model, record, day)) {
+        sum.add(read_price(model, other));
+        if (!other.cell("price").text.empty()) ++count;
+    }
+    return {100 + (count == 0 ? 0 : ((2 * sum.cents) + count) / (2 * count)), sum.fate};
+}
+
+/// Returns the prices of the counted items, less the item's own.
 Derivation derive_rest(const Model& model, const Version& record, int day) {
     auto rest = read_price(model, record);
     rest.cents = -rest.cents;
-    for (const auto& other : model.list_records(day))
-        if (other.cell("tool").text == record.cell("tool").text &&
-            other.cell("result").text != "failed")
-            rest.add(read_price(model, other));
+    for (const auto& other : list_counted_items(model, record, day))
+        rest.add(read_price(model, other));
     return rest;
 }
 
@@ -68,9 +87,11 @@ void check_derived(const Model& model, const Table& table) {
         const auto third = derive_third(model, record, table.day);
         total.add(third);
         check_derivation(third, find_text(texts, "third"), table, record.key + ".third");
-        if (model.declared.has_tools)
-            check_derivation(derive_rest(model, record, table.day), find_text(texts, "rest"), table,
-                             record.key + ".rest");
+        if (!model.declared.has_tools) continue;
+        check_derivation(derive_above(model, record, table.day), find_text(texts, "above"), table,
+                         record.key + ".above");
+        check_derivation(derive_rest(model, record, table.day), find_text(texts, "rest"), table,
+                         record.key + ".rest");
     }
     if (table.totals.empty()) return;
     const auto& shown = table.totals.at("third");

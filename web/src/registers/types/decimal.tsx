@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Decimals as people write them.  The ledger has texts such as "1234.50".
+import {findRangeMismatch, readDecimalRange} from "jotchain/formats";
+import type {Schema} from "jotchain/types";
 import type {VNode} from "preact";
 import {t} from "../../texts";
 import "../../texts/en_register";
@@ -30,13 +32,22 @@ const Input = (props: InputProps): VNode => (
   <input {...makeAttributes(props)} inputMode="decimal" />
 );
 
-export const makeDecimalType = (decimals: number): ValueType => ({
+function describeDecimal(decimals: number, schema: Schema): string {
+  const range = readDecimalRange(schema);
+  return range
+    ? t.register.decimalInRange(decimals, formatDecimal(range[0]), formatDecimal(range[1]))
+    : t.register.decimal(decimals, formatDecimal(`12.${"5".padEnd(decimals, "0")}`));
+}
+
+export const makeDecimalType = (decimals: number, schema: Schema = {}): ValueType => ({
   show: (stored) => formatDecimal(stored),
   edit: (stored) => formatDecimal(stored, false),
   read: (text) => parseDecimal(text, decimals),
-  describeLimits: () =>
-    t.register.decimal(decimals, formatDecimal(`12.${"5".padEnd(decimals, "0")}`)),
-  findFault: (value, label, limits) => (value === undefined ? t.forms.mustBe(label, limits) : ""),
+  describeLimits: () => describeDecimal(decimals, schema),
+  findFault: (value, label, limits) =>
+    value === undefined || findRangeMismatch(schema, String(value))
+      ? t.forms.mustBe(label, limits)
+      : "",
   Input,
   condition: "range",
   cellClass: "number",

@@ -19,7 +19,8 @@ export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
   if (format === "instant") return INSTANT_TYPE;
   if (format === "organisation") return ORGANISATION_TYPE;
   if (format === "wallet") return WALLET_TYPE;
-  if (format === "decimal" && /^[1-9]$/.test(detail)) return makeDecimalType(Number(detail));
+  if (format === "decimal" && /^[1-9]$/.test(detail))
+    return makeDecimalType(Number(detail), schema);
   if (isPresumedDate(name, schema, scope)) return PRESUMED_DATE_TYPE;
   return makeTextType(
     schema,
