@@ -65,11 +65,11 @@ TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim
                     "src/tasks/notary/", "src/language/statements/incidents.", "src/testing/lives/")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
-    "after amount began block by certificate changed_by checked choice closed count credential day description due "
-    "email ended file foreign from height id issue joined key kid kind left left_out location manufacturer member "
-    "members metadata name new_id no number owner parts pins proposal proposals proven published reason record "
-    "remarks replaces root serial sha256 start state subject time to unit url vote votes wallet whole withdraw year "
-    "yes".split())
+    "account after amount average began block by candidates certificate changed_by changes checked choice closed "
+    "count credential day description due email ended file foreign from height held id issue joined key kid kind left "
+    "left_out location manufacturer member members metadata missing name new_id no number owner parts pins position "
+    "proposal proposals proven published quorum reason record remarks replaces result results root serial sha256 "
+    "since size start state subject time to unit url vote voters votes wallet whole withdraw year yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE", "TESTS_LINK"}
 

@@ -119,7 +119,7 @@ for peer in peers:
 second.kill(signal.SIGABRT)
 shutil.copytree(second.home, FOLDER / "backup")
 second.start()
-first.command("submit", json.dumps({"action": "erase_student", "student": "S009"}))
+first.command("submit", json.dumps({"action": "erase_student", "id": "S009", "erased": ["name"]}))
 for reader in (first, second):
     wait_for("a reader to delete the name", lambda: not reader.stores_canary())
     assert not reader.shows_canary()

@@ -82,6 +82,8 @@ class DevSession {
                               {"name", wallet.name},
                               {"roles", Json::Array(wallet.roles.begin(), wallet.roles.end())}}));
         }
+        if (network_.contracts().built_in() == templates::find_built_in(templates::kDefaultName))
+            table += fmt::format("{}\n", templates::kSuccessorAdvice);
         log_.write(
             "ready",
             fmt::format("The test network is ready. Its web page and API: {}\n"

@@ -30,12 +30,20 @@ std::size_t submit_sample_rows(const Node& founders_node, const std::string& wal
     return actions.size();
 }
 
+std::string fill_in_wallet(std::string csv, const std::string& id) {
+    constexpr std::string_view kPlaceholder = "{wallet}";
+    for (auto at = csv.find(kPlaceholder); at != std::string::npos; at = csv.find(kPlaceholder, at))
+        csv.replace(at, kPlaceholder.size(), id);
+    return csv;
+}
+
 }  // namespace
 
 std::string import_sample(const Node& node, jose::Signer& signer, const templates::BuiltIn& used) {
     std::vector<std::string> counts;
     for (const auto& [action, noun, csv, wallet, organisation] : used.sample) {
-        const tables::ImportFile file{csv, ArgumentFields::request(node, action), {}};
+        const auto rows = fill_in_wallet(std::string{csv}, base::text(signer.key().id()));
+        const tables::ImportFile file{rows, ArgumentFields::request(node, action), {}};
         if (!wallet.empty()) {
             counts.push_back(fmt::format("{} {}", submit_sample_rows(node, wallet, file), noun));
             continue;

@@ -44,9 +44,10 @@ TEST(NetworkTemplate, calibration_has_at_most_100_lines_without_its_tests) {
 }
 
 TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings) {
-    for (const char* name : {"calibration", "custody", "membership", "notary"}) {
+    for (const char* name : {"calibration", "custody", "faculty", "membership", "notary"}) {
         const auto contract = lang::compile(source_of(name)).value();
-        EXPECT_THAT(contract.warnings, IsEmpty()) << name;
+        // Four actions of the faculty add or delete records of tables with rights by column.
+        EXPECT_THAT(contract.warnings, SizeIs(contract.file.name == "faculty" ? 4 : 0)) << name;
         EXPECT_FALSE(client::list_of(contract.description, "views").empty()) << name;
         const auto& labels =
             client::member_of(client::member_of(contract.description, "labels"), "de");
@@ -63,7 +64,7 @@ TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings
 
 TEST(NetworkTemplate, gives_an_admin_only_the_roles_that_it_lacks) {
     EXPECT_EQ(list_template_names(),
-              "university, calibration, custody, incidents, membership, notary, none");
+              "university, faculty, calibration, custody, incidents, membership, notary, none");
     EXPECT_THAT(NetworkTemplate{"university"}.admin_roles(),
                 ElementsAre("reads_certificates", "reads_grades", "reads_students"));
     EXPECT_THAT(NetworkTemplate{"membership"}.admin_roles(),
@@ -105,7 +106,7 @@ TEST(NetworkTemplate, a_network_of_version_2_gets_the_earlier_version_of_a_regis
 
 TEST(NetworkTemplate, refuses_an_unknown_name_and_a_faulty_file) {
     EXPECT_THAT([] { NetworkTemplate{"calibrations"}; },
-                ThrowsMessage<client::UsageError>(HasSubstr("university, calibration")));
+                ThrowsMessage<client::UsageError>(HasSubstr("university, faculty")));
     for (const char* source : {"action a( {}", "collection c: int;",
                                R"(action a() { fail("no"); } test "t" { a() by "x"; })"})
         EXPECT_THROW(load_source(source), client::RefusedError) << source;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "setup/setup_request.hpp"
 
+#include <algorithm>
+
 #include "base/json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -35,10 +37,15 @@ FirstOrganisation read_first_organisation(const Json& organisation, std::string 
 TemplateOffers list_template_offers(const NewNetwork& network, const std::string& template_name) {
     if (!template_name.empty()) return {{template_name, network.contracts}};
     TemplateOffers offers;
-    for (const auto& built_in : templates::list_built_in())
-        if (NetworkTemplate contracts{built_in.name, network.protocol_version};
-            network.protocol_version >= 2 || !contracts.needs_version_2())
+    for (const auto& built_in : templates::list_built_in()) {
+        try {
+            NetworkTemplate contracts{built_in.name, network.protocol_version};
+            contracts.check_version(network.protocol_version);
             offers.emplace_back(built_in.name, std::move(contracts));
+        } catch (const UsageError&) {
+            continue;  // it needs a later protocol version
+        }
+    }
     return offers;
 }
 
@@ -49,7 +56,11 @@ std::string name_node_of(const std::string& organisation) {
 
 Json describe_setup_choices(const NewNetwork& network, const TemplateOffers& offers) {
     Json::Array listed;
+    const bool has_successor = std::ranges::any_of(
+        offers, [](const auto& offer) { return offer.first == templates::kSuccessorName; });
     for (const auto& [name, contracts] : offers) {
+        // A request can still name the default, and gets it if it names none.
+        if (has_successor && name == templates::kDefaultName) continue;
         const auto* built_in = contracts.built_in();
         listed.push_back(Json::object({{"name", name},
                                        {"needs_organisation", contracts.needs_organisation()},

@@ -13,6 +13,19 @@ NewNetwork read_body(const std::string& body) {
     return read_setup_request({}, list_template_offers({}, ""), body);
 }
 
+TEST(SetupRequest, the_page_offers_the_faculty_in_place_of_the_university_where_it_runs) {
+    NewNetwork network;
+    for (const int version : {2, 3}) {
+        network.protocol_version = version;
+        const auto listed =
+            base::write_json(describe_setup_choices(network, list_template_offers(network, "")));
+        EXPECT_EQ(listed.contains(R"("faculty")"), version == 3);
+        EXPECT_EQ(listed.contains(R"("university")"), version == 2);
+    }
+    EXPECT_EQ(read_body(R"({"name":"Old script","token":"t"})").contracts.built_in()->name,
+              "university");
+}
+
 TEST(SetupRequest, the_person_becomes_the_only_admin) {
     const auto network = read_body(R"({"closed":true,"name":"Library","token":"t"})");
     EXPECT_TRUE(network.is_closed);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "base/loose_json.hpp"
 #include "templates/built_in_files.hpp"
@@ -63,7 +64,8 @@ struct TemplateCatalog {
                 for (const auto& [name, word] : *listed->members()) add_word(name, word);
         }
         std::ranges::stable_sort(templates, {}, [](const BuiltIn& one) {
-            return std::pair{one.name != kDefaultName, one.sources.empty()};
+            return std::tuple{one.name != kDefaultName, one.name != kSuccessorName,
+                              one.sources.empty()};
         });
     }
 

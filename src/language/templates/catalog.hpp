@@ -11,7 +11,11 @@
 
 namespace templates {
 
+/// Scripts rely on the default.  People get its successor, which needs protocol version 3.
 inline constexpr const char* kDefaultName = "university";
+inline constexpr const char* kSuccessorName = "faculty";
+inline constexpr const char* kSuccessorAdvice = "This network has the template university. For a "
+                                                "new faculty, we recommend the template faculty.";
 
 struct SourceFile {
     std::string path;  // below contracts/

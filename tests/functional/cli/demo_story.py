@@ -54,7 +54,7 @@ STEPS = [
     r"peer 1 │ vote_proposal +Generated Block with Nonce",
     r"Voted on proposal: .* votes: 2",
     r"peer 2 │ generate_nft +Generated Block with Nonce",
-    r'Generated NFT: \{"id":"NFT001","metadata":\{"artist":"Alice".*owner: peer 2',
+    r'Generated NFT: \{"id":"NFT001","metadata":\{"artist":"Alice".*holder: peer 2',
     r"6  Transactions that the peers refuse",
     r"a second vote of peer 3 for P001 +.*this wallet has voted already",
     r"the first vote of peer 3 again +replay: number 1 of this wallet was used in block \d+.* \(rule 4\.07\)",
@@ -72,17 +72,20 @@ STEPS = [
     r"peer 4 │ Download complete",
     r"peer 4 │ verified and executed blocks 0 to \d+",
     r"peer 4 │ registered by peer 1 in block \d+; voted for P001 in block \d+; votes: 3",
-    r"8  Names are private, and can be deleted",
+    r"8  Peers 2, 3 and 4 decide a motion as the senate",
+    r"voters: 3, quorum: 2, majority: two thirds\s+│ for +2\s+│ against +1\s+│ abstain +0",
+    r"the contract states the result: accepted",
+    r"9  Names are private, and can be deleted",
     r'peer 2 has the role reads_students and reads +name: "Jane Roe"',
     r'a stranger sees only the digest in the ledger +name: \[\{"\.\.\.":"[\w-]{43}"\}\]',
     r'peers 1 and 2 now read in the history +name: \{"\.\.\.":"deleted"\}',
-    r"9  The records of each peer, read from its own node",
+    r"10  The records of each peer, read from its own node",
     *[rf'peer {n} │ students/S001 \{{.*"name":"John Doe"' for n in (1, 2)],
     *[rf'peer {n} │ students/S001 \{{.*"name":\{{"\.\.\.":"private"' for n in (3, 4)],
     r"All peers share blocks 0 to \d+ in the same file, \S*/peer1/segments/blocks-000000\.txt\.",
     r"Block \d+ contains its info-hash\.",
     r"All 4 state roots are equal: [0-9a-f]{64}",
-    r"10  A stranger mirrors a closed network, and can read nothing",
+    r"11  A stranger mirrors a closed network, and can read nothing",
     r"stranger │ has the link, and gets block 0 alone",
     r"stranger │ mirrors [0-9a-f]{32}\.bin, \d+ bytes",
     r"stranger │ asks for block 1: 401 This network is closed",
@@ -170,10 +173,10 @@ assert len(files) == 1, "blocks.txt differs between peers"
 lines = files.pop().decode().splitlines()
 assert check_tokens(lines) >= 8 + 9 + 6, "too few tokens"
 registered = [action["action"] for line in lines
-              for action in json.loads(b64(line.split(".")[1])).get("actions", [])]
-for kind in ("function", "wallet"):
+              for action in json.loads(b64(line.split(".")[1])).get("actions", []) if "token" in action]
+for kind, action in ("function", "contract.upload"), ("wallet", "register_wallet"):
     printed = int(re.search(rf"(\d+) {kind}s in block", run.stdout)[1])
-    assert printed == registered.count(f"register_{kind}"), printed
+    assert printed == registered.count(action), printed
 
 check = re.search(r"without jotchain:\n +(.*)\n +It begins with ([0-9a-f]+)\.", run.stdout)
 shell = subprocess.run(check[1], shell=True, cwd=FOLDER, capture_output=True, text=True)
@@ -183,7 +186,7 @@ assert len(miners) >= 2, miners
 
 # With --keep, the nodes continue to run, and aria2c can download the segment as the demo says.
 assert len(peers) == 4, run.stdout
-assert "Imported 40 courses, 480 students" in run.stdout, run.stdout
+assert "Imported 8 courses, 40 students" in run.stdout, run.stdout
 address = re.search(r"aria2c (http://\S+)", run.stdout)[1]
 output = download_with_aria2(address, FOLDER / "aria2")
 following = int(re.search(r"share blocks 0 to (\d+)", run.stdout)[1]) + 1

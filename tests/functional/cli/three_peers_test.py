@@ -77,7 +77,7 @@ def test_all_peers_have_the_records(tutorial) -> None:
         assert peer.get("/v1/state/students/S001")["department"] == "Computer Science"
         assert peer.get("/v1/state/courses/C001")["name"] == "Blockchain Basics"
         assert peer.get("/v1/state/proposals/P001")["votes"] == 1
-        assert peer.get("/v1/state/nfts/NFT001")["owner"] == tutorial.peers[2].status()["wallet"]
+        assert peer.get("/v1/state/nfts/NFT001")["holder"] == tutorial.peers[2].status()["wallet"]
         assert peer.get("/v1/state/scores/red") == 3
     assert "John Doe" in tutorial.find_output("jotchain state")
 

@@ -25,7 +25,9 @@ def list_first_actions(node: Node) -> list[dict]:
 
 
 # Without the option, a network gets the functions of contracts/*.jot, and its founder reads their private values.
-*functions, roles = list_first_actions(create("default")[0])
+default, output = create("default")
+assert "we recommend the template faculty" in output
+*functions, roles = list_first_actions(default)
 assert [claims_of(action["token"]) | {"iat": 0} for action in functions] == [
     payload | {"iat": 0} for source in sorted(CONTRACTS.glob("*.jot"))
     for payload in json.loads(jotchain("contract", "build", source, "--json"))]
@@ -106,7 +108,7 @@ def ask_setup(body: dict | None = None) -> dict:
 
 
 assert [(one["name"], one["needs_organisation"]) for one in ask_setup()["templates"]] == [
-    ("university", False), ("calibration", True), ("custody", True), ("incidents", False), ("membership", False),
+    ("faculty", False), ("calibration", True), ("custody", True), ("incidents", False), ("membership", False),
     ("notary", False), ("none", False)]
 choices = {"name": "labs", "token": Wallet("alice").wallet_token(sub="organisation.alpha"), "template": "calibration",
            "organisation": {"id": "alpha", "name": "Alpha Labs"}}

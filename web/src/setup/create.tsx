@@ -72,8 +72,9 @@ async function createNetwork({person, template, ...choices}: Plan, offer: Offer)
     name: person.name,
     organisation: choices.organisation?.id,
   });
-  const chosen = template === offer.templates[0] ? undefined : template.name;
-  const addresses = await callSetup({...choices, token, template: chosen}).catch(explainRefusal);
+  const addresses = await callSetup({...choices, token, template: template.name}).catch(
+    explainRefusal,
+  );
   if (offer.public) await enterOffice(person.wallet);
   else linkToOffice(addresses, t.setup.created);
 }

@@ -143,6 +143,7 @@ void create_network(NetworkCreateOptions options) {
     if (admins == 2)
         print("2 admins: both must approve important changes, so neither can be replaced against "
               "their will. Use 3 admins, so that any 2 can approve.");
+    if (options.template_name == templates::kDefaultName) print(templates::kSuccessorAdvice);
     print_template_advice(network, common.home);
     print("Start the node with: jotchain node --mine --home " + common.home);
 }

@@ -29,7 +29,10 @@ Json second_student_action() {
                                      {"name", "Jane Roe"}}));
 }
 
-Json erase_second_student_action() { return make_action("erase_student", "student", "S002"); }
+Json erase_second_student_action() {
+    return Json::object(
+        {{"action", "erase_student"}, {"erased", Json::Array{"born", "name"}}, {"id", "S002"}});
+}
 
 Json course_action() {
     return make_action("add_course", "course",
@@ -51,6 +54,22 @@ Json nft_action() {
     return make_action(
         "generate_nft", "nft",
         Json::object({{"id", "NFT001"}, {"metadata", std::move(metadata)}, {"name", "RareArt"}}));
+}
+
+Json add_voter_action(const std::string& wallet) {
+    return make_action("add_voter", "account", wallet);
+}
+
+Json open_motion_action(const std::string& deadline) {
+    return Json::object({{"action", "open_vote"},
+                         {"closes", deadline},
+                         {"majority", "two thirds"},
+                         {"quorum", 2},
+                         {"subject", "Open the library on Sundays"}});
+}
+
+Json ballot_action(bool is_for) {
+    return make_action("cast_vote", "choice", is_for ? R"(["1",1])" : R"(["1",2])");
 }
 
 }  // namespace devnet

@@ -21,6 +21,7 @@
 #include "client/sign_in.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/wallet_files.hpp"
+#include "contract/formats.hpp"
 #include "http/http_client.hpp"
 #include "ledger/tx.hpp"
 #include "os/own_program.hpp"
@@ -56,13 +57,14 @@ void wait_until(const std::string& what, const std::function<bool()>& condition)
     }
 }
 
-/// Returns the tokens in the `register_…` actions of a block.
+/// Returns the tokens of the functions and wallets that a block registers.
 std::vector<std::string> registration_tokens(const chain::Block& block) {
     std::vector<std::string> tokens;
     for (const auto& entry : block.entries)
         if (const auto tx = ledger::parse_tx(entry))
             for (const auto& action : tx->actions)
-                if (action.find("token")) tokens.push_back(text_of(action, "token"));
+                if (action.find("token") && text_of(action, "action") != "contract.register")
+                    tokens.push_back(text_of(action, "token"));
     return tokens;
 }
 
@@ -84,10 +86,11 @@ class Demo {
         execute_contracts();
         refuse_transactions();
         join_fourth_peer();
+        decide_motion();
         show_private_values();
         compare_peers();
         if (!options_.json) {
-            step(10, "A stranger mirrors a closed network, and can read nothing");
+            step(11, "A stranger mirrors a closed network, and can read nothing");
             show_closed_network(options_, [this](const std::string& text) { line(text); });
         }
         if (!options_.keep) return line("\n   To let the nodes continue to run, add --keep.");
@@ -147,33 +150,35 @@ class Demo {
         step(2, "Generate JWT tokens for function and wallet registration");
         const auto& home = peers_[0].home;
         // With a spacing of 2, the miners take turns, and each block has the full proof of work.
-        const auto output =
-            launch::run({"network",
-                         "create",
-                         "--home",
-                         home,
-                         "--passphrase-file",
-                         home + "/passphrase",
-                         "--name",
-                         "demo",
-                         "--founder",
-                         "peer 1",
-                         "--single-admin",
-                         "--wallet",
-                         peers_[1].token_file + "=miner,reads_certificates,"
-                                                "reads_grades,reads_students,registrar",
-                         "--wallet",
-                         peers_[2].token_file + "=miner,registrar",
-                         "--private-keep-seconds",
-                         "0",
-                         "--interval",
-                         "1",
-                         "--difficulty",
-                         std::to_string(options_.difficulty),
-                         "--miner-spacing",
-                         "2",
-                         "--segment-blocks",
-                         std::to_string(kSegmentBlocks)});
+        const auto output = launch::run(
+            {"network",
+             "create",
+             "--home",
+             home,
+             "--passphrase-file",
+             home + "/passphrase",
+             "--name",
+             "demo",
+             "--founder",
+             "peer 1",
+             "--single-admin",
+             "--template",
+             templates::kSuccessorName,
+             "--wallet",
+             peers_[1].token_file +
+                 "=miner,reads_results,reads_students,reads_students_certificates,registrar",
+             "--wallet",
+             peers_[2].token_file + "=miner,registrar",
+             "--private-keep-seconds",
+             "0",
+             "--interval",
+             "1",
+             "--difficulty",
+             std::to_string(options_.difficulty),
+             "--miner-spacing",
+             "2",
+             "--segment-blocks",
+             std::to_string(kSegmentBlocks)});
         const auto genesis = read_bytes(home + "/registration_blocks.txt", text::kBlocksLimit);
         std::string_view rest{genesis};
         (void)chain::read_next_block(rest);  // block 0 has no entries
@@ -255,7 +260,7 @@ class Demo {
         std::string text =
             text_of(event, "text") + ": " + base::write_json(member_of(event, "data"));
         if (name == "vote_proposal") text += fmt::format("   votes: {}", peer.votes());
-        if (name == "generate_nft") text += "   owner: " + peer.name;
+        if (name == "generate_nft") text += "   holder: " + peer.name;
         line("          │ " + text);
         const auto root = check_same_state();
         line(fmt::format("          │ gas {}; all peers executed it and have the state root {}…",
@@ -265,11 +270,17 @@ class Demo {
 
     /// Submits a transaction, and waits until it is in the chain of all peers.
     Json submit(const DemoPeer& peer, const std::string& token) {
+        return wait_for_transaction(peer, send(peer, token));
+    }
+    /// Returns the path of the transaction in the API.
+    static std::string send(const DemoPeer& peer, const std::string& token) {
         const auto answer = peer.post(token);
         if (answer.status != 202)
             throw std::runtime_error{"The node of " + peer.name + " refused a transaction: " +
                                      base::write_json(answer.document)};
-        const auto path = "/v1/transactions/" + text_of(answer.document, "id");
+        return "/v1/transactions/" + text_of(answer.document, "id");
+    }
+    Json wait_for_transaction(const DemoPeer& peer, const std::string& path) const {
         wait_until("all peers have a block with " + path, [&] {
             return all_peers([&](const DemoPeer& other) {
                 const auto reply = http::http_request("GET", other.api + path);
@@ -386,8 +397,34 @@ class Demo {
              "/blocks.torrent   peers 2 and 3 share the same file");
     }
 
+    void decide_motion() {
+        step(8, "Peers 2, 3 and 4 decide a motion as the senate");
+        const auto& office = peers_[0];
+        std::vector<Json> actions;
+        for (std::size_t i = 1; i < 4; ++i)
+            actions.push_back(add_voter_action(peers_[i].wallet_id()));
+        actions.push_back(
+            open_motion_action(contract::write_instant(now().seconds + 3'600).value()));
+        submit(office, office.sign_transaction(std::move(actions)));
+        const auto vote = office.get("/v1/state/votes/1");
+        line(fmt::format("   {} │ opened \"{}\"   voters: {}, quorum: {}, majority: {}",
+                         office.name, text_of(vote, "subject"), number_of(vote, "entitled"),
+                         number_of(vote, "quorum"), text_of(vote, "majority")));
+        std::vector<std::string> ballots;
+        for (std::size_t i = 1; i < 4; ++i)
+            ballots.push_back(send(peers_[i], peers_[i].sign_transaction({ballot_action(i < 3)})));
+        for (const auto& ballot : ballots) wait_for_transaction(office, ballot);
+        check_same_state();
+        const auto options = office.get("/v1/state/options");
+        for (const auto& [key, option] : members_of(options))
+            line(fmt::format("          │ {:<8} {}", text_of(option, "answer"),
+                             number_of(option, "votes")));
+        line("          │ All have voted, so the contract states the result: " +
+             text_of(office.get("/v1/state/votes/1"), "state"));
+    }
+
     void show_private_values() {
-        step(8, "Names are private, and can be deleted");
+        step(9, "Names are private, and can be deleted");
         const auto& office = peers_[0];
         const auto height =
             number_of(submit(office, office.sign_transaction({second_student_action()})), "height");
@@ -419,7 +456,7 @@ class Demo {
     }
 
     void compare_peers() {
-        step(9, "The records of each peer, read from its own node");
+        step(10, "The records of each peer, read from its own node");
         const auto root = check_same_state();
         for (const auto& peer : peers_)
             for (const auto& record : peer.record_lines()) line("   " + peer.name + " │ " + record);
@@ -483,9 +520,9 @@ class Demo {
     }
 
     void add_sample() const {
-        step(11, "Peer 1 imports the records of a small university");
+        step(12, "Peer 1 imports the records of a small faculty");
         line("   " + import_sample(peers_[0].node(), *peers_[0].signer,
-                                   *templates::find_built_in(templates::kDefaultName)));
+                                   *templates::find_built_in(templates::kSuccessorName)));
     }
 
     void leave_running() {
@@ -503,7 +540,7 @@ class Demo {
         line("     " + program + " state students --home " + home);
         line("     " + program + " submit --home " + home + " --passphrase-file " + home +
              "/passphrase '" + base::write_json(vote_action()) + "'");
-        line("     " + program + " export students --in enrolments --where course=CS101 --home " +
+        line("     " + program + " export students --in results --where course=CS101 --home " +
              home);
         line("     aria2c " + peers_[0].api + "/v1/torrents/" +
              std::filesystem::path{chain::segment_name(0)}.stem().string() + ".v1.torrent");

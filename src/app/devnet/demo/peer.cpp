@@ -112,8 +112,7 @@ std::vector<std::string> DemoPeer::record_lines() const {
     std::vector<std::string> lines;
     for (const std::string collection : kDemoCollections)
         for (auto [key, record] : *member_of(state, collection).members()) {
-            for (const char* member : {"id", "added_by", "changed_by", "registered_by"})
-                record.erase(member);
+            for (const char* member : {"id", "revision"}) record.erase(member);
             lines.push_back(collection + '/' + key + ' ' + base::write_json(record));
         }
     return lines;
