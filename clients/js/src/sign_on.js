@@ -5,14 +5,16 @@
 /** @import * as T from "./types.js" */
 /** @import {Signer, TokenSigner} from "./types.js" */
 import {canonicalJson, randomBytes, toBytes, toHex} from "./encoding.js";
-import {InputError, JotchainError, SignedOutError, hasStatus, verify} from "./errors.js";
+import {ApiError, InputError, JotchainError, SignedOutError, hasStatus, verify} from "./errors.js";
 import {signAndSubmit} from "./submit.js";
+import {sleep} from "./time.js";
 import {signingInput} from "./tokens.js";
 import {apiPath} from "./transport.js";
 
 const SIGNED_AT_ONCE = 32;
 const REQUEST_BYTES_MAX = 500_000;
 const REASON_CHARACTERS_MAX = 300;
+const BUSY_SECONDS_MAX = 120;
 
 /** The provider has returned an error in place of a code.  `reason` has its words. */
 export class ProviderError extends JotchainError {
@@ -34,6 +36,24 @@ export class SignOnPendingError extends JotchainError {
 }
 
 /**
+ * Repeats a request that a busy node has not begun, as when a whole class signs in from one address.
+ * @template R @param {() => Promise<R>} send @returns {Promise<R>}
+ */
+async function repeatWhileBusy(send) {
+  for (let waited = 0; ;) {
+    try {
+      return await send();
+    } catch (error) {
+      const isBusy = error instanceof ApiError && error.code !== "sign_on_unavailable";
+      const seconds = isBusy ? error.retryAfterSeconds * (1 + Math.random()) : 0;
+      waited += seconds;
+      if (!seconds || waited > BUSY_SECONDS_MAX) throw error;
+      await sleep(seconds);
+    }
+  }
+}
+
+/**
  * Returns the address at which the person signs in.  Keep the result until the provider returns.
  * With `fresh`, the provider must ask even a person who is still signed in there.
  * @param {Client} client @param {{fresh?: boolean}} options @returns {Promise<T.SignOnAttempt>}
@@ -42,7 +62,9 @@ export async function beginSignOn({transport, login}, {fresh} = {}) {
   const secret = toHex(randomBytes(32));
   /** With a token, strangers cannot hold the request up. @param {string} [token] */
   const begin = (token) =>
-    transport.request("/v1/sign-on/begin", {body: {secret, fresh}, token, retrySeconds: 0});
+    repeatWhileBusy(() =>
+      transport.request("/v1/sign-on/begin", {body: {secret, fresh}, token, retrySeconds: 0}),
+    );
   const {url, state} = await begin(login?.access_token).catch((error) =>
     hasStatus(error, 401) ? begin() : Promise.reject(error),
   );
@@ -60,7 +82,7 @@ function readReturn({attempt: {secret, state}, query}) {
   );
 }
 
-/** A code works once, so the request is not repeated. @param {T.SignOnReturn} returned */
+/** A code works once, so a failed request is not repeated. @param {T.SignOnReturn} returned */
 const redeem = (returned) => ({body: readReturn(returned), retrySeconds: 0, timeoutSeconds: 60});
 
 /**
@@ -68,7 +90,7 @@ const redeem = (returned) => ({body: readReturn(returned), retrySeconds: 0, time
  * @param {Client} client @param {T.SignOnReturn} returned @returns {Promise<T.SignOnSession>}
  */
 export const finishSignOn = async ({transport}, returned) =>
-  transport.request("/v1/sign-on/finish", redeem(returned));
+  repeatWhileBusy(() => transport.request("/v1/sign-on/finish", redeem(returned)));
 
 /**
  * Links the account to the wallet that is signed in, so that it gets no second one.

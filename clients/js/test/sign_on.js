@@ -53,6 +53,16 @@ const startSession = async (account) =>
 const session = await startSession("rita");
 const rita = await connect(session);
 
+await test("a sign-in waits for a busy node", async () => {
+  let requests = 0;
+  const busy = () => new Response("{}", {status: 429, headers: {"Retry-After": "1"}});
+  const client = new jot.Client(url, {
+    fetch: async (to, options) => (++requests % 2 ? busy() : fetch(to, options)),
+  });
+  assert.ok((await jot.finishSignOn(client, await logIn(client, "rita"))).session);
+  assert.equal(requests, 4);
+});
+
 await test("a foreign answer and an error never reach the node", async () => {
   const offline = new jot.Client(url, {fetch: () => assert.fail("It has sent a request.")});
   const finish = (query) => jot.finishSignOn(offline, {attempt: {state: "own", secret: ""}, query});
