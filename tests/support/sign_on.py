@@ -6,7 +6,7 @@ from typing import Any
 
 from browser.office import ANNA
 from harness import ENV, FOLDER, Node, fetch, preloading, wait_for
-from jotchain.disclosures import join_sd_jwt
+from jotchain.disclosures import join_sd_jwt, reveal_answer
 from jotchain.transactions import seal_actions
 from laboratories import sign_in
 from oidc_provider import AnyProvider, OidcProvider
@@ -31,15 +31,20 @@ def skip_time(seconds: int) -> None:
 
 class Office:
     """The register of samples.py.  Anna is its manager, and the provider has the groups clerks and reviewers.
-    `options` are for the node, and `settings` for its network."""
+    `options` are for the node, and `settings` for its network.  A subclass can have another register."""
+
+    groups: tuple[str, ...] = (f"clerks=clerk,{READS}", f"reviewers=reviewer,{READS}")
 
     def __init__(self, *options: str, provider: AnyProvider | None = None, **settings: Any) -> None:
         ENV.update(preloading("skip_time"), SKIPPED_SECONDS=str(SKIPPED))
         self.provider: Any = provider or OidcProvider()
-        self.options = [*self.provider.options(f"clerks=clerk,{READS}", f"reviewers=reviewer,{READS}"), *options]
-        self.node = start_samples(*self.options, **settings)
+        self.options = [*self.provider.options(*self.groups), *options]
+        self.node = self.start_node(**settings)
         self.provider.store_secret(self.node)
         self.backup = FOLDER / "backup"
+
+    def start_node(self, **settings: Any) -> Node:
+        return start_samples(*self.options, **settings)
 
     def make_ready(self) -> "Office":
         """Makes a backup, and lets the node manage people unless it runs with --sign-on-confirm."""
@@ -123,6 +128,12 @@ class Person:
     def get(self, path: str) -> Answer:
         answer: Answer = call(self.node, path, self.token)
         return answer
+
+    def read_records(self, query: str) -> list[dict[str, Any]]:
+        """Returns one page of a table, with the private values that this person gets."""
+        status, page = self.get(f"/v1/private/{query}")
+        assert status == 200, page
+        return [row["value"] for row in reveal_answer(page)["records"]]
 
     def sign(self, *actions: dict[str, Any], ahead: int = 0, **members: str) -> Answer:
         seq = self.office.wallet(self.id)["next_seq"] + ahead

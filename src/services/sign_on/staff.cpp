@@ -205,11 +205,14 @@ std::vector<Change> Staff::list_waiting(const Snapshot& now) const {
 
 std::expected<Change, api::Response> Staff::find_named(const Call& call,
                                                        const Snapshot& now) const {
-    const auto code = api::parse_join_code(loose::text_or_empty(call.body, "code"));
-    if (!code || !base::has_members(call.body, {"code"}))
-        return std::unexpected{api::bad_request(R"(The body must be {"code":CODE}.)")};
+    const auto given =
+        base::has_members(call.body, {"code"}) ? loose::text_or_empty(call.body, "code") : "";
+    const auto code = api::parse_join_code(given);
+    // The claim to a record has no wallet token, so its code has another form.
     for (auto& change : now.decider.list_waiting(node_.now()))
-        if (change.code() == *code) return std::move(change);
+        if (change.code() == (change.kind == Change::Kind::record ? given : code.value_or("")))
+            return std::move(change);
+    if (!code) return std::unexpected{api::bad_request(R"(The body must be {"code":CODE}.)")};
     return std::unexpected{api::not_found("No person and no take-over waits with this code.")};
 }
 
@@ -239,9 +242,8 @@ api::Response Staff::decline(const Call& call) {
     if (!change) return change.error();
     auto accounts = *now.accounts;
     auto& account = accounts.at(change->wallet);
-    account.new_key.clear();
+    (change->kind == Change::Kind::record ? account.record : account.new_key).clear();
     account.request.clear();
-    if (change->kind == Change::Kind::record) account.record.clear();
     if (change->kind == Change::Kind::add) account.subject.reset();  // this ends its sessions
     save(std::move(accounts));
     return api::json_response(Json::object());
