@@ -29,7 +29,7 @@ set(share_3
     own_organisation page_verify private_columns rights_page sharing sign_on_registrar three_organisations
     linked_certificates trial_training who_has_read writing_rights
     # Single sign-on
-    client_js_sign_on sign_on_providers sign_on_tokens
+    client_js_sign_on own_record sign_on_providers sign_on_records sign_on_tokens
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types)
 set(share_4

@@ -10,6 +10,8 @@ import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_account";
+import "../texts/en_own_record";
+import {isValidName, showInvisible} from "../texts/names";
 import {Button, Copyable, Icon, Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Loaded} from "../widgets/loaded";
@@ -59,6 +61,8 @@ type ApplyProps = {
   isLost: boolean; waiting?: JoinRequest; invitation?: Invitation;
   /** The wallet whose key is lost.  Without it, the user chooses a member. */
   lostWallet?: string;
+  /** The key of the user's own record, which names the wallet. */
+  recordKey?: string;
 };
 
 const describeInvitation = ({organisation, post}: Invitation) => t.organisations.invited[post](
@@ -70,7 +74,7 @@ function introduce(isLost: boolean) {
   return isOutside.value ? t.closed.notAdmitted : t.account.notAdmitted;
 }
 
-function Apply({isLost, waiting, invitation, lostWallet}: ApplyProps) {
+function Apply({isLost, waiting, invitation, lostWallet, recordKey}: ApplyProps) {
   const [request, setRequest] = useState(waiting);
   const [file, setFile] = useState<{save: () => void}>();
   const choosesOwner = isLost && !lostWallet;
@@ -82,7 +86,7 @@ function Apply({isLost, waiting, invitation, lostWallet}: ApplyProps) {
   async function submit(data: FormData) {
     const owner = lostWallet ?? String(data.get("owner"));
     if (isLost && !owner) throw new FieldError("owner", t.account.chooseName);
-    const name = choosesOwner ? nameOf(owner) : readName(data);
+    const name = choosesOwner ? nameOf(owner) : recordKey ?? readName(data);
     const wallet = applicant.value ?? await makeWallet(name, readPassphrase(data));
     setRequest(await (isLost ? requestNewKey(wallet, name, owner)
       : requestToJoin(client, wallet, name, invitation)));
@@ -93,10 +97,13 @@ function Apply({isLost, waiting, invitation, lostWallet}: ApplyProps) {
   return <Card title={isLost ? t.account.lost : isNew ? t.account.make : t.account.join}>
     <p>{introduce(isLost)}</p>
     {invitation && <Note kind="good" title={describeInvitation(invitation)}/>}
+    {recordKey && <Note kind="lock" title={t.ownRecord.named(showInvisible(recordKey))}>
+      {t.ownRecord.whyNamed}
+    </Note>}
     <CardForm action={isNew ? t.account.makeAndSave : ask} onSubmit={submit}>
       {(error) => <>
         {choosesOwner ? <OwnerField error={error?.field === "owner" ? error.message : ""}/>
-          : <NameField error={error}/>}
+          : !recordKey && <NameField error={error}/>}
         {isNew && <PassphraseFields error={error}/>}
       </>}
     </CardForm>
@@ -105,13 +112,13 @@ function Apply({isLost, waiting, invitation, lostWallet}: ApplyProps) {
   </Card>;
 }
 
-function Join({invitation}: {invitation?: Invitation}) {
+function Join({invitation, recordKey}: Pick<ApplyProps, "invitation" | "recordKey">) {
   const requests = useQuery([], async () =>
     applicant.value && !isOutside.value ? listJoinRequests(client) : []);
   const isOwn = ({wallet, organisation, post}: JoinRequest) => wallet === applicant.value?.keyId &&
     (!invitation || (organisation === invitation.organisation && post === invitation.post));
   return <Loaded query={requests}>{(all) =>
-    <Apply isLost={false} invitation={invitation} waiting={all.find(isOwn)}/>}
+    <Apply isLost={false} {...{invitation, recordKey}} waiting={all.find(isOwn)}/>}
   </Loaded>;
 }
 
@@ -144,7 +151,18 @@ const Lost = ({wallet}: {wallet?: string}) => !isOutside.value ? <Apply isLost/>
     <p>{t.closed.askForLink}</p><p>{t.organisations.lostKey}</p><Footer/>
   </Card>;
 
-export function WelcomePage({args: [step, id, post = "staff"]}: PageProps) {
+/** #welcome/record/KEY, and then the organisation if the person joins one. */
+function JoinForRecord({args: [, key = "", organisation]}: PageProps) {
+  if (!isValidName(key) || (organisation && !isOrganisationId(organisation)))
+    return <Card title={t.organisations.damagedLink}><Footer/></Card>;
+  if (walletId.value) return <SignInPage/>;
+  return <Join recordKey={key}
+    invitation={organisation ? {organisation, post: "staff"} : undefined}/>;
+}
+
+export function WelcomePage({args}: PageProps) {
+  const [step, id, post = "staff"] = args;
+  if (step === "record") return <JoinForRecord args={args}/>;
   if (step === "create") return <CreateNetwork/>;
   if (step === "organisation") return <InvitedOrganisation network={id}/>;
   const invitation = step === "join" && id ? {organisation: id, post} as Invitation : undefined;

@@ -3,6 +3,7 @@
 import type {ChangeLogOptions, LoggedChange, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
+import {AuthorName} from "../records/author_name";
 import {Reasons, nameActions} from "../records/authorship";
 import {labelColumns} from "../records/column_labels";
 import {nameZone, toZone} from "../records/days";
@@ -106,7 +107,9 @@ const makeColumns = (log: Shown): Column<LoggedChange>[] => [
     title: t.audit.person,
     cell: ({value}) => (
       <>
-        <bdi title={value.wallet}>{showDirections(value.name)}</bdi>
+        <bdi title={value.wallet}>
+          <AuthorName name={showDirections(value.name)} wallet={value.wallet} />
+        </bdi>
         <Affiliation id={value.organisation} />
         <SignedByNode held={value.held} name={value.name} />
       </>

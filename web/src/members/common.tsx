@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import {computed} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
-import {admins, hasRole, isManager, me, members, nameOf, nameOrganisation} from "../state/network";
+import {
+  admins, hasRole, isManager, me, members, nameOf, nameOrganisation, organisations, status,
+} from "../state/network";
 import {linkToInvitation} from "../state/router";
 import {client, nodeAddress} from "../state/session";
 import {t} from "../texts";
@@ -77,6 +79,13 @@ export function SharedLink({link, origin = nodeAddress, children}: LinkProps) {
     <QrCode text={url}/>
     {isLocalAddress(url) && <p class="under after">{t.members.localLink}</p>}
   </div>;
+}
+
+/** Invited people become staff, unless the organisation only serves service accounts. */
+export function findInvitingOrganisation(): string | undefined {
+  const own = me.value?.organisation;
+  const isLoneOffice = organisations.value.size === 1 && !status.value.organisation;
+  return hasRole("admin") && (isLoneOffice || !isManager(own)) ? undefined : own;
 }
 
 export const Invitation = ({origin}: {origin?: string}) =>

@@ -5,7 +5,7 @@ import {useState} from "preact/hooks";
 import {downloadTable} from "../records/export";
 import {ExportButton} from "../records/record_table";
 import {
-  type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations, status,
+  type Member, findOrganisation, hasRole, isManager, me, nameOrganisation, organisations,
 } from "../state/network";
 import type {PageProps} from "../state/router";
 import {t} from "../texts";
@@ -16,9 +16,10 @@ import {HeldKey} from "../widgets/held_keys";
 import {showDialog} from "../widgets/sheet";
 import {Affiliation, RecordBadge, listAdmins} from "../widgets/values";
 import {
-  TerminalNote, mayAdminister, mayManage, nameMember, showInvitation, showStaffInvitation,
-  sortedMembers,
+  TerminalNote, findInvitingOrganisation, mayAdminister, mayManage, nameMember, showInvitation,
+  showStaffInvitation, sortedMembers,
 } from "./common";
+import {InvitePage} from "./invite_page";
 import {Admission} from "./namesakes";
 import {JoinRequests, KeyRequest, linkToProposal} from "./requests";
 import {describeDuties, describeReading, describeRoles, isReading} from "./roles";
@@ -108,20 +109,20 @@ function Requests({args: [kind, pasted = ""]}: PageProps) {
   return <Note kind="lock" title={title} buttons={signIn}/>;
 }
 
-/** The colleagues of a manager are staff, unless the organisation only serves service accounts. */
 function InviteButton() {
-  const own = me.value?.organisation;
-  const isLoneOffice =
-    hasRole("admin") && organisations.value.size === 1 && !status.value.organisation;
-  const invite = own && isManager(own) && !isLoneOffice ? () => showStaffInvitation(own)
+  const own = findInvitingOrganisation();
+  const invite = own && isManager(own) ? () => showStaffInvitation(own)
     : hasRole("admin") && showInvitation;
   if (!invite) return null;
   return <Button class="main" icon="plus" onClick={invite}>{t.members.invite}</Button>;
 }
 
-export const MembersPage = ({args}: PageProps) => <>
+const Overview = ({args}: PageProps) => <>
   <Heading title={t.navigation.members}><InviteButton/></Heading>
   <TerminalNote/>
   <Requests args={args}/>
   <MemberTable/>
 </>;
+
+export const MembersPage = ({args}: PageProps) => args[0] === "invite"
+  ? <InvitePage args={args}/> : <Overview args={args}/>;

@@ -4,6 +4,7 @@ import {listJoinRequests, readJoinRequest, readToken} from "jotchain";
 import type {JoinRequest} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
+import type {OwnRecord} from "../registers/own_records";
 import {findChange} from "../state/changes";
 import {attention, isForMe, members, network} from "../state/network";
 import {useQuery} from "../state/query";
@@ -64,29 +65,33 @@ function classify(request: JoinRequest) {
   return [t.organisations.asks[post!](name, organisation), sheets[post!]] as const;
 }
 
-function JoinNote({request}: RequestProps) {
+function JoinNote({request, collection}: RequestProps) {
   const [title, Accept] = classify(request);
   const fault = findCreationFault(request);
   return <RequestNote title={fault ? `${title} ${fault} ${t.invitation.askAgain}` : title}
     request={request}>
-    {!fault && <Button class="main" onClick={() => showDialog(<Accept request={request}/>)}>
+    {!fault && <Button class="main"
+      onClick={() => showDialog(<Accept {...{request, collection}}/>)}>
       {request.node ? `${t.invitation.review}…` : t.members.sameCode}
     </Button>}
     <Button onClick={() => showDecline([request])}>{t.members.decline}</Button>
   </RequestNote>;
 }
 
-/** Shows the requests that the user can answer, or only those of this key or organisation. */
-export function JoinRequests({keyId, organisation}: {keyId?: string; organisation?: string}) {
+type Selection = {keyId?: string; organisation?: string; record?: OwnRecord};
+
+/** Shows the requests that the user can answer, or only the selected ones. */
+export function JoinRequests({keyId, organisation, record}: Selection) {
   const isShown = (one: JoinRequest) => isForMe(one) && (!keyId || one.wallet === keyId) &&
-    (!organisation || one.organisation === organisation);
+    (!organisation || one.organisation === organisation) && (!record || one.name === record.key);
   const [limit, setLimit] = useState(SHOWN_AT_FIRST);
   const query = useQuery([":attention", "wallets"], () => listJoinRequests(client));
   return <Loaded query={{...query, data: query.data?.filter(isShown)}}>{(requests) => <>
     {keyId && !requests.length && <Note kind="lock" title={
       query.data!.some(({wallet}) => wallet === keyId) ? t.organisations.forOthers
         : t.members.requestEnded}/>}
-    {requests.slice(0, limit).map((request) => <JoinNote key={request.code} request={request}/>)}
+    {requests.slice(0, limit).map((request) =>
+      <JoinNote key={request.code} request={request} collection={record?.collection}/>)}
     {requests.length > limit && <Note kind="lock" title={t.members.requests(requests.length)}
       buttons={<>
         <Button onClick={() => setLimit(Infinity)}>{t.members.showAll}</Button>

@@ -13,19 +13,22 @@ import {HeldKey} from "../widgets/held_keys";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {NameWarning, SharedLink, nameMember, neededApprovals} from "./common";
 import {Admission} from "./namesakes";
+import {useRecordChoice} from "./record_choice";
 import {
   RoleFields, describeDuties, describeReading, isImportant, isPowerful, listGuardedRoles,
   readChosenRoles,
 } from "./roles";
 
 export type MemberProps = {member: Member};
-export type RequestProps = {request: JoinRequest};
+/** `collection` is the table of the applicant's own record, if the page knows it. */
+export type RequestProps = {request: JoinRequest; collection?: string};
 
 export const saveForWallet = (key: string, actions: Action | Action[], title: string) =>
   save(actions, {title, link: "#members", records: [{collection: "wallets", key}]});
 
 /** Removes a request that is answered from the address. */
-export const leaveRequest = () => route.value[0] === "members" && navigate("#members");
+export const leaveRequest = () =>
+  route.value[0] === "members" && route.value[1] !== "invite" && navigate("#members");
 
 const MemberFacts = ({member: {id, roles}}: MemberProps) => <Facts rows={[
   [t.members.roles, describeDuties(roles)], [t.members.mayRead, describeReading(roles)],
@@ -126,15 +129,25 @@ export const ApplicantFacts = ({request: {name, code, wallet, registered, held}}
   <p class="big field"><code>{code}</code></p>
 </>;
 
-export function AdmitSheet({request}: RequestProps) {
+export function AdmitSheet({request, collection}: RequestProps) {
   const {name, token, wallet} = request;
   const title = t.members.titles.admit(showInvisible(name));
+  const record = useRecordChoice(name, collection);
   async function submit(form: HTMLFormElement) {
-    await saveForWallet(wallet, registerWallet(token, readChosenRoles(form)), title);
+    const roles = readChosenRoles(form);
+    const linking = await record.makeActions(wallet);
+    // A proposal cannot have the action of a contract, so the roles then follow by themselves.
+    const isApart = linking.length > 0 && neededApprovals.value > 1;
+    await saveForWallet(wallet, [registerWallet(token, isApart ? [] : roles), ...linking], title);
+    if (isApart && roles.length > 0)
+      await saveForWallet(wallet, setRoles(wallet, {give: roles, take: []}),
+        t.members.titles.setRoles(showInvisible(name)));
     leaveRequest();
   }
-  return <Sheet title={title} action={t.members.admit} onSubmit={submit}>
+  return <Sheet title={title} action={t.members.admit} onSubmit={submit}
+    isBlocked={record.isLoading}>
     <ApplicantFacts request={request}/>
-    <RoleFields chosen={[]}/>
+    {record.field}
+    <RoleFields key={record.chosen?.collection} chosen={record.chosen?.roles ?? []}/>
   </Sheet>;
 }

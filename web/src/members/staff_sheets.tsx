@@ -18,6 +18,7 @@ import {
   listStaffRoles,
   saveForOrganisation,
 } from "./organisations";
+import {useRecordChoice} from "./record_choice";
 import {RoleFields, isImportant, readChosenRoles} from "./roles";
 import {
   ApplicantFacts,
@@ -42,21 +43,26 @@ function StaffRoleFields({organisation, chosen, hasNetworkRoles}: FieldsProps) {
   return <RoleFields chosen={chosen} offered={offered} />;
 }
 
-export function AdmitStaffSheet({request}: RequestProps) {
+export function AdmitStaffSheet({request, collection}: RequestProps) {
   const {token, wallet, organisation, registered} = request;
   const title = t.members.titles.admit(nameApplicant(request));
   const granted = findOrganisation(organisation)?.roles ?? [];
+  const record = useRecordChoice(registered ? undefined : request.name, collection);
+  const wanted = (registered ?? record.chosen)?.roles ?? [];
   async function submit(form: HTMLFormElement) {
     const roles = readChosenRoles(form).toSorted();
-    await saveForWallet(wallet, {action: "staff.add", token, roles}, title);
+    const linking = await record.makeActions(wallet);
+    await saveForWallet(wallet, [{action: "staff.add", token, roles}, ...linking], title);
     leaveRequest();
   }
   return (
-    <Sheet title={title} action={t.members.admit} onSubmit={submit}>
+    <Sheet title={title} action={t.members.admit} onSubmit={submit} isBlocked={record.isLoading}>
       <ApplicantFacts request={request} />
+      {record.field}
       <StaffRoleFields
+        key={record.chosen?.collection}
         organisation={organisation}
-        chosen={registered?.roles.filter((role) => granted.includes(role)) ?? []}
+        chosen={wanted.filter((role) => granted.includes(role))}
       />
     </Sheet>
   );

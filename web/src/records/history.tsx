@@ -22,6 +22,7 @@ import {Avatar, Button} from "../ui/basics";
 import {SignedByNode} from "../widgets/held_keys";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, HeightBadge} from "../widgets/values";
+import {AuthorName} from "./author_name";
 import {Reasons, nameActions} from "./authorship";
 import {
   type Difference, DifferencesInWords, findDifferences, isContent, isSame,
@@ -103,7 +104,8 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
     <Avatar name={author}/>
     <div>
       {version.from_snapshot ? <p>{t.records.fromSnapshot}</p>
-        : <p><b><bdi>{author}</bdi></b><Affiliation id={version.organisation}/>
+        : <p><b><bdi><AuthorName name={author} wallet={version.wallet}/></bdi></b>
+          <Affiliation id={version.organisation}/>
           <SignedByNode held={version.held} name={version.name}/> {words}</p>}
       <Reasons version={version}/>
       <p class="under">

@@ -36,6 +36,7 @@ import {AsOfButton} from "./days";
 import {isErasedValue, readRemaining} from "./fates";
 import type {Signatures} from "./findings";
 import {History} from "./history";
+import {InviteButton} from "./invite_button";
 import {Comment, MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
 import {type Offer, findOwner, identifyOffer, isForeign, listStepOffers, useOffers} from "./offers";
@@ -214,6 +215,7 @@ function Record(props: Props & Found): VNode {
         <AsOfButton collection={collection} id={id} />
         {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
         {exists && !owner && <CertifyButton collection={collection} id={id} />}
+        {exists && !owner && <InviteButton {...{collection, id, stored}} />}
         {added.buttons}
         {usable
           .filter((offer) => !isRare(offer))

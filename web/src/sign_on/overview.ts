@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What GET /v1/sign-on tells a manager.
-import type {Action} from "jotchain/types";
+import type {Action, RecordName} from "jotchain/types";
 import {client} from "../state/session";
 
-type Kind = "node" | "add" | "roles" | "restore" | "revoke" | "take_over";
+type Kind = "node" | "add" | "roles" | "restore" | "revoke" | "take_over" | "record";
 export type Item = {
   kind: Kind;
   code: string;
@@ -14,6 +14,8 @@ export type Item = {
   give?: string[];
   take?: string[];
   same_name?: boolean;
+  /** The last action enters the wallet in this record. */
+  record?: RecordName;
 };
 export type Overview = {
   label: string;

@@ -3,6 +3,7 @@
 import type {VNode} from "preact";
 import {useEffect} from "preact/hooks";
 import {NameWarning, TerminalNote, mayManage, nameMember} from "../members/common";
+import {useRecordChoice} from "../members/record_choice";
 import {listRoles} from "../members/roles";
 import {saveForWallet} from "../members/sheets";
 import {findChange} from "../state/changes";
@@ -30,16 +31,13 @@ type ItemProps = {item: Item};
 const nameOwner = ({wallet, name}: Item): string =>
   members.value.has(wallet) ? nameMember(wallet) : showInvisible(name);
 const titleOf = (item: Item): string => t.signOn.manage.titles[item.kind](nameOwner(item));
-/** The person sees the code, and only such a request can be declined. */
+/** The person sees the code. */
 const isRequest = ({kind}: Item): boolean => kind === "add" || kind === "take_over";
 
 async function answer(step: "approve" | "decline", {code}: Item): Promise<void> {
   await client.request(`/v1/sign-on/${step}`, {body: {code}});
   notify([":sign-on", ":status"]);
 }
-
-const confirmItem = (item: Item): Promise<unknown> =>
-  item.actions ? saveForWallet(item.wallet, item.actions, titleOf(item)) : answer("approve", item);
 
 function ItemFacts({item}: ItemProps): VNode {
   const changes = [
@@ -72,13 +70,29 @@ function ItemFacts({item}: ItemProps): VNode {
   );
 }
 
-const ConfirmSheet = ({item}: ItemProps): VNode => (
-  <Sheet title={titleOf(item)} action={t.organisations.confirm} onSubmit={() => confirmItem(item)}>
-    <ItemFacts item={item} />
-    {isRequest(item) && <p class="after">{t.signOn.manage.compare}</p>}
-    <p class="after">{t.signOn.manage.effects[item.kind]}</p>
-  </Sheet>
-);
+function ConfirmSheet({item}: ItemProps): VNode {
+  const record = useRecordChoice(item.record?.key, item.record?.collection);
+  async function confirm(): Promise<unknown> {
+    if (!item.actions) return answer("approve", item);
+    // The manager decides about the record, and may need a reason that the node's action lacks.
+    const others = item.record ? item.actions.slice(0, -1) : item.actions;
+    const linking = await record.makeActions(item.wallet);
+    return saveForWallet(item.wallet, [...others, ...linking], titleOf(item));
+  }
+  return (
+    <Sheet
+      title={titleOf(item)}
+      action={t.organisations.confirm}
+      onSubmit={confirm}
+      isBlocked={record.isLoading || (item.kind === "record" && !record.chosen)}
+    >
+      <ItemFacts item={item} />
+      {record.field}
+      {isRequest(item) && <p class="after">{t.signOn.manage.compare}</p>}
+      <p class="after">{t.signOn.manage.effects[item.kind]}</p>
+    </Sheet>
+  );
+}
 
 const DeclineSheet = ({item}: ItemProps): VNode => (
   <Sheet
@@ -110,7 +124,7 @@ function WaitingItem({item}: ItemProps): VNode {
           <Button class="main" onClick={() => showDialog(<ConfirmSheet item={item} />)}>
             {t.organisations.confirm}…
           </Button>
-          {isRequest(item) && (
+          {(isRequest(item) || item.kind === "record") && (
             <Button onClick={() => showDialog(<DeclineSheet item={item} />)}>
               {t.members.decline}…
             </Button>

@@ -14,6 +14,7 @@ import invitationTexts from "./de_invitation";
 import mailTexts from "./de_mail";
 import memberTexts from "./de_members";
 import organisationTexts from "./de_organisations";
+import ownRecordTexts from "./de_own_record";
 import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
 import nodeSentences from "./de_sentences";
@@ -35,6 +36,7 @@ const texts: Texts = {
   ...formTexts,
   ...gridTexts,
   ...invitationTexts,
+  ...ownRecordTexts,
   ...mailTexts,
   ...memberTexts,
   ...organisationTexts,

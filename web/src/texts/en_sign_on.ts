@@ -26,6 +26,8 @@ const texts = {
       provider: (provider: string): string =>
         `The node has not accepted the answer of ${provider}. ` +
         "If it happens again, tell the person who runs the node. Its log says why.",
+      no_record: (provider: string): string =>
+        `${provider} does not say which record is yours. Ask its admins to add your number.`,
       no_role: (provider: string): string =>
         `Your account is in no group that has access here. Ask the admins of ${provider}.`,
       revoked: (): string => "Your wallet was revoked. Ask a manager of your organisation.",
@@ -128,8 +130,12 @@ const texts = {
         restore: (name: string): string => `Reinstate ${name}`,
         revoke: (name: string): string => `Revoke the unused wallet of ${name}`,
         take_over: (name: string): string => `Give ${name} an own key`,
+        record: (name: string): string => `Give ${name} their record`,
       },
       effects: {
+        record:
+          "The provider says that this record belongs to this person. The node does not enter " +
+          "the wallet itself, for example because the record has another one.",
         node:
           "A separate wallet of this node becomes a manager. It lets people in, and gives " +
           "them the roles of their groups. Anyone who controls the node can then act as a " +

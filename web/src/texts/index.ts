@@ -17,6 +17,7 @@ import type {InvitationTexts} from "./en_invitation";
 import type {MailTexts} from "./en_mail";
 import type {MemberTexts} from "./en_members";
 import type {OrganisationTexts} from "./en_organisations";
+import type {OwnRecordTexts} from "./en_own_record";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
 import type {RightTexts} from "./en_rights";
@@ -27,7 +28,7 @@ import type {TransferTexts} from "./en_transfer";
 import type {NodeSentences} from "./coded_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
-  RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts;
+  RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts & OwnRecordTexts;
 export type Texts = BackupTexts & ColumnTexts & IncidentTexts & SharingTexts &
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts & RightTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {OwnRecordTexts} from "./en_own_record";
+
+const texts: OwnRecordTexts = {
+  ownRecord: {
+    invite: "Einladen",
+    invitation: "Einladung",
+    send:
+      "Senden Sie der Person diesen Link. Er gibt kein Recht. Sie erstellt ein Wallet und " +
+      "erhält einen Code.",
+    youCompare: "Ihre Anfrage erscheint dann hier, und Sie vergleichen den Code.",
+    othersCompare: "Diesen nennt sie einem Admin oder der Leitung, um aufgenommen zu werden.",
+    hasWallet: "Das Wallet dieser Person steht im Datensatz.",
+    longKey:
+      "Der Schlüssel dieses Datensatzes hat mehr als 64 Zeichen und kann kein Wallet benennen.",
+    named: (key) => `Ihr Wallet erhält den Namen „${key}“.`,
+    whyNamed:
+      "Alle Teilnehmenden sehen den Namen eines Wallets. Darum ist er der Schlüssel Ihres " +
+      "Datensatzes.",
+    legend: "Eigener Datensatz",
+    opens: "Das Wallet wird hier eingetragen. Prüfen Sie, dass es dieser Person gehört.",
+    replaces: (name) => `Dieser Datensatz hat das Wallet ${name}, das ihn verlieren würde.`,
+    entering: "Das Eintragen des Wallets",
+    changed: "Der Datensatz wurde inzwischen geändert. Öffnen Sie diesen Dialog erneut.",
+    reason: "Das Wallet der Person wurde bestätigt.",
+  },
+};
+
+export default texts;
