@@ -29,7 +29,7 @@ set(share_3
     own_organisation page_verify private_columns rights_page sharing sign_on_registrar three_organisations
     linked_certificates trial_training who_has_read writing_rights
     # Single sign-on
-    client_js_sign_on own_record sign_on_providers sign_on_records sign_on_tokens
+    client_js_sign_on own_record sign_on_providers sign_on_records sign_on_students sign_on_tokens
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types)
 set(share_4
@@ -48,7 +48,7 @@ set(share_4
 
 # These try more cases if JOT_LONG_TESTS is set.
 set(more_cases bad_days_lone bad_days_short libraries_install plain_api snapshot_join statement_falsified store_killed
-    store_power_cut verify_file)
+    sign_on_students store_power_cut verify_file)
 
 set_property(TEST ${first_tier} APPEND PROPERTY LABELS first)
 foreach(label share_1 share_2 share_3 share_4 more_cases)
