@@ -9,7 +9,7 @@ import socket
 
 from browser.devtools import Browser
 from harness import ENV, FOLDER, Node, cache_passphrase_keys, fetch, wait_for
-from browser.office import PASSPHRASE, READS, WEN, Page
+from browser.office import PASSPHRASE, WEN, Page
 from browser.terminal import Setup
 
 cache_passphrase_keys()
@@ -83,7 +83,7 @@ page.open(redirect.as_uri())
 page.click("Make it and save the file")
 page.see("The name needs 1 to 64 characters.")
 page.fill("Name of the network", "Ostervik University")
-page.click("University")
+page.click("Faculty")
 page.see("Only participants (recommended)")
 page.check_accessibility("setup_name")
 file = make_wallet(page, "Anna Lindqvist")
@@ -106,11 +106,12 @@ page.see("browsers warn about it")
 page.check_accessibility("setup_invite")
 assert page.run("document.querySelector('a.main').href") == f"{node.api}/#sign-in"
 assert page.run("!!document.querySelector('.qr')")
-assert read_roles() == {"Anna Lindqvist": ["admin", *READS.split(",")],
-                        "Node 1": ["miner", "publisher", *READS.split(","), "witness"]}
+READS = ["reads_results", "reads_students", "reads_students_certificates"]
+assert read_roles() == {"Anna Lindqvist": ["admin", "officer", *READS, "registrar"],
+                        "Node 1": ["miner", "publisher", *READS, "witness"]}
 requests = [event["params"]["request"] for event in browser.events if event["method"] == "Network.requestWillBeSent"]
 posted, = (one["postData"] for one in requests if one["url"].endswith("/setup") and one["method"] == "POST")
-assert set(json.loads(posted)) == {"closed", "name", "token"} and PASSPHRASE not in posted
+assert set(json.loads(posted)) == {"closed", "name", "template", "token"} and PASSPHRASE not in posted
 assert node.get("/v1/welcome")["closed"], "the page recommends a closed network"
 
 # The link and the command work only once.

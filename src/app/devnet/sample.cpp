@@ -43,7 +43,7 @@ std::string import_sample(const Node& node, jose::Signer& signer, const template
     std::vector<std::string> counts;
     for (const auto& [action, noun, csv, wallet, organisation] : used.sample) {
         const auto rows = fill_in_wallet(std::string{csv}, base::text(signer.key().id()));
-        const tables::ImportFile file{rows, ArgumentFields::request(node, action), {}};
+        const tables::ImportFile file{rows, tables::request_import_fields(node, action), {}};
         if (!wallet.empty()) {
             counts.push_back(fmt::format("{} {}", submit_sample_rows(node, wallet, file), noun));
             continue;

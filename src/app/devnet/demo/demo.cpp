@@ -415,10 +415,12 @@ class Demo {
             ballots.push_back(send(peers_[i], peers_[i].sign_transaction({ballot_action(i < 3)})));
         for (const auto& ballot : ballots) wait_for_transaction(office, ballot);
         check_same_state();
-        const auto options = office.get("/v1/state/options");
-        for (const auto& [key, option] : members_of(options))
+        const auto options = office.get("/v1/records/options");
+        for (const Json& record : list_of(options, "records")) {
+            const Json& option = member_of(record, "value");
             line(fmt::format("          │ {:<8} {}", text_of(option, "answer"),
                              number_of(option, "votes")));
+        }
         line("          │ All have voted, so the contract states the result: " +
              text_of(office.get("/v1/state/votes/1"), "state"));
     }
