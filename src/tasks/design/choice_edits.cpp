@@ -26,7 +26,7 @@ std::vector<std::string> require_choices(const EditedCollection& edited, const s
 std::optional<std::string> find_named_choice(const EditedCollection& edited,
                                              const std::string& member, const std::string& name) {
     if (std::ranges::count(require_choices(edited, member), name) > 0) return name;
-    for (const auto& [language, path, label] : edited.file().labels)
+    for (const auto& [language, path, label, comment] : edited.file().labels)
         if (label == name && path.size() == 3 && path[0].text == edited.collection().name &&
             path[1].text == member)
             return path[2].text;
