@@ -29,10 +29,10 @@ def grade_of(student: str, course: str) -> str:
     return f"{1 + (int(student[1:]) + 7 * ord(course[0])) % 41 / 10:.1f}"
 
 
-def import_rows(action: str, header: str, rows: list[str]) -> None:
+def import_rows(action: str, header: str, rows: list[str], *options: str) -> None:
     file = FOLDER / f"{action}.csv"
     file.write_text("\n".join([header, *rows, ""]))
-    faculty.node.cli("import", file, "--action", action, "--yes")
+    faculty.node.cli("import", file, "--action", action, "--yes", *options)
 
 
 def sign_in_and_read(index: int) -> None:
@@ -52,8 +52,9 @@ faculty.node.cli("organisation", "grant", "alpha", "--give", "sign_on", "--give"
 import_rows("create_course", "id,name,department", [f"{course},{course},Science" for course in STATES])
 import_rows("create_student", "id,name,department", [f"{key},Kim {key},Science" for key in STUDENTS])
 import_rows("enrol_student", "course,student", [f"{course},{key}" for course in STATES for key in STUDENTS])
-import_rows("update_result", "course,student,attempt,grade,state,revision,reason", [
-    f"{course},{key},1,{grade_of(key, course)},{state},1,Exam" for course, state in STATES.items() for key in STUDENTS])
+import_rows("update_result", "course,student,attempt,grade,state,revision", [
+    f"{course},{key},1,{grade_of(key, course)},{state},1" for course, state in STATES.items() for key in STUDENTS
+], "--reason", "Exam")
 faculty.make_ready()
 
 people = [faculty.person(key.lower(), "students", name=f"Kim {key}", employee_id=key) for key in STUDENTS]
