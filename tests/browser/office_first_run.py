@@ -130,8 +130,9 @@ page.click("Admin")
 page.click("Let in")
 guest.see("Ivo Petrov", ".me")
 assert read_roles()["Ivo Petrov"] == ["admin"]
-page.go("#students")
-page.click("Add a student")
+page.go("#records/students")
+page.click("Add student")
+page.fill("ID", "S1")
 page.fill("Name", "Zoë Ünal")
 page.fill("Department", "Law")
 page.click("Save")
@@ -142,7 +143,7 @@ page.see("Zoë Ünal", "h1")
 assert "No peer is connected" not in json.dumps(node.status()), "the first node has never had one"
 
 # The command that the page shows works with the wallet of the node.
-page.go("#certificates")
+page.click("Transcript")
 page.click("Set the address")
 page.fill("Address", "https://example.edu/certificates")
 page.click("Save")

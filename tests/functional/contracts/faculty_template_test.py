@@ -74,7 +74,7 @@ def test_a_university_moves_to_a_faculty_as_the_manual_says(node: Node) -> None:
         "007,Zoë,2004-05-17,5,1.30", "008,Max,,0,"]
     assert [row["state"] for row in new.records("results").values()] == ["final", "open"]
     assert "from 1.0 to 5.0" in new.cli("submit", "update_result", "course=C/1", "student=008", "attempt=1",
-                                        "grade=6", "reason=Late", code=2)
+                                        "grade=6", "reason=Late", code=1)
 
 
 def test_an_open_decision_of_membership_keeps_its_rules() -> None:

@@ -94,6 +94,7 @@ TEST(Declarations, name_the_line_the_cause_and_the_correction) {
              {"a: decimal(9, 0..1_000_000_000);", "3: this limit is no decimal(9)"},
              {"a: decimal(1, 2.0..-2.0);", "3: the lower limit is greater"},
              {"a: decimal(1)(1..5);", "3: the range of a decimal follows its decimals"},
+             {"a?: int default 1;", "3: a member with a `default` or `initial` value is never"},
              {"a: decimal(10, 2);", "3: `)` is missing before `,` | write decimal(2)"},
              {"a: int; check a > 0 and a < 5;",
               "3: a condition cannot have this operator | write `&&`"},

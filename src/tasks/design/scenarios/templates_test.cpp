@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The template `faculty` leaves room in its source, in its description and in its limits of gas.
+// The templates leave room for changes in the designer, and for large votes.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
@@ -51,6 +51,16 @@ TEST(Faculty, an_admin_can_add_columns) {
     const auto next = compile_faculty(edits);
     EXPECT_TRUE(client::ComparedContract(compile_faculty(), next).difference.obstacles.empty());
     EXPECT_EQ(client::run_tests(next).failed, 0U);
+}
+
+TEST(Membership, its_frozen_rolls_leave_the_designer_free_to_change_a_type) {
+    const auto edit = parse_edit(Json::object({{"verb", "convert"},
+                                               {"collection", "members"},
+                                               {"member", "email"},
+                                               {"label", "Old"},
+                                               {"characters", 100}}));
+    const std::string source{templates::find_built_in("membership")->sources.front().text};
+    EXPECT_TRUE(lang::compile(edit_source(source, {&edit, 1})));
 }
 
 TEST(Faculty, five_hundred_voters_elect_one_of_twenty_candidates) {
