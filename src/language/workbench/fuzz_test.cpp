@@ -62,7 +62,7 @@ TEST(Fuzz, finds_and_reduces_a_call_that_traps) {
         "    require(exists(shares[key]), \"no such share\");\n"
         "    shares[key] = shares[key] / part.among;\n"
         "}\n";
-    for (const std::uint64_t seed : {1, 2, 3})
+    for (const std::uint64_t seed : {1U, 2U, 3U})
         EXPECT_EQ(find_shortest_calls(source, seed, "division by zero (line 6)"),
                   "    keep(\"a\", 0) by \"alice\";\n"
                   "    divide(\"a\", { among: 0, name: \"a\" }) by \"alice\";\n}");
@@ -75,7 +75,7 @@ TEST(Fuzz, reduces_a_broken_invariant_to_the_shortest_series) {
         for (total in totals) { expect total == sum(f.amount for f in fees where f.paid); }
     })";
     // A member, a fee, its payment, and an update or a deletion.
-    for (const std::uint64_t seed : {1, 2, 3}) {
+    for (const std::uint64_t seed : {1U, 2U, 3U}) {
         const auto calls = find_shortest_calls(source, seed, R"(not true for totals["paid"])");
         std::size_t count = 0;
         for (auto at = calls.find(" by "); at != std::string::npos; at = calls.find(" by ", at + 1))

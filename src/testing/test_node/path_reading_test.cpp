@@ -48,7 +48,7 @@ struct PathReading : testing::Test {
             submit(
                 "founder",
                 fmt::format(
-                    R"("action":"staff.set_roles","give":["reads_claims"],"take":[],"wallet":"{}")",
+                    R"("action":"staff.set_roles","give":["reads_claims","reads_holders"],"take":[],"wallet":"{}")",
                     wallet("founder")));
         create("holder", R"("id":"N","district":"North")");
         create("holder", R"("id":"S","district":"South")");
@@ -66,7 +66,9 @@ struct PathReading : testing::Test {
              {"bob", {"north"}},
              {"carol", {"agent"}},
              {"dave", {"clerk"}}}};
-        if (is_owned) wanted.organisations["alpha"] = {"founder", "alice", "bob", "carol"};
+        if (!is_owned) return wanted;
+        wanted.organisations["alpha"] = {"founder", "alice", "bob", "carol"};
+        wanted.users["alice"].insert("reads_holders");
         return wanted;
     }
     [[nodiscard]] std::string wallet(const std::string& user) const {

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <tuple>
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
@@ -142,7 +143,7 @@ TEST_F(ReadingRights, let_no_other_column_or_row_show) {
     EXPECT_EQ(keys("carol", "sort=twice"), "ABC");
     for (const char* query : {"q=kiel", "gt.twice=1"}) EXPECT_EQ(keys("carol", query), "") << query;
     for (const char* query : {"sort=fee", "where.town=Kiel", "gt.fee=15"})
-        EXPECT_THROW(keys("carol", query), client::RefusedError) << query;
+        EXPECT_THROW(std::ignore = keys("carol", query), client::RefusedError) << query;
     const std::string totals = "/v1/totals/people/private?group=town&of=fee,twice";
     EXPECT_THAT(text("carol", totals), testing::Not(testing::ContainsRegex("Kiel|60")));
 
