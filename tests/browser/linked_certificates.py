@@ -102,8 +102,9 @@ address, link = page.run("location.hash"), scan(page)
 [short] = ask_library("issue", keys=["S2"])
 links = [link, short["link"], empty["link"]]
 # An issuer names a row twice, that of another student, and two that fail the condition.
-STRANGE = ["C0/S2/1", "C1/S1/1", "C1/S2/2", "C1/S2/3"]
-chosen = ask_library("choose", record="S2", choices=[["C0/S2/1", key] for key in STRANGE])
+STRANGE = ['["C0","S2",1]', '["C1","S1",1]', '["C1","S2",2]', '["C1","S2",3]']
+chosen = ask_library("choose", record="S2", choices=[[STRANGE[0], key] for key in STRANGE])
+assert all("grade" in row for one in chosen for row in one["values"]["results"]), chosen
 assert publish() == (8, 4)
 
 assert ask_library("check", links=links) == [["genuine", one] for one in derived]
@@ -123,8 +124,8 @@ forgeries = ask_library("resign", credential=transcript, cases=[{"values": bette
 forgeries += ask_library("resign", credential=second, disclose=["grade", "name", "shows"], cases=[
     {**one, "records": [f"students_certificates/{one['jti']}", *(f"results/{key}" for key in STRANGE[1:])]}
     for one in chosen])
-assert [why for _, why in forgeries] == [
-    *2 * ["The credential differs from the ledger."], *4 * ["A row does not belong to the certificate."]]
+assert (reasons := [why for _, why in forgeries]) == [
+    *2 * ["The credential differs from the ledger."], *4 * ["A row does not belong to the certificate."]], reasons
 (FOLDER / "forged.jwt").write_text(forgeries[0][0])
 site.check(FOLDER / "forged.jwt", "Not genuine")
 

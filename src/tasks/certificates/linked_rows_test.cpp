@@ -104,7 +104,7 @@ TEST(LinkedRows, name_the_mistake_in_their_declaration) {
              {"show flights by pilot: id, id;", "`id` is shown twice"},
              {"show flights by pilot: twice;", "the derived column `twice` cannot be used here"},
              {"show flights by pilot: id; show total, total;", "`total` is shown twice"},
-             {"show flights by pilot where plane.id == 1: id;", "`plane.id`"},
+             {"show flights by pilot where plane.id == 1: id;", "cannot follow a reference"},
              {"show flights by pilot where hours > 1: id;", "`where` cannot test a private member"},
              {"show flights by pilot where flown || id > 1: id;", "`where` has no `||`"},
              {"show flights by pilot: id; show flights by pilot: id;", "only one list"}})

@@ -169,6 +169,10 @@ class CertificateDescriber {
     [[nodiscard]] Json::Array describe_conditions(const std::vector<View::Filter>& filters,
                                                   const Collection& source,
                                                   const std::string& word) const {
+        for (const auto& filter : filters)
+            if (filter.member.text.contains('.'))
+                throw Diagnostic{filter.member.position, word + " cannot follow a reference",
+                                 "a certificate tests only the members of " + quoted(source.name)};
         auto conditions = value_or_throw(describe_filters(filters, source.type, file_, word));
         for (std::size_t i = 0; i < filters.size(); ++i) {
             const Token& member = filters[i].member;

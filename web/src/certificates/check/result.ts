@@ -58,10 +58,10 @@ function renderRecord(t: Texts, record: RecordFacts) {
   return element("section", {class: "holder"},
     element("h2", {}, wording.title),
     element("p", {}, wording.nameRecord(record.record)),
+    record.rows && element("p", {class: "under"}, t.chosenRows),
     element("dl", {}, ...wording.listRows(record).map((row) =>
       element("div", {class: row.isLinked ? "listed-rows" : ""},
         element("dt", {}, row.label), element("dd", {}, ...renderValue(row))))),
-    record.rows && element("p", {}, t.chosenRows),
     element("p", {class: "under"}, `${t.number} ${numberOf(record.id)}`));
 }
 
