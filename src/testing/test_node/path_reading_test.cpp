@@ -47,9 +47,9 @@ struct PathReading : testing::Test {
         if (is_owned)
             submit(
                 "founder",
-                fmt::format(
-                    R"("action":"staff.set_roles","give":["reads_claims","reads_holders"],"take":[],"wallet":"{}")",
-                    wallet("founder")));
+                fmt::format(R"("action":"staff.set_roles","give":["reads_claims","reads_holders"],)"
+                            R"("take":[],"wallet":"{}")",
+                            wallet("founder")));
         create("holder", R"("id":"N","district":"North")");
         create("holder", R"("id":"S","district":"South")");
         create("licence", R"("id":"N","holder":"N")");

@@ -10,7 +10,7 @@ import {
 } from "../members/table_rights";
 import {findPathEnd} from "../registers/paths";
 import {listFirstStates} from "../registers/rights";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, memberOf, textOf} from "../state/descriptions";
 import {type Member, status} from "../state/network";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
@@ -55,11 +55,18 @@ export function PeopleWarnings({people}: {people: Pick<Member, "id" | "roles">[]
   return <>{notes}</>;
 }
 
-export function NodeWarning(): JSX.Element | null {
-  const closed = listDeclaredTables().filter(
-    (table) =>
-      readTableRights(table).read.length > 0 && !status.value.private?.reads.includes(table),
+/** Returns the tables whose private values a node needs for the reading rights of this one. */
+const listReadTables = (table: string): string[] =>
+  readTableRights(table).read.flatMap(({where}) =>
+    where
+      .map((one) => findPathEnd(table, textOf(memberOf(one, "member"))))
+      .flatMap(({isPrivate, scope}) => (isPrivate ? scope.name : []))
+      .concat(table),
   );
+
+export function NodeWarning(): JSX.Element | null {
+  const needed = new Set(listDeclaredTables().flatMap(listReadTables));
+  const closed = [...needed].filter((table) => !status.value.private?.reads.includes(table));
   return closed.length === 0 ? null : (
     <Note kind="warn" title={t.rights.nodeLacks(formatList(closed.map(labelOf)))}>
       {t.rights.nodeLacksAdvice}
