@@ -58,6 +58,9 @@ test("people get their records", async ({office, context, usualRegister: node}) 
     await node.cli("roles", await readAccount("R2"), "--give", "admin");
     const cem = await context.newPage();
     await open(cem, "welcome/record/R3");
+    // The way over the sign-in must not lead to the form that asks for a name.
+    await cem.getByRole("link", {name: "Sign in"}).click();
+    await cem.getByRole("link", {name: "Ask to join"}).click();
     await open(office, "members");
     await applyAndAdmit(office, cem, "R3");
     expect(await readWallet("R3")).toMatchObject({name: "R3", roles: []});

@@ -21,7 +21,7 @@ const TERMINAL_CHECK_MS = 5000;
 export const SIGN_ON_KEY = `sign-on ${nodeAddress}`;
 /** The page that follows a sign-in. */
 export const returnAddress = signal("#home");
-/** The link of an organisation that the user has opened.  A sign-in leads back to it. */
+/** The link of an organisation or a record that was opened.  A sign-in leads back to it. */
 let invitationAddress: string | undefined;
 
 export const linkToJoin = () => invitationAddress ?? "#welcome/join";
@@ -58,7 +58,7 @@ async function signInWithCode(code: string) {
 function followAddress([page, ...args]: string[]) {
   if (page === "login") signInWithCode(unwrapToken(args[0] ?? ""));
   else if (page !== "sign-in" && page !== "welcome") returnAddress.value = linkTo(page, ...args);
-  const isInvitation = page === "welcome" && args[0] === "join" && !!args[1];
+  const isInvitation = page === "welcome" && ["join", "record"].includes(args[0]) && !!args[1];
   if (page !== "sign-in") invitationAddress = isInvitation ? linkTo(page, ...args) : undefined;
 }
 
