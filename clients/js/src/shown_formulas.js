@@ -122,7 +122,7 @@ function compute(tree, values, rows) {
       return result.gap ? EMPTY : result;
     }
     case "rows": {
-      const cells = rows.filter((row) => part(2, row).n).map((row) => part(1, row));
+      const cells = rows.filter((row) => holds(parts[2], row)).map((row) => part(1, row));
       return partOf(AGGREGATES, parts[0])(cells.filter(({gap}) => !gap));
     }
     case "if": {
@@ -138,6 +138,11 @@ function compute(tree, values, rows) {
     }
   }
 }
+
+/** The condition of rows ends at its first false part.
+ * @param {any} tree @param {unknown} row @returns {boolean} */
+const holds = (tree, row) =>
+  tree?.[0] === "&&" ? holds(tree[1], row) && holds(tree[2], row) : !!compute(tree, row, []).n;
 
 /** Returns nothing after a division by zero.  @param {() => Operand} calculate */
 function tryCalculation(calculate) {

@@ -39,6 +39,8 @@ def sign_in_and_read(index: int) -> None:
     key, other, person = STUDENTS[index], STUDENTS[index - 1], people[index].sign_in()
     wallet = faculty.wallet(person.id)
     assert (wallet["name"], wallet["roles"]) == (key, ["student"]), wallet
+    passed = [course for course in ("ALG", "BIO") if float(grade_of(key, course)) <= 4]
+    assert person.get("/v1/private/students")[1]["records"][0]["derived"]["credits"] == 5 * len(passed)
     assert [(row["name"], row["account"]) for row in person.read_records("students")] == [(f"Kim {key}", person.id)]
     grades = sorted((row["student"], row["course"], row["grade"]) for row in person.read_records("results"))
     assert grades == [(key, course, grade_of(key, course)) for course in ("ALG", "BIO")], grades

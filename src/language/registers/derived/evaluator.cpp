@@ -135,6 +135,15 @@ class DerivedEvaluator::Run {
         return result;
     }
 
+    /// A record that fails the left side of an `&&` does not count, so its other inputs may be
+    /// missing.
+    Operand test_referring(const Term& condition, const std::string& key) {
+        if (condition.operation != Operation::both) return compute(condition, key);
+        auto first = test_referring(condition.parts[0], key);
+        if (first.is_marked() || !first.is_true()) return first;
+        return test_referring(condition.parts[1], key);
+    }
+
     Operand fold_referring(const Term& term, const std::string& key, Operation step) {
         const auto& reference = plan_->slots[term.parts[0].slot];
         if (reference.replaced_input) return Operand::of_mark(Cause::not_converted);
@@ -144,7 +153,7 @@ class DerivedEvaluator::Run {
         std::int64_t values = 0;
         for (const auto& other : *keys) {
             if (term.parts.size() > 2) {
-                auto condition = compute(term.parts[2], other);
+                auto condition = test_referring(term.parts[2], other);
                 if (condition.is_marked()) return condition;
                 if (!condition.is_true()) continue;
             }

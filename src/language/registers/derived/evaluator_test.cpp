@@ -107,6 +107,12 @@ TEST(Derived, an_average_skips_empty_values_and_is_never_partial) {
                     {"average(bookings.hidden by course)", "withheld"}});
 }
 
+TEST(Derived, a_record_that_an_earlier_condition_leaves_out_needs_no_further_input) {
+    expect_derived(
+        {{R"(count(bookings by course where state != "on" && hidden > 0))", "1"},
+         {R"(count(bookings by course where state == "on" && hidden > 0))", "withheld"}});
+}
+
 TEST(Derived, columns_round_only_the_result_and_count_a_blank_as_zero) {
     expect_derived({{"500 / 7", "71.43"},
                     {"d0 * 7", "500.00"},
