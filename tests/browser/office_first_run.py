@@ -139,6 +139,7 @@ page.click("Save")
 page.see("Saved, no second copy yet", ".me")
 page.reload()
 page.open_wallet(file)
+page.go("#records/students/S1")
 page.see("Zoë Ünal", "h1")
 assert "No peer is connected" not in json.dumps(node.status()), "the first node has never had one"
 

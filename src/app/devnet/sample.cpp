@@ -48,7 +48,10 @@ std::string import_sample(const Node& node, jose::Signer& signer, const template
             counts.push_back(fmt::format("{} {}", submit_sample_rows(node, wallet, file), noun));
             continue;
         }
-        tables::Import job{node, {.action = action, .prints_warning = false}, file, {}};
+        tables::ImportSettings settings{.action = action, .prints_warning = false};
+        if (file.columns().fields().description().verb() == "update")
+            settings.reason = "Sample data";
+        tables::Import job{node, settings, file, {}};
         job.check(signer, {});
         job.send(signer, {});
         for (const auto& row : job.rows())
