@@ -24,7 +24,9 @@ std::string write_logbook(const std::string& body, const std::string& formula = 
     return fmt::format(R"(contract club version 1;
 collection notes: int;
 collection planes {{ key id: int; name: string(1..9); create, update by clerk; }}
-collection pilots {{ key id: int; born?: date; derived total = {}; create by clerk; }}
+collection pilots {{
+    key id: int; born?: date; trainer?: ref pilots; derived total = {}; create by clerk;
+}}
 collection flights {{
     key id: int; pilot: ref pilots; plane: ref planes; flown: bool; hours?: private int{};
     derived twice = hours * 2;
@@ -136,11 +138,12 @@ TEST(LinkedRows, appear_in_the_review_of_a_version) {
              {"show flights by pilot where flown: id;", "show linked rows of flights with id."},
              {"show flights by pilot: plane.name, hours;", "another condition for its rows"},
              {std::string{kFlownRows} + "show total;", "has other formulas"},
-             {"show id;", "with such rows become out of date"}}) {
+             {"show pilots by trainer: id;", "with such rows become out of date"},
+             {"show id;", "lacks its linked rows"}}) {
         registers::ContractDifference result;
         registers::describe_certificate_changes(
             old, lang::compile(write_logbook(body)).value().collections, result);
-        EXPECT_THAT(list_english(result.sentences),
+        EXPECT_THAT(list_english(body == "show id;" ? result.obstacles : result.sentences),
                     testing::Contains(testing::HasSubstr(expected)));
     }
 }

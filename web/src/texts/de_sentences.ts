@@ -55,6 +55,9 @@ const texts: NodeSentences = {
   "certificate.rows_ended":
     "Die Bescheinigung für $1 zeigt keine Zeilen aus $2 mehr. Die mit solchen Zeilen " +
     "ausgestellten veralten.",
+  "certificate.rows_missing":
+    "Der Bescheinigung für $1 fehlen die verknüpften Zeilen, welche die ausgestellten noch " +
+    "zeigen. Behalten Sie ihr `show … by …`.",
   "certificate.rows_where":
     "Die Bescheinigung für $1 hat eine andere Bedingung für ihre Zeilen, die auch für die " +
     "ausgestellten gilt.",

@@ -47,6 +47,11 @@ void describe_shown_rows_change(const std::string& collection, const Json& befor
     const auto differs = [&](const char* member) {
         return loose::member_or_null(before, member) != loose::member_or_null(after, member);
     };
+    if (!before.is_null() && after.is_null())
+        return result.add_hazard(make_sentence(
+            {"certificate.rows_missing", "The certificate of {} lacks its linked rows, which those "
+                                         "that are issued still show. Keep its `show … by …`."},
+            collection));
     if (!before.is_null() && differs("collection"))
         result.say({"certificate.rows_ended",
                     "The certificate of {} no longer shows rows of {}. Those that are issued with "
@@ -57,7 +62,6 @@ void describe_shown_rows_change(const std::string& collection, const Json& befor
                     "The certificate of {} has another condition for its rows, which also applies "
                     "to those that are issued."},
                    collection);
-    if (after.is_null()) return;
     if (differs("collection") || differs("show"))
         result.say({"certificate.rows", "New certificates of {} show linked rows of {} with {}."},
                    collection, loose::text_or_empty(after, "collection"),
