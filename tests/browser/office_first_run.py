@@ -144,7 +144,7 @@ page.see("Zoë Ünal", "h1")
 assert "No peer is connected" not in json.dumps(node.status()), "the first node has never had one"
 
 # The command that the page shows works with the wallet of the node.
-page.click("Transcript")
+page.go("#certified/students")
 page.click("Set the address")
 page.fill("Address", "https://example.edu/certificates")
 page.click("Save")
