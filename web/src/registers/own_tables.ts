@@ -5,6 +5,7 @@ import {listCollections, listViews} from "../state/collections";
 import {
   describeAction,
   describeCollection,
+  findCertificateKind,
   isDeclared,
   listDescriptions,
   savedViews,
@@ -62,4 +63,9 @@ export function isOwnView(table: string, view: string): boolean {
   return (
     !attention || !JSON.stringify(where).includes('"caller"') || waitingViews.value.some(isMeant)
   );
+}
+
+export function handlesCertificates(table: string): boolean {
+  const kind = findCertificateKind(table);
+  return !!kind && (mayReadAny(kind.issued) || Object.values(kind.actions).some(mayCall));
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {effect, signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
-import {isOwnView, listOwnTables} from "../registers/own_tables";
+import {handlesCertificates, isOwnView, listOwnTables} from "../registers/own_tables";
 import {type ChangeState, changes} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {describeAction, hasDeclaredRights} from "../state/descriptions";
@@ -75,7 +75,8 @@ function Account() {
 function listRecordEntries(): Entry[] {
   const own = listOwnTables().map(({name}) => name);
   return listCollections().flatMap((list) =>
-    [list, ...listViewLinks(list.name), ...listOwnLinks(list.name), ...listCertificates(list.name)]
+    [list, ...listViewLinks(list.name), ...listOwnLinks(list.name),
+      ...listCertificates(list.name).map((one) => ({...one, isOwn: handlesCertificates(list.name)}))]
       .map((link: Entry) => ({...link, isOwn: own.includes(list.name) && link.isOwn !== false})));
 }
 

@@ -1,0 +1,408 @@
+// SPDX-License-Identifier: Apache-2.0
+// The steps of faculty_term.spec.js, in their order.  With TUTORIAL_PICTURES=docs, they also write
+// the pictures of docs/FACULTY.md.
+import {readFile, writeFile} from "node:fs/promises";
+import {expect} from "@playwright/test";
+import {signIn} from "./fixtures.js";
+import {expectCell, follow, openTable, takePicture, typeInto} from "./grid.js";
+import {invite} from "./invitations.js";
+
+const [ANNA, WEN, IVO, INES] = ["Anna Lindqvist", "Wen Tanaka", "Ivo Petrov", "Ines Duarte"];
+const [ZOE, TOM] = ["Zoë Ünal", "Tom Berg"];
+const DAY_SECONDS = 86_400;
+const TUTORIAL = await readFile(new URL("../../docs/FACULTY.md", import.meta.url), "utf8");
+const [STUDENTS, COURSES] = [...TUTORIAL.matchAll(/^```csv\n(.*?)^```/gms)].map(([, text]) => text);
+
+const button = (within, name) => within.getByRole("button", {name, exact: true});
+const click = (within, name) => button(within, name).click();
+const dialogOf = (page) => page.getByRole("dialog");
+const see = (page, text) => expect(page.locator("main")).toContainText(text);
+const go = (page, address) => page.goto(new URL(`#${address}`, page.url()).href);
+const linked = (page, name) =>
+  page.locator("section", {has: page.getByRole("heading", {name, level: 2})}).locator("tbody tr");
+const fact = (page, label) =>
+  page.locator(".facts.members > div", {has: page.getByText(label, {exact: true})}).locator("dd");
+const resultOf = (...key) => `records/results/${encodeURIComponent(JSON.stringify(key))}`;
+const expectMenu = (page, names) => expect(page.locator(".side > ul a")).toHaveText(names);
+const waitUntilSaved = (page) =>
+  expect(page.locator(".me .state")).toHaveAttribute("data-state", /final|alone/);
+
+async function openTab({openPage, node}, name, time) {
+  const page = await openPage();
+  if (time) await page.clock.setSystemTime(time);
+  await signIn(page, {...node, walletFile: `${node.folder}/${name}.jwe`});
+  return page;
+}
+
+async function illustrate(page, name, height) {
+  expect(TUTORIAL).toContain(`](${name}.webp)`);
+  const folder = process.env.TUTORIAL_PICTURES;
+  if (!folder) return;
+  const usual = page.viewportSize();
+  await expect(page.locator(".toast p")).toHaveCount(0);
+  await expect(page.locator("[aria-busy=true]")).toHaveCount(0);
+  await page.setViewportSize({...usual, height});
+  await page.evaluate(() => scrollTo(0, 0));
+  await takePicture(page, name);
+  const session = await page.context().newCDPSession(page);
+  const {data} = await session.send("Page.captureScreenshot", {format: "webp", quality: 70});
+  await writeFile(`${folder}/${name}.webp`, data, "base64");
+  await page.setViewportSize(usual);
+}
+
+/** Fills in the open form by its labels, and sends it.  A refused form is closed. */
+async function submit(page, values = {}, refusal = "") {
+  const dialog = dialogOf(page);
+  for (const [label, value] of Object.entries(values)) {
+    const field = dialog
+      .getByLabel(label, {exact: true})
+      .and(page.locator("input, select, textarea"));
+    const type = await field.evaluate((element) => element.type);
+    if (type === "select-one") await field.selectOption({label: value});
+    else if (type === "file") await field.setInputFiles(value);
+    else await field.fill(value);
+  }
+  await dialog.locator("footer button:not([type=button])").click();
+  if (refusal) {
+    await expect(dialog).toContainText(refusal);
+    await click(dialog, "Cancel");
+  }
+  await expect(dialog).toBeHidden();
+  await waitUntilSaved(page);
+}
+
+async function act(page, address, label, values, refusal) {
+  await go(page, address);
+  await click(page.locator("main"), label);
+  await submit(page, values, refusal);
+}
+
+async function importRows(page, table, text) {
+  await openTable(page, table);
+  await click(page.locator(".head"), "More");
+  await page.locator(".head").getByRole("link", {name: "Import"}).click();
+  await page
+    .locator("input[type=file]")
+    .setInputFiles({name: "rows.csv", mimeType: "text/csv", buffer: Buffer.from(text)});
+  await click(page, "Check the rows");
+  await click(page, "Save 3 rows");
+  await see(page, "3 rows are saved");
+}
+
+async function openVote({ivo, node}, subject, majority, candidates = []) {
+  await openTable(ivo, "Votes");
+  await click(ivo, "Open vote");
+  const tomorrow = new Date(node.timeMs + 1000 * DAY_SECONDS).toISOString().slice(0, 16);
+  const values = {Subject: subject, Deadline: tomorrow, Quorum: "2", Majority: majority};
+  for (const [index, name] of candidates.entries()) {
+    await click(dialogOf(ivo), "Add to Candidates");
+    values[`Candidates ${index + 1}`] = name;
+  }
+  await submit(ivo, values);
+}
+
+const vote = (page, number, option) => act(page, `records/votes/${number}`, `Vote: ${option}`);
+
+async function checkTranscript({openPage, node}, link, verdict, text = verdict) {
+  await node.cli("site", `${node.folder}/site`);
+  const outsider = await openPage();
+  await outsider.goto(link);
+  await expect(outsider.locator(".verdict h1")).toHaveText(verdict);
+  await expect(outsider.locator("body")).toContainText(text, {useInnerText: true});
+  await takePicture(outsider, `faculty_check_${verdict}`);
+  await outsider.close();
+}
+
+export const STEPS = {
+  async "the staff sign in"(term) {
+    term.registrar = await openTab(term, WEN);
+    term.ivo = await openTab(term, IVO);
+    term.ines = await openTab(term, INES);
+  },
+
+  async "the registrar imports students and courses"({registrar}) {
+    await importRows(registrar, "Students", STUDENTS);
+    await importRows(registrar, "Courses", COURSES);
+  },
+
+  async "the registrar names the teachers, and enrols"({registrar}) {
+    await act(registrar, "records/courses/C1", "Correct", {Teacher: IVO});
+    await act(registrar, "records/courses/C2", "Correct", {Teacher: INES});
+    for (const course of ["C1", "C2"])
+      await act(registrar, `records/courses/${course}`, "Enrol", {Student: "S2"});
+  },
+
+  async "an admin adds a column"({admin}) {
+    await openTable(admin, "Students");
+    await click(admin, "Add a column");
+    await dialogOf(admin).getByLabel("Name of the column").fill("Phone");
+    await click(dialogOf(admin), "Apply the change");
+    await expect(admin.locator("thead")).toContainText("Phone");
+  },
+
+  async "a student is invited to her record"(term) {
+    term.zoe = await term.openPage();
+    await invite(term.admin, term.zoe, term.node.url, "students", "S1");
+  },
+
+  async "she enrols until the deadline and within the capacity"({zoe}) {
+    await expectMenu(zoe, [
+      "Home",
+      "Students",
+      "Courses",
+      "Results",
+      "My results",
+      "Votes",
+      "To count",
+      "Informal polls",
+      "Tokens",
+      "My tokens",
+    ]);
+    await act(zoe, "records/courses/C2", "Enrol", {Student: "S1"}, "This course is full.");
+    await act(
+      zoe,
+      "records/courses/C3",
+      "Enrol",
+      {Student: "S1"},
+      "The deadline for enrolment has passed.",
+    );
+    await act(zoe, "records/courses/C1", "Enrol", {Student: "S1"});
+  },
+
+  async "a teacher sees names, and grades only his course"({ivo}) {
+    await openTable(ivo, "Students");
+    await expectCell(ivo, "S3", "Name", "Mei Chen");
+    await expect(ivo.getByRole("grid")).not.toContainText(/Date of birth|E-mail|2004|example/);
+    await go(ivo, resultOf("C2", "S2", 1));
+    await see(ivo, "Actions that are not possible now");
+    await expect(button(ivo, /^(Correct|Release)$/)).toHaveCount(0);
+    await act(
+      ivo,
+      resultOf("C1", "S1", 1),
+      "Correct",
+      {Grade: "7.0"},
+      /Grade must be .*1\.0 to 5\.0/,
+    );
+    await follow(ivo, "To grade");
+    await expect(ivo.locator("tr.record")).toHaveCount(2);
+    for (const [name, grade] of [
+      [ZOE, "5.0"],
+      [TOM, "2.7"],
+    ]) {
+      await typeInto(ivo, name, "Grade", grade);
+      await expectCell(ivo, name, "Grade", grade);
+    }
+  },
+
+  async "the student sees her grade after its release"({ivo, zoe}) {
+    await go(zoe, resultOf("C1", "S1", 1));
+    await expect(fact(zoe, "Grade")).toContainText("hidden");
+    await go(ivo, "records/courses/C1");
+    await expect(button(ivo, /^Release: /)).toHaveCount(2);
+    await illustrate(ivo, "faculty_course", 720);
+    for (const name of [ZOE, TOM])
+      await act(ivo, "records/courses/C1", `Release: Algebra, ${name}`);
+    await expect(fact(zoe, "Grade")).toHaveText("5.0");
+  },
+
+  async "a replaced teacher cannot grade the resit, and the new one can"({registrar, ivo, ines}) {
+    await act(registrar, "records/students/S1", `Allow resit: Algebra, ${ZOE}`);
+    await go(ivo, resultOf("C1", "S1", 2));
+    await click(ivo, "Correct");
+    await act(registrar, "records/courses/C1", "Correct", {Teacher: INES});
+    await submit(ivo, {Grade: "1.0"}, "Only the course's teacher grades");
+    await expect(button(ivo, "Correct")).toBeHidden();
+    await act(ines, resultOf("C1", "S1", 2), "Correct", {Grade: "2.0"});
+    await act(ines, "records/courses/C1", `Release: Algebra, ${ZOE}`);
+  },
+
+  async "the registrar corrects a grade with a reason"({registrar}) {
+    const resit = resultOf("C1", "S1", 2);
+    await act(registrar, resit, "Correct", {Grade: "1.7"}, "Reason for the change is missing.");
+    await act(registrar, resit, "Correct", {
+      Grade: "1.7",
+      "Reason for the change": "A page was overlooked",
+    });
+    await expect(registrar.locator(".history")).toContainText(
+      /2\.0 to 1\.7.*A page was overlooked/,
+    );
+  },
+
+  async "the student sees only her own values"({zoe}) {
+    await go(zoe, "records/students/S2");
+    await expect(fact(zoe, "Name")).toContainText("hidden");
+    await go(zoe, resultOf("C1", "S2", 1));
+    await expect(fact(zoe, "Grade")).toContainText("hidden");
+    await go(zoe, "records/students/S1");
+    await expect(linked(zoe, "Results")).toHaveText([/5\.0/, /1\.7/]);
+    await expect(fact(zoe, "Credits")).toHaveText("6");
+    await expect(fact(zoe, "Average")).toHaveText("1.70");
+    await illustrate(zoe, "faculty_student", 820);
+    await click(zoe, "Show the formulas");
+    await expect(fact(zoe, "Average")).toContainText(/= average/i);
+  },
+
+  async "the admin names the website of transcripts"({admin, node}) {
+    const Address = await readFile(`${node.folder}/site_url`, "utf8");
+    await act(admin, "certified/students", "Set the address", {Address});
+  },
+
+  async "an outsider checks a transcript, and sees its withdrawal"(term) {
+    const {registrar} = term;
+    await go(registrar, "records/students/S1");
+    await registrar.locator(".head").getByRole("link", {name: "Transcript"}).click();
+    await click(registrar, "Issue");
+    await registrar.bringToFront();
+    await click(registrar, "Copy");
+    await expect(button(registrar, "Copied")).toBeVisible();
+    const link = await registrar.evaluate(() => navigator.clipboard.readText());
+    await waitUntilSaved(registrar);
+    await checkTranscript(term, link, "Genuine", /Algebra\s+6\s+2\s+1\.7[^]*Average\s+1\.70/);
+    await click(registrar, "Withdraw");
+    await submit(registrar);
+    await checkTranscript(term, link, "Withdrawn");
+  },
+
+  async "an officer erases"({admin}) {
+    await go(admin, "records/students/S3");
+    await click(admin.locator(".head"), "More");
+    await click(admin, "Erase private values");
+    await submit(admin);
+    await expect(fact(admin, "Name")).toHaveText("erased");
+  },
+
+  async "an artist mints one token for a file"({ines, node}) {
+    const work = {
+      Name: "Dawn",
+      Artist: INES,
+      "Creation date": "2026",
+      Description: "A study in colour",
+      File: `${node.folder}/dawn.png`,
+    };
+    await act(ines, "records/nfts", "Mint a token", {ID: "N1", ...work});
+    await act(
+      ines,
+      "records/nfts",
+      "Mint a token",
+      {ID: "N2", ...work},
+      "This file has a token already.",
+    );
+    await act(ines, "records/nfts/N1", "Transfer", {To: IVO});
+  },
+
+  async "its buyer sees the creator and the holders, and checks a file"({ivo, node}) {
+    await go(ivo, "records/nfts/N1");
+    await see(ivo, "not who made the work");
+    await expect(fact(ivo, "Creator")).toHaveText(INES);
+    await expect(linked(ivo, "Holders")).toContainText([INES, IVO]);
+    await expect(ivo.getByRole("img", {name: "dawn.png"})).toBeVisible();
+    await illustrate(ivo, "faculty_token", 1160);
+    await click(ivo, "Compare with a file: dawn.png");
+    const genuine = await readFile(`${node.folder}/dawn.png`);
+    const changed = Buffer.from(genuine).fill(0, 50, 60);
+    for (const [buffer, verdict] of [
+      [changed, "is not"],
+      [genuine, "is"],
+    ]) {
+      await ivo
+        .getByLabel("Your file")
+        .setInputFiles({name: "my.png", mimeType: "image/png", buffer});
+      await expect(dialogOf(ivo)).toContainText(`my.png ${verdict} the file of this record.`);
+    }
+    await takePicture(ivo, "faculty_compare");
+    await ivo.keyboard.press("Escape");
+  },
+
+  async "the registrar keeps the roll"({registrar}) {
+    for (const Account of [ANNA, IVO, INES])
+      await act(registrar, "records/voters", "Add voter", {Account});
+  },
+
+  async "a vote freezes the roll"(term) {
+    await openVote(term, "Longer library hours", "simple");
+    await openVote(term, "Dean", "two thirds", ["Okafor", "Lind"]);
+    await openVote(term, "New statutes", "two thirds");
+    await openVote(term, "Summer party", "simple");
+    await act(term.registrar, "records/voters", "Add voter", {Account: WEN});
+    await go(term.registrar, "records/votes/1");
+    await see(term.registrar, "You were not on the roll when this vote opened.");
+  },
+
+  async "a vote needs attention until its voter has voted once"({ivo, zoe}) {
+    const waiting = ivo.locator(".todo").getByText(/my vote/);
+    await go(ivo, "home");
+    await expect(waiting).toBeVisible();
+    await takePicture(ivo, "faculty_home");
+    await expect(zoe.locator(".side .count")).toHaveCount(0);
+    for (const [index, option] of ["for", "Okafor", "for", "for"].entries())
+      await vote(ivo, index + 1, option);
+    await see(ivo, "Ballots are open");
+    await see(ivo, "Vote: You have voted already.");
+    await expect(button(ivo, /^Vote: /)).toHaveCount(0);
+    await go(ivo, "home");
+    await expect(ivo.locator(".tables")).toBeVisible();
+    await expect(waiting).toBeHidden();
+  },
+
+  async "the senate elects, and sees the result as bars"({admin, ines}) {
+    await vote(ines, 1, "abstain");
+    await vote(ines, 3, "against");
+    await vote(admin, 2, "Lind");
+    await go(ines, "records/votes/2");
+    await expect(button(ines, /^Vote: /)).toHaveCount(3);
+    await illustrate(ines, "faculty_vote", 1020);
+    await vote(ines, 2, "Okafor");
+    await expect(fact(admin, "Winner")).toHaveText("Okafor");
+    const readBars = () =>
+      admin.getByRole("meter").evaluateAll((all) => all.map(({value, max}) => `${value}/${max}`));
+    await expect.poll(readBars).toEqual(["2/3", "1/3", "0/3"]);
+  },
+
+  async "two days pass"(term) {
+    for (const name of ["admin", "registrar", "ivo", "ines", "zoe"]) await term[name].close();
+    await writeFile(`${term.node.folder}/skipped`, Buffer.alloc(2 * DAY_SECONDS));
+    term.admin = await openTab(term, ANNA, Date.now() + 2000 * DAY_SECONDS);
+  },
+
+  async "a late vote is refused, and the quorum and the majority decide"({admin}) {
+    await go(admin, "records/votes/1");
+    await see(admin, "Vote: The deadline of this vote has passed.");
+    for (const [number, state] of [
+      [1, "accepted"],
+      [3, "rejected"],
+      [4, "no quorum"],
+    ]) {
+      await act(admin, `records/votes/${number}`, "State the result");
+      await expect(fact(admin, "State")).toHaveText(state);
+    }
+  },
+
+  async "an outsider checks the results and all ballots offline"({admin, openPage, node}) {
+    await openTable(admin, "Votes");
+    await click(admin.locator(".head"), "More");
+    await click(admin, "Audit statement");
+    for (const name of ["Options", "Ballots", "Voters"])
+      await dialogOf(admin).getByLabel(name).check();
+    const [file] = await Promise.all([
+      admin.waitForEvent("download"),
+      click(admin, "Make audit statement"),
+    ]);
+    await admin.keyboard.press("Escape");
+    const outsider = await openPage({offline: true});
+    await outsider.goto(new URL("../../web/verify.html", import.meta.url).href);
+    await outsider.locator("#known").fill((await node.get("/v1/network")).id);
+    await outsider.locator("#file").setInputFiles(await file.path());
+    await expect(outsider.locator("#result")).toContainText(/^Verified/);
+    await expect(outsider.locator("#result")).toContainText(/Rows8 in all.*Dean.{0,20}elected/s);
+    await outsider.close();
+  },
+
+  async "a German page has the comments and the refusals"({admin}) {
+    await go(admin, "settings");
+    await admin.getByText("Deutsch").click();
+    await go(admin, "records/votes/2");
+    await expect(admin.locator("main > .comment")).toContainText("Die Stimmen sind offen");
+    await see(admin, "Abstimmen: Sie haben schon abgestimmt.");
+    await takePicture(admin, "faculty_german");
+  },
+};
