@@ -9,7 +9,7 @@ from browser.attachments import attach, write_pdf
 from browser.devtools import Browser
 from browser.office import ANNA, INES, IVO, SCREENSHOTS, WEN, Page, npm
 from browser.papers import WebSite, choose_logo, count_printed_pages, scan, wait_until_final
-from harness import FOLDER, TESTS, Node, claims_of, wait_for
+from harness import ENV, FOLDER, TESTS, Node, claims_of, wait_for
 from jotchain.encoding import from_base64url
 from laboratories import register_contract, sign_in
 
@@ -23,6 +23,7 @@ certificate "Pass" for passes { show id; issue by clerk; }"""
 PHOTO = {"@file": 64 * "0", "size": 1, "sha256": 64 * "0", "type": "image/png", "name": "a.png", "key": 43 * "A"}
 REFUSED = "Status is not valid"
 
+ENV["TZ"] = "EET-2"  # The template takes this offset, at which its certificates expire.
 node = Node(ANNA.home.name)
 output = node.cli("network", "create", "--template", "calibration", "--closed", "--name", "Calibration Register",
                   "--founder", ANNA.name, "--single-admin", "--difficulty", 256, "--interval", 1)
@@ -155,7 +156,7 @@ anna.submit_and_follow(
       for revision in (1, 2)))
 source = (TESTS.parent / "contracts/calibration/calibration.jot").read_text().partition("\ntest ")[0]
 register_contract(node, source.replace("version 4", "version 5").replace("manufacturer", "maker").replace(
-    "maker: string(1..60);", "maker: string(1..60) was manufacturer;") + PASSES)
+    "maker: string(1..60);", "maker: string(1..60) was manufacturer;") + PASSES + 'utc_offset "+02:00";')
 wait_until_final(node, anna)
 assert publish("--wallet", IVO.file.stem) | {"written": 0} == {
     "issued": 3, "outdated": 2, "withdrawn": 1, "written": 0, "deleted": 3}

@@ -69,7 +69,7 @@ async function checkRecordCredential(credential, site) {
   const record = await verifyRecordCredential(credential, site).catch(() => undefined);
   if (!record || (record.organisation && record.organisation.id !== site.organisation))
     return explainFailure(credential, site);
-  const hasExpired = (endOfDay(record.expires) ?? Infinity) <= nowSeconds();
+  const hasExpired = (endOfDay(record.expires, record.kind) ?? Infinity) <= nowSeconds();
   return findStatus(site, record.id, `${record.kind.issued}/${record.id}`,
     {verdict: hasExpired ? "expired" : "genuine", record})
     .catch(() => ({verdict: hasExpired ? "expired" : "offline", record}));

@@ -121,7 +121,7 @@ export async function readCertified(client, kind, requests) {
     if ((request.rows?.keys.length ?? 0) > LINKED_ROWS_MAX) return "tooMany";
     if (request.rows && !fitsOneProof(kind, sources, find)) return "tooLarge";
     if (sources.some((one) => hasFileKey(find(one.collection, one.key)))) return "fileKey";
-    const expires = endOfDay(kind.until && partOf(own, kind.until)) ?? Infinity;
+    const expires = endOfDay(kind.until && partOf(own, kind.until), kind) ?? Infinity;
     return expires <= nowSeconds() ? "expired" : undefined;
   }
 

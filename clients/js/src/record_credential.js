@@ -18,8 +18,12 @@ import {isSignedBy, signingInput, thumbprint} from "./tokens.js";
 const SECONDS_PER_DAY = 86_400;
 const NETWORK_ROLES = ["admin", "miner", "witness"];
 
-/** Returns the first second after a day in UTC. @param {string | undefined} day */
-export const endOfDay = (day) => (day ? Date.parse(day) / 1000 + SECONDS_PER_DAY : undefined);
+/** Returns the first second after a day, at the offset of the certificate's contract.
+ * @param {string | undefined} day @param {T.CertificateKind} [kind] */
+export function endOfDay(day, kind) {
+  const minutes = partOf(kind?.contract, "description", "utc_offset") ?? 0;
+  return day ? Date.parse(day) / 1000 + SECONDS_PER_DAY - 60 * minutes : undefined;
+}
 
 class ProvenRecords {
   #records;
@@ -87,7 +91,7 @@ function writeClaims({id, time, expires, site, kind, record, values}, idx, netwo
     vct: `urn:jotchain:${network}:${kind.collection}`,
     jti: id,
     iat: time,
-    exp: endOfDay(expires),
+    exp: endOfDay(expires, kind),
     status: {status_list: {idx, uri: `${site.url}/status-${kind.collection}.jwt`}},
     title: kind.title,
     issuer_name: site.name,

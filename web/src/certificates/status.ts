@@ -76,7 +76,7 @@ export async function addStatus(
         ? "outdated"
         : site?.value.published?.left_out.includes(row.key)
           ? "rejected"
-          : (endOfDay(row.value.expires) ?? Infinity) <= nowSeconds()
+          : (endOfDay(row.value.expires, kind) ?? Infinity) <= nowSeconds()
             ? "expired"
             : "issued";
     return {...row, value: {...row.value, status, content, holder: row.value.record}};
