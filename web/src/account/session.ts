@@ -3,7 +3,6 @@
 // sign_on_session.tsx has the sessions for which the node holds the key.
 import {signal} from "@preact/signals";
 import {ApiError} from "jotchain/errors";
-import {unwrapToken} from "jotchain/saved_text";
 import type {Wallet} from "jotchain/wallet";
 import type {Signer} from "jotchain/types";
 import {linkTo, route} from "../state/router";
@@ -51,12 +50,13 @@ async function signInWithCode(code: string) {
   location.replace("#sign-in");
   // Otherwise another member's link could send what the user types to that member's terminal.
   if (walletId.peek()) return void (notice.value = "signOutFirst");
-  await makeTerminalSigner({code}).then(signIn)
+  await import("jotchain/saved_text")
+    .then(({unwrapToken}) => makeTerminalSigner({code: unwrapToken(code)})).then(signIn)
     .catch((error) => notice.value = error instanceof ApiError ? "linkUsed" : "ended");
 }
 
 function followAddress([page, ...args]: string[]) {
-  if (page === "login") signInWithCode(unwrapToken(args[0] ?? ""));
+  if (page === "login") signInWithCode(args[0] ?? "");
   else if (page !== "sign-in" && page !== "welcome") returnAddress.value = linkTo(page, ...args);
   const isInvitation = page === "welcome" && ["join", "record"].includes(args[0]) && !!args[1];
   if (page !== "sign-in") invitationAddress = isInvitation ? linkTo(page, ...args) : undefined;

@@ -3,7 +3,8 @@
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, Schema} from "jotchain/types";
 import type {VNode} from "preact";
-import {isPrivate, plainSchema, propertiesOf} from "../registers/properties";
+import {plainSchema} from "../registers/plain_schema";
+import {isPrivate, propertiesOf} from "../registers/properties";
 import {changesWithReason} from "../registers/rights";
 import {scopeOf} from "../registers/scope";
 import {describeCollection} from "../state/descriptions";

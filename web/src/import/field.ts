@@ -2,7 +2,8 @@
 import type {LedgerFunction, Schema} from "jotchain/types";
 import {Draft} from "../forms/draft";
 import {REASON} from "../forms/reason";
-import {isPrivate, plainSchema} from "../registers/properties";
+import {plainSchema} from "../registers/plain_schema";
+import {isPrivate} from "../registers/properties";
 import {REMOVE_FILES, findWrapper, orderMembers, takesFiles} from "../registers/schema";
 import {type Scope, labelChoice, labelIn, scopeOf} from "../registers/scope";
 import {memberOf} from "../state/descriptions";

@@ -2,7 +2,8 @@
 // The labels and schemas of values, taken only from the record of a contract.  The pages that check
 // certificates and statements have no state and no texts of the application.
 import {partOf, textsIn} from "jotchain/certificate_kinds";
-import {plainSchema, propertyOf} from "./properties";
+import {plainSchema} from "./plain_schema";
+import {propertyOf} from "./properties";
 
 /** `path` begins with the collection, as the names of labels do. */
 export type Place = {path: string; schema: unknown};

@@ -4,7 +4,6 @@
 // private value, and members can have names such as `__proto__`.
 import {partOf} from "jotchain/certificate_kinds";
 import {isObject} from "jotchain/encoding";
-import {privateSchema} from "jotchain/schema";
 import type {Schema} from "jotchain/types";
 
 /** Is empty unless the schema is that of an object. */
@@ -30,16 +29,6 @@ export const withProperties = (
 ): Schema => ({...schema, properties: Object.fromEntries(properties), required});
 
 export const isPrivate = (schema: Schema): boolean => propertiesOf(schema.items).has("...");
-
-/** Returns the schema of the value that a user sees.  Signing refuses a damaged one. */
-export function plainSchema(schema: Schema): Schema {
-  if (!isPrivate(schema)) return schema;
-  try {
-    return privateSchema(schema) ?? {type: "string"};
-  } catch {
-    return {type: "string"};
-  }
-}
 
 /** Returns the collection that a `ref` refers to. */
 export const targetOf = ({format}: Schema): string | undefined =>

@@ -8,7 +8,8 @@ import type {LedgerFunction, Schema} from "jotchain/types";
 import {describeAction, memberOf} from "../state/descriptions";
 import {collections, mayCall} from "../state/network";
 import {template} from "../state/template";
-import {isPrivate, plainSchema, propertiesOf, propertyOf, targetOf} from "./properties";
+import {plainSchema} from "./plain_schema";
+import {isPrivate, propertiesOf, propertyOf, targetOf} from "./properties";
 import {NO_SCOPE, type Scope, rankIn} from "./scope";
 
 export const isEmptyList = (value: unknown) => Array.isArray(value) && value.length === 0;

@@ -2,7 +2,8 @@
 // Invents values that fit a schema.  None of them comes from a private value.
 import {readDecimalRange} from "jotchain/formats";
 import type {Schema} from "jotchain/types";
-import {plainSchema, propertiesOf} from "../registers/properties";
+import {plainSchema} from "../registers/plain_schema";
+import {propertiesOf} from "../registers/properties";
 
 export type Samples = {
   /** A short column gets its end. */

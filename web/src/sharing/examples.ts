@@ -5,7 +5,8 @@ import {checkFirst} from "../bulk/check";
 import {REASON, findReason} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
 import {listMembers, withInnerReferences} from "../registers/members";
-import {plainSchema, propertiesOf, propertyOf} from "../registers/properties";
+import {plainSchema} from "../registers/plain_schema";
+import {propertiesOf, propertyOf} from "../registers/properties";
 import {hasSteps, listFirstStates} from "../registers/rights";
 import {REMOVE_FILES, isShownAsPrivate, takesFiles} from "../registers/schema";
 import {

@@ -1,24 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// Links and buttons that several pages have.
+// Buttons that several pages have.
 import {mayCall} from "../../state/network";
 import {linkTo} from "../../state/router";
 import {t} from "../../texts";
 import {Button} from "../../ui/basics";
-import {Value} from "../../widgets/untyped_value";
-import {KINDS, type PrivateText, type Registry, titleOf} from "./data";
+import {KINDS} from "./data";
 
 /** A button that is there only for people who may call the function. */
 export const CallButton = ({needs, ...props}: {needs: string} & Parameters<typeof Button>[0]) =>
   mayCall(needs) ? <Button {...props}/> : null;
 
 const loadSheets = () => import("./sheets");
-
-type EntryLinkProps = {collection: Registry; id: string; name?: PrivateText};
-
-export const EntryLink = ({collection, id, name}: EntryLinkProps) => <>
-  <a href={linkTo(collection, id)}><bdi>{titleOf(collection, id, name)}</bdi></a>
-  {typeof name !== "string" && <> <Value value={name} isPrivate/></>}
-</>;
 
 export const ImportButton = ({name}: {name: string}) =>
   <CallButton needs={name} icon="import" href={linkTo("import", name)}>

@@ -14,7 +14,7 @@ import {Button} from "../../ui/basics";
 import {type Column, Pager, type Sorting, Table} from "../../ui/table";
 import {RecordBadge} from "../../widgets/values";
 import {type Seat, readText} from "./data";
-import {EntryLink} from "./parts";
+import {EntryLink} from "./entry_link";
 import {cancelEnrolment} from "./sheets";
 
 /** Nearly every class fits on one page, so that it can be printed at once. */
