@@ -169,6 +169,12 @@ export const STEPS = {
     await act(zoe, "records/courses/C1", "Enrol", {Student: "S1"});
   },
 
+  async "she finds her enrolment, and can cancel it"({zoe}) {
+    await act(zoe, "records/students/S1", `Cancel enrolment: Algebra, ${ZOE}`);
+    await expect(linked(zoe, "Results")).toHaveCount(0);
+    await act(zoe, "records/courses/C1", "Enrol", {Student: "S1"});
+  },
+
   async "a teacher sees names, and grades only his course"({ivo}) {
     await openTable(ivo, "Students");
     await expectCell(ivo, "S3", "Name", "Mei Chen");

@@ -42,8 +42,10 @@ def sign_in_and_read(index: int) -> None:
     passed = [course for course in ("ALG", "BIO") if float(grade_of(key, course)) <= 4]
     assert person.get("/v1/private/students")[1]["records"][0]["derived"]["credits"] == 5 * len(passed)
     assert [(row["name"], row["account"]) for row in person.read_records("students")] == [(f"Kim {key}", person.id)]
-    grades = sorted((row["student"], row["course"], row["grade"]) for row in person.read_records("results"))
-    assert grades == [(key, course, grade_of(key, course)) for course in ("ALG", "BIO")], grades
+    grades = sorted((row["student"], row["course"], None if is_sealed(row["grade"]) else row["grade"])
+                    for row in person.read_records("results"))
+    assert grades == [(key, course, grade_of(key, course) if state == "final" else None)
+                      for course, state in STATES.items()], grades
     for course, student in [("ALG", other), ("CHE", key)]:
         (named,) = person.read_records("results?key=" + quote(f'["{course}","{student}",1]'))
         assert is_sealed(named["grade"]), named
