@@ -4,11 +4,11 @@ values that CSV cannot keep.  openpyxl is the independent reader, and edits the 
 import subprocess
 
 import openpyxl
-from harness import ENV, FOLDER, JOTCHAIN, create_network
+from harness import ENV, FOLDER, JOTCHAIN, Node
 from sheets import Sheet, is_private
 
-node, = create_network("workbook", 1, "--interval", 1)
-node.start("--alone")
+# The id of a random wallet can begin with a minus, and the warnings would then name its column too.
+node = Node("node").create_network("workbook", "--interval", 1, key="founder").start("--alone")
 IDS = ["007", "1E5", "2024001234567890123"]
 Sheet(node.home, "students", "register_student").write(
     "id,name,born,department", "007,=1+1,2004-02-29,Art", "1E5,'t Hart & <Co>,,Art",
