@@ -61,6 +61,8 @@ type ApplyProps = {
   isLost: boolean; waiting?: JoinRequest; invitation?: Invitation;
   /** The wallet whose key is lost.  Without it, the user chooses a member. */
   lostWallet?: string;
+  /** The name of that wallet.  A typed name would become public with the new key. */
+  lostName?: string;
   /** The key of the user's own record, which names the wallet. */
   recordKey?: string;
 };
@@ -74,10 +76,11 @@ function introduce(isLost: boolean) {
   return isOutside.value ? t.closed.notAdmitted : t.account.notAdmitted;
 }
 
-function Apply({isLost, waiting, invitation, lostWallet, recordKey}: ApplyProps) {
+function Apply({isLost, waiting, invitation, lostWallet, lostName, recordKey}: ApplyProps) {
   const [request, setRequest] = useState(waiting);
   const [file, setFile] = useState<{save: () => void}>();
   const choosesOwner = isLost && !lostWallet;
+  const givenName = recordKey ?? lostName;
   async function makeWallet(name: string, passphrase: string) {
     const made = await createWalletFile(name, passphrase);
     setFile(made);
@@ -86,7 +89,7 @@ function Apply({isLost, waiting, invitation, lostWallet, recordKey}: ApplyProps)
   async function submit(data: FormData) {
     const owner = lostWallet ?? String(data.get("owner"));
     if (isLost && !owner) throw new FieldError("owner", t.account.chooseName);
-    const name = choosesOwner ? nameOf(owner) : recordKey ?? readName(data);
+    const name = choosesOwner ? nameOf(owner) : givenName ?? readName(data);
     const wallet = applicant.value ?? await makeWallet(name, readPassphrase(data));
     setRequest(await (isLost ? requestNewKey(wallet, name, owner)
       : requestToJoin(client, wallet, name, invitation)));
@@ -103,7 +106,7 @@ function Apply({isLost, waiting, invitation, lostWallet, recordKey}: ApplyProps)
     <CardForm action={isNew ? t.account.makeAndSave : ask} onSubmit={submit}>
       {(error) => <>
         {choosesOwner ? <OwnerField error={error?.field === "owner" ? error.message : ""}/>
-          : !recordKey && <NameField error={error}/>}
+          : !givenName && <NameField error={error}/>}
         {isNew && <PassphraseFields error={error}/>}
       </>}
     </CardForm>
@@ -146,8 +149,9 @@ function Adopt({invitation}: {invitation: Invitation}) {
 }
 
 /** A visitor of a closed network cannot choose among its members, so the link names the wallet. */
-const Lost = ({wallet}: {wallet?: string}) => !isOutside.value ? <Apply isLost/>
-  : wallet ? <Apply isLost lostWallet={wallet}/> : <Card title={t.account.lost}>
+const Lost = ({args: [, wallet, name = ""]}: PageProps) => !isOutside.value ? <Apply isLost/>
+  : wallet ? <Apply isLost lostWallet={wallet} lostName={isValidName(name) ? name : undefined}/>
+  : <Card title={t.account.lost}>
     <p>{t.closed.askForLink}</p><p>{t.organisations.lostKey}</p><Footer/>
   </Card>;
 
@@ -172,5 +176,5 @@ export function WelcomePage({args}: PageProps) {
     return invitation && me.value ? <Adopt invitation={invitation}/> : <SignInPage/>;
   if (step === "setup") return <Card title={t.account.usedLink}><Footer/></Card>;
   if (step === "join") return <Join invitation={invitation}/>;
-  return step === "lost" ? <Lost wallet={id}/> : <Start/>;
+  return step === "lost" ? <Lost args={args}/> : <Start/>;
 }

@@ -83,7 +83,8 @@ export const NewKeySheet = ({member, token}: MemberProps & {token: string}) => <
 const LostKeySheet = ({member}: MemberProps) =>
   <Sheet title={t.members.titles.setKey(nameMember(member.id))}>
     <Note kind="warn" title={t.members.revokeFirst}/>
-    <SharedLink link={linkTo("welcome", "lost", ...welcome.value!.closed ? [member.id] : [])}>
+    <SharedLink
+      link={linkTo("welcome", "lost", ...welcome.value!.closed ? [member.id, member.name] : [])}>
       {t.members.lostAdvice}
     </SharedLink>
   </Sheet>;

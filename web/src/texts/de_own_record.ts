@@ -19,7 +19,8 @@ const texts: OwnRecordTexts = {
       "Datensatzes.",
     legend: "Eigener Datensatz",
     opens: "Das Wallet wird hier eingetragen. Prüfen Sie, dass es dieser Person gehört.",
-    replaces: (name) => `Dieser Datensatz hat das Wallet ${name}, das ihn verlieren würde.`,
+    replaces: (name) =>
+      `Dieser Datensatz hat das Wallet ${name}, das ihn verlieren würde. Fehlt der Person nur der Schlüssel, wählen Sie bei diesem Wallet „Verlorenen Schlüssel ersetzen“.`,
     entering: "Das Eintragen des Wallets",
     changed: "Der Datensatz wurde inzwischen geändert. Öffnen Sie diesen Dialog erneut.",
     reason: "Das Wallet der Person wurde bestätigt.",

@@ -15,7 +15,8 @@ const texts = {
     whyNamed: "All participants see the name of a wallet, so it is the key of your record.",
     legend: "Own record",
     opens: "The wallet is entered in this record. Make sure that it belongs to this person.",
-    replaces: (name: string): string => `This record has the wallet ${name}, which would lose it.`,
+    replaces: (name: string): string =>
+      `This record has the wallet ${name}, which would lose it. If its person has only lost the key, use “Replace a lost key” for that wallet.`,
     entering: "Entering the wallet",
     changed: "The record has changed meanwhile. Close this dialog, and open it again.",
     reason: "The person’s wallet was confirmed.",
