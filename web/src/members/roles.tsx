@@ -2,12 +2,16 @@
 // Roles in words, and the fields that choose them.
 import {useState} from "preact/hooks";
 import {listArguments} from "../registers/schema";
-import {contracts, describeCollection, isDeclared, memberOf, textsOf} from "../state/descriptions";
+import {toRoleName} from "../rights/role_choices";
+import {
+  certificateKinds, contracts, describeCollection, isDeclared, memberOf, textsOf, titleOfKind,
+} from "../state/descriptions";
 import {NETWORK_ROLES, functions, isInternal, members, organisations} from "../state/network";
 import {findWords, template} from "../state/template";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
+import {Field} from "../ui/field";
 import {neededApprovals} from "./common";
 import {describeRights, listDeclaredTables, readTableRights, selectRights} from "./table_rights";
 
@@ -23,14 +27,22 @@ export const isPowerful = (role: string) => isImportant(role) || isReading(role)
 /** An admin can invent roles.  They get no label, because that of `admin_` would be "Admin". */
 function labelRole(role: string) {
   const name = isReading(role) ? role.slice(READS.length) : role;
+  const kind = certificateKinds.value.find(({issued}) => READS + issued === role);
+  if (kind) return titleOfKind(kind);
   const hasLabel = isImportant(role) || template.value.roles.includes(role) ||
     (isReading(role) && isDeclared(name));
   return hasLabel ? labelOf(name) : name;
 }
 export const describeDuties = (roles: string[]) =>
   roles.filter((role) => !isReading(role)).map(labelRole).join(", ") || t.members.member;
-export const describeReading = (roles: string[]) =>
-  roles.filter(isReading).map(labelRole).join(", ") || t.members.nothingPrivate;
+export function describeReading(roles: string[]): string {
+  const parts = listDeclaredTables()
+    .filter((table) => !roles.includes(READS + table))
+    .filter((table) => selectRights(readTableRights(table), roles).read.length > 0)
+    .map((table) => t.members.readsPart(labelOf(table)));
+  return [...roles.filter(isReading).map(labelRole), ...parts].join(", ") ||
+    t.members.nothingPrivate;
+}
 export const describeRoles = (roles: string[]) => roles
   .map((role) => isReading(role) ? t.members.reads(labelRole(role)) : labelRole(role)).join(", ");
 
@@ -127,6 +139,9 @@ export function RoleFields({chosen, offered}: FieldsProps) {
     setTicked(readChosenRoles((target as HTMLInputElement).form!));
   return <div onChange={update}>
     <RoleGroup title={t.members.everyday} roles={everyday} chosen={chosen}/>
+    {!offered && <Field label={t.members.furtherRole} hint={t.members.furtherRoleHint}>
+      {(control) => <input {...control} name="further_role" maxLength={64} autocomplete="off"/>}
+    </Field>}
     <RoleGroup title={t.members.mayRead} roles={reading} chosen={chosen}
       hint={!offered && approval && `${approval} ${t.members.takeAlone}`}/>
     <div role="status">{everyday.length + reading.length > 0 &&
@@ -136,5 +151,8 @@ export function RoleFields({chosen, offered}: FieldsProps) {
   </div>;
 }
 
-export const readChosenRoles = (form: HTMLFormElement) =>
-  new FormData(form).getAll("role").map(String);
+export function readChosenRoles(form: HTMLFormElement): string[] {
+  const data = new FormData(form);
+  const typed = data.getAll("further_role").flatMap((text) => toRoleName(String(text)) || []);
+  return [...new Set([...data.getAll("role").map(String), ...typed])];
+}

@@ -7,6 +7,7 @@ const texts: MemberTexts = {
     roles: "Rollen",
     mayRead: "Darf lesen",
     member: "Teilnehmer",
+    readsPart: (table) => `${table} (teilweise)`,
     nothingPrivate: "Nichts Privates",
     reads: (collection) => `Liest „${collection}“`,
     you: "Sie",
@@ -58,6 +59,8 @@ const texts: MemberTexts = {
     damagedLink:
       "Dieser Link ist beschädigt oder gilt für ein anderes Netzwerk. Bitten Sie um einen neuen.",
     everyday: "Alltägliche Rollen",
+    furtherRole: "Weitere Rolle",
+    furtherRoleHint: "Tragen Sie hier eine Rolle ein, die ein Vertrag verlangt und die oben fehlt.",
     noRole:
       "Nichts ist ausgewählt. Der Teilnehmer sieht keine Namen und darf nur, was alle dürfen.",
     cannotRead: "Der Teilnehmer könnte private Werte eintragen, aber weder sehen noch suchen.",

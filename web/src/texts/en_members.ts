@@ -8,6 +8,7 @@ const texts = {
     roles: "Roles",
     mayRead: "May read",
     member: "Participant",
+    readsPart: (table: string): string => `${table} (in part)`,
     nothingPrivate: "Nothing private",
     reads: (collection: string) => `Reads “${collection}”`,
     you: "You",
@@ -52,6 +53,8 @@ const texts = {
     requestEnded: "This request was answered or has expired.",
     damagedLink: "This link is damaged, or is for another network. Ask for a new one.",
     everyday: "Everyday roles",
+    furtherRole: "Another role",
+    furtherRoleHint: "Type it here if a contract asks for a role that is not listed.",
     noRole:
       "Nothing is ticked. This participant sees no names, and can do only what every participant can.",
     cannotRead: "This participant could enter private values, but not see or search them.",
