@@ -4,6 +4,7 @@ import type {JSX} from "preact";
 import {type TypedColumn, listColumns, listNextTypes} from "../designer/columns";
 import {Tick} from "../designer/controls";
 import {ConversionSheet} from "../designer/conversion_sheet";
+import {type TableRights, describeRights, selectRights} from "../members/table_rights";
 import {findPathEnd} from "../registers/paths";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
@@ -58,6 +59,21 @@ function Obstacle({table, value, onReturn}: Props): JSX.Element | null {
     >
       {words.publicMeans} {column.kind !== "choice" && t.rights.step.needsChoices}
     </Note>
+  );
+}
+
+type OwnProps = {table: string; role: string; rights: TableRights};
+
+export function OwnConditions({table, role, rights}: OwnProps): JSX.Element {
+  const changes = {...selectRights(rights, []), update: rights.update, steps: rights.steps};
+  return (
+    <fieldset>
+      <legend>{t.rights.limit.heading}</legend>
+      <p class="under">{t.rights.limit.inSource}</p>
+      {describeRights(table, changes, [role]).map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </fieldset>
   );
 }
 

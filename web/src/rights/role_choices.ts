@@ -44,13 +44,19 @@ const joinColumns = (rights: Right[]): string[] => [
   ...new Set(rights.flatMap(({columns}) => columns ?? [])),
 ];
 
-export const hasReadingCondition = ({read}: TableRights, {condition}: Right): boolean =>
+const hasReadingCondition = ({read}: TableRights, {condition}: Right): boolean =>
   !!condition && read.some((one) => one.condition === condition);
 
 function isLimited(rights: TableRights): boolean {
   const changes = [...rights.update, ...rights.steps];
   return changes.length > 0 && changes.every((one) => hasReadingCondition(rights, one));
 }
+
+/** Whether the source gives the updates or steps of a role conditions that no tick stands for. */
+export const hasOwnConditions = (rights: TableRights): boolean =>
+  [...rights.update, ...rights.steps].some(
+    (one) => one.condition && !hasReadingCondition(rights, one),
+  );
 
 export const toRoleChoices = (rights: TableRights): RoleChoices => ({
   read: rights.read.map(({columns, where}) => ({

@@ -22,13 +22,13 @@ import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, closeDialog} from "../widgets/sheet";
-import {LimitField, canLimit} from "./limit_field";
+import {LimitField, OwnConditions, canLimit} from "./limit_field";
 import {
   type Columns,
   type Reading,
   type RoleChoices,
   hasColumns,
-  hasReadingCondition,
+  hasOwnConditions,
   listChosen,
   listConditionalRules,
   planRoleEdits,
@@ -211,6 +211,7 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
   const before = toRoleChoices(rights);
   const [chosen, setChosen] = useState(draft ?? before);
   const offersLimit =
+    !hasOwnConditions(rights) &&
     listConditionalRules(chosen).length > 0 &&
     (hasColumns(chosen.update) || rights.steps.length > 0);
   const isLimited = offersLimit && chosen.isLimited;
@@ -219,9 +220,7 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
   // Only the compiler can tell whether a writing right with a condition keeps to the same records.
   const isPlain =
     !isLimited &&
-    [...rights.update, ...rights.steps].every(
-      (one) => !one.condition || (before.isLimited && hasReadingCondition(rights, one)),
-    );
+    (before.isLimited || [...rights.update, ...rights.steps].every((one) => !one.condition));
   const selfGrants = listSelfGrants(table, [role], {
     ...rights,
     read: isPlain && isComplete ? read.map(toRight) : [],
@@ -243,6 +242,7 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
           <Note kind="bad" title={t.rights.roleSelfGrant(formatList(selfGrants))} />
         )}
         <WritingFields table={table} value={chosen} onChange={setChosen}>
+          {hasOwnConditions(rights) && <OwnConditions {...{table, role, rights}} />}
           {offersLimit && (
             <LimitField
               table={table}

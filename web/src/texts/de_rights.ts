@@ -49,6 +49,7 @@ const texts: RightTexts = {
       tick: "Änderungen und Schritte nur in Einträgen, die die Bedingungen oben erfüllen",
       without:
         "Ohne dieses Häkchen kann die Rolle alle Einträge ändern, auch solche, die sie nicht sieht.",
+      inSource: "Der Quelltext des Vertrags legt diese Bedingungen fest. Sie bleiben bestehen.",
       makePublic: (column) => `${column} öffentlich machen`,
       publicMeans:
         "Jeder Knoten prüft eine Änderung und muss dazu die Spalte der Bedingung sehen. Alle im Netzwerk können dann ihre jetzigen und alle späteren Werte lesen, und niemand kann sie löschen. Die anderen Spalten bleiben, wie sie sind.",

@@ -50,6 +50,7 @@ const texts = {
       tick: "Changes and takes steps only in records that meet the conditions above",
       without:
         "Without this tick, the role can change all records, even those that it does not see.",
+      inSource: "The source of the contract sets these conditions, and they stay.",
       makePublic: (column: string): string => `Make ${column} public`,
       publicMeans:
         "Every node checks a change, so it must see the column of the condition. Everyone in the network can then read its present and all later values, and nobody can erase them. The other columns stay as they are.",
