@@ -31,6 +31,7 @@ import {
   makeCallFor,
   nameGenerated,
 } from "./actions";
+import {useDeadlines} from "./deadlines";
 
 /** `stored` has digests in place of private values. */
 export type StoredRecord = RecordName & {stored: unknown};
@@ -188,6 +189,7 @@ function fits({called, verb, sign}: Offer, record: StoredRecord, exists: boolean
  * record, `value` is undefined.
  */
 export function useOffers(record: StoredRecord, value: unknown): Offer[] | undefined {
+  useDeadlines(record.collection, record.stored);
   const steps = listStepOffers(record.collection, [record.stored]);
   const offers = [...listOffers(record.collection, value), ...steps].filter((offer) =>
     fits(offer, record, value !== undefined),
