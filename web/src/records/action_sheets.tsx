@@ -9,6 +9,7 @@ import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {ActionComment, Call, CallFields} from "../forms/call";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Field} from "../forms/fields";
+import {useOwnRecords} from "../forms/own_records";
 import {ReaderFields, findObstacle, listFurtherReaders} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
@@ -208,6 +209,7 @@ function ArgumentsSheet(props: Props): VNode {
   const [call] = useState(() =>
     new Call(called, undefined, readers).without(Object.keys(nameRecord(offer, records[0]))),
   );
+  useOwnRecords(call.draft);
   const submit = (): unknown =>
     call.submit((action) => apply(props, (record) => ({...action, ...nameRecord(offer, record)})));
   const what = describeRecords(records);
@@ -269,6 +271,7 @@ function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
       {!props.monitor.count.value && <Names records={records} />}
       <ErasureEffects collections={[collection]} />
       <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
+      <p>{t.records.linkedStay}</p>
       <fieldset class="after">
         <legend>{t.records.untick}</legend>
         {names.map((name) => (

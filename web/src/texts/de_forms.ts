@@ -141,6 +141,8 @@ const texts: FormTexts = {
       "selbst.",
     erase: "Löschen …",
     eraseTitle: (name) => `Die Daten von ${name} löschen?`,
+    linkedStay:
+      "Verknüpfte Einträge und Bescheinigungen behalten ihre Werte. Nutzen Sie dafür Alle Daten.",
     eraseEffect: (day) =>
       `Alle Stellen entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
       `Verlauf und in früheren Ständen, sodass Sie sie nach einem Irrtum neu eingeben können.`,

@@ -140,6 +140,8 @@ const texts = {
     copiesStay: "The network cannot delete exports, backups or printouts. Delete any you have.",
     erase: "Erase…",
     eraseTitle: (name: string) => `Erase the data of ${name}?`,
+    linkedStay:
+      "Linked records and certificates keep their values. To erase those too, use All data.",
     eraseEffect: (day: string) =>
       `All offices remove the private values from their computers on ${day}. Until then the ` +
       `history and earlier days show them, so you can enter them again after a mistake.`,
