@@ -22,14 +22,28 @@ export function describeRule(collection: string, {where}: Pick<ReadRule, "where"
   );
 }
 
+function isNarrower({where}: ReadRule, other: ReadRule): boolean {
+  const own = new Set(where.map((condition) => JSON.stringify(condition)));
+  return own.size > other.where.length && other.where.every((one) => own.has(JSON.stringify(one)));
+}
+
 function describePart(collection: string): string {
-  const conditions = formatList(
-    listReadRules(collection).flatMap((rule) => describeRule(collection, rule) || []),
-    "disjunction",
-  );
+  const rules = listReadRules(collection);
+  const opensRows = (rule: ReadRule): boolean =>
+    readsSomeRows(collection) && !rules.some((other) => isNarrower(rule, other));
+  const describe = (some: ReadRule[]): string =>
+    formatList(
+      some.flatMap((rule) => describeRule(collection, rule) || []),
+      "disjunction",
+    );
+  const rows = describe(rules.filter(opensRows));
+  const values = describe(rules.filter((rule) => !opensRows(rule)));
   const columns = formatList(listConcealed(collection).map(({label}) => label));
-  const describeRows = readsSomeRows(collection) ? t.allowed.onlyRows : t.allowed.moreInRows;
-  return [conditions && describeRows(conditions), columns && t.allowed.hiddenColumns(columns)]
+  return [
+    rows && t.allowed.onlyRows(rows),
+    values && t.allowed.moreInRows(values),
+    columns && t.allowed.hiddenColumns(columns),
+  ]
     .filter(Boolean)
     .join(" ");
 }

@@ -13,6 +13,7 @@ import {FIRST_VIEW, setView} from "../state/list_views";
 import {mayCall} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
+import {readsSomeRows} from "../state/rights";
 import {linkTo, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_register";
@@ -106,7 +107,9 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
                 )}
               />
             ) : (
-              <p class="under">{t.register.noneRefer}</p>
+              <p class="under">
+                {readsSomeRows(collection) ? t.register.noneOpen : t.register.noneRefer}
+              </p>
             )}
             {total > rows.length && (
               <Button class="after" onClick={showAll}>

@@ -102,6 +102,7 @@ const texts: RegisterTexts = {
     rowActions: "Aktionen",
     unavailable: "Aktionen, die gerade nicht möglich sind",
     noneRefer: "Noch keine.",
+    noneOpen: "Keine, die Ihre Rollen öffnen.",
     newType: "neuer Typ",
     formerName: (name) => `damals „${name}“`,
     tooManyToPrint: (max) =>

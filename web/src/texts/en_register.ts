@@ -104,6 +104,7 @@ const texts = {
     rowActions: "Actions",
     unavailable: "Actions that are not possible now",
     noneRefer: "None yet.",
+    noneOpen: "None that your roles open.",
     newType: "new type",
     formerName: (name: string): string => `then “${name}”`,
     tooManyToPrint: (max: string): string =>
@@ -121,7 +122,7 @@ const texts = {
 
     date: (example: string): string => `a date such as ${example}`,
     decimalInRange: (decimals: number, min: string, max: string): string =>
-      `a number from ${min} to ${max} with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}`,
+      `a number from ${min} to ${max} with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"} after a point`,
     decimal: (decimals: number, example: string): string =>
       `a number with at most ${decimals} ${decimals === 1 ? "decimal" : "decimals"}, such as ${example}`,
     instant: (example: string): string => `a day and a time such as ${example}`,
