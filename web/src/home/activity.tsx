@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {TransactionSummary} from "jotchain/types";
-import {describeAction, isDeclared} from "../state/descriptions";
+import {describeAction, describeCollection, isDeclared} from "../state/descriptions";
 import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
@@ -16,8 +16,11 @@ const LINES_MAX = 8;
 
 function findRecord({action, records}: TransactionSummary) {
   const own = describeAction(action)?.collection;
-  return records.find(({collection}) =>
+  const written = records.filter(({collection}) =>
     own ? collection === own : collections.value.includes(collection));
+  // A row with several keys usually belongs to another record.
+  return written.find(({collection}) => describeCollection(collection).key.length === 1) ??
+    written.at(0);
 }
 
 const isAboutOneRecord = (one: TransactionSummary) =>
