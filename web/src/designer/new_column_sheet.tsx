@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
+import {readTableRights} from "../members/table_rights";
 import {language, t} from "../texts";
 import {type ChangeBasis, ChangeSheet} from "./change_sheet";
 import {hasProtocol3, listReferenceTypes, nameType} from "./columns";
@@ -91,6 +92,9 @@ export function NewColumnSheet({basis}: {basis: ChangeBasis}): JSX.Element {
         onChange={(type) => setEdit(startEdit(collection, type))}
       />
       <Fields edit={edit} change={(part) => setEdit({...edit, ...part})} />
+      {edit.type && readTableRights(collection).update.some(({columns}) => columns) && (
+        <p class="hint">{t.column.needsRight}</p>
+      )}
     </ChangeSheet>
   );
 }

@@ -30,6 +30,7 @@ const texts: ColumnTexts = {
     newChoices: "Neue Werte, einer je Zeile",
     needsStep:
       "Zu einem neuen Wert führt noch kein Schritt, niemand kann also einen Eintrag darauf setzen. Fügen Sie danach auf der Seite Rechte einen Schritt hinzu.",
+    needsRight: "Eine Rolle, die nur manche Spalten ändert, erhält diese auf der Seite Rechte.",
     choicesStay: "Die Auswahlliste ist dauerhaft öffentlich. Nennen Sie darin keine Personen.",
     length: "Höchstzahl der Zeichen",
     badLength: "Geben Sie eine ganze Zahl von Zeichen ein, etwa 200.",

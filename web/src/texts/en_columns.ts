@@ -30,6 +30,7 @@ const texts = {
     newChoices: "New choices, one in each line",
     needsStep:
       "No step leads to a new choice yet, so nobody can change a record to it. Add a step on the page Rights afterwards.",
+    needsRight: "A role that changes only some columns gets this one on the page Rights.",
     choicesStay: "The list of choices is public and permanent, so put no person’s name into it.",
     length: "Most characters",
     badLength: "Type a whole number of characters, such as 200.",
