@@ -102,6 +102,7 @@ TEST(LinkedRows, name_the_mistake_in_their_declaration) {
              {"show flight by pilot: id;", "no collection `flight` | did you mean `flights`?"},
              {"show notes by pilot: id;", "cannot show rows of `notes`"},
              {"show flights by plane: id;", "`plane` is not a `ref pilots`"},
+             {"show flights where flown: id;", "name the reference to this record"},
              {"show flights by pilot;", "write `show payments by invoice: day, amount;`"},
              {"show flights by pilot: id, id;", "`id` is shown twice"},
              {"show flights by pilot: twice;", "the derived column `twice` cannot be used here"},

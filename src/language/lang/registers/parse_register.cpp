@@ -360,7 +360,7 @@ void parse_shown_rows(Cursor& cursor, Certificate& certificate) {
     if (certificate.rows)
         cursor.fail(cursor.peek().position, "a certificate can show only one list of linked rows");
     ShownRows rows{cursor.expect_name("a collection")};
-    cursor.expect("by");
+    cursor.expect("by", "name the reference to this record, as in `show loans by book`");
     rows.reference = cursor.expect_member_name();
     if (cursor.accept("where")) rows.filters = parse_filters(cursor);
     cursor.expect(":", cursor.peek_is("||") ? "`where` has no `||`; write `member in [a, b]`"
@@ -377,7 +377,7 @@ void parse_certificate_item(Cursor& cursor, Certificate& certificate) {
         return cursor.accept(keyword);
     };
     if (cursor.accept("show")) {
-        if (cursor.peek_is("by", 1))
+        if (cursor.peek_is("by", 1) || cursor.peek_is("where", 1) || cursor.peek_is(":", 1))
             parse_shown_rows(cursor, certificate);
         else
             parse_shown_paths(cursor, certificate.shown);
