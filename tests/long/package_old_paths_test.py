@@ -30,7 +30,7 @@ def test_an_old_node_opens_nothing_by_a_path() -> None:
     assert "John Doe" in str(at_old.request("/v1/private/students"))
     with pytest.raises(ApiError, match="may not read"):
         at_old.request("/v1/private/results")
-    for table, view in ("results", "My results"), ("votes", "To count"), ("votes", "Waits for my vote"):
+    for table, view in ("results", "To grade"), ("votes", "To count"), ("votes", "Waits for my vote"):
         assert "records" in at_new.request(f"/v1/records/{table}", {"view": view})
         with pytest.raises(ApiError, match=r"has no member|invalid condition"):
             at_old.request(f"/v1/records/{table}", {"view": view})

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The steps of faculty_term.spec.js, in their order.  With TUTORIAL_PICTURES=docs, they also write
 // the pictures of docs/FACULTY.md.
-import {readFile, writeFile} from "node:fs/promises";
+import {appendFile, readFile, writeFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
 import {signIn} from "./fixtures.js";
 import {expectCell, follow, openTable, takePicture, typeInto} from "./grid.js";
@@ -10,6 +10,7 @@ import {invite} from "./invitations.js";
 const [ANNA, WEN, IVO, INES] = ["Anna Lindqvist", "Wen Tanaka", "Ivo Petrov", "Ines Duarte"];
 const [ZOE, TOM] = ["Zoë Ünal", "Tom Berg"];
 const DAY_SECONDS = 86_400;
+const SOON_SECONDS = 300;
 const TUTORIAL = await readFile(new URL("../../docs/FACULTY.md", import.meta.url), "utf8");
 const [STUDENTS, COURSES] = [...TUTORIAL.matchAll(/^```csv\n(.*?)^```/gms)].map(([, text]) => text);
 
@@ -140,6 +141,25 @@ export const STEPS = {
     await expect(admin.locator("thead")).toContainText("Phone");
   },
 
+  async "an admin sees the conditions under which a teacher grades"({admin}) {
+    await go(admin, "rights");
+    await click(admin, /teacher in Results/);
+    const limit = dialogOf(admin).getByRole("group", {name: "In which records"});
+    await expect(limit).toContainText(/Changes Grade.*Teacher.*open/s);
+    await expect(limit.getByRole("checkbox")).toHaveCount(0);
+    await takePicture(admin, "faculty_rights");
+    await click(dialogOf(admin), "Cancel");
+  },
+
+  async "an admin names an artist"({admin}) {
+    await follow(admin, "People and nodes");
+    await see(admin, "Results (in part)");
+    await click(admin, `Change: ${INES}`);
+    await expect(dialogOf(admin).getByLabel("Transcript")).toBeVisible();
+    await takePicture(admin, "faculty_roles");
+    await submit(admin, {"Another role": "Artist"});
+  },
+
   async "a student is invited to her record"(term) {
     term.zoe = await term.openPage();
     await invite(term.admin, term.zoe, term.node.url, "students", "S1");
@@ -151,7 +171,6 @@ export const STEPS = {
       "Students",
       "Courses",
       "Results",
-      "My results",
       "Votes",
       "To count",
       "Informal polls",
@@ -172,7 +191,12 @@ export const STEPS = {
   async "she finds her enrolment, and can cancel it"({zoe}) {
     await act(zoe, "records/students/S1", `Cancel enrolment: Algebra, ${ZOE}`);
     await expect(linked(zoe, "Results")).toHaveCount(0);
-    await act(zoe, "records/courses/C1", "Enrol", {Student: "S1"});
+    await go(zoe, "records/courses/C1");
+    await click(zoe, "Enrol");
+    await expect(dialogOf(zoe).getByRole("combobox")).toHaveValue(/S1|Zoë/);
+    await submit(zoe);
+    await openTable(zoe, "Results");
+    await see(zoe, "open these records: Student → Account is you. You see some values only in");
   },
 
   async "a teacher sees names, and grades only his course"({ivo}) {
@@ -237,6 +261,8 @@ export const STEPS = {
   async "the student sees only her own values"({zoe}) {
     await go(zoe, "records/students/S2");
     await expect(fact(zoe, "Name")).toContainText("hidden");
+    await expect(fact(zoe, "Credits")).toContainText("hidden");
+    await see(zoe, "None that your roles open.");
     await go(zoe, resultOf("C1", "S2", 1));
     await expect(fact(zoe, "Grade")).toContainText("hidden");
     await go(zoe, "records/students/S1");
@@ -246,6 +272,23 @@ export const STEPS = {
     await illustrate(zoe, "faculty_student", 820);
     await click(zoe, "Show the formulas");
     await expect(fact(zoe, "Average")).toContainText(/= average/i);
+  },
+
+  async "a lost key does not make her publish her name"({admin, openPage}) {
+    await follow(admin, "People and nodes");
+    await click(admin, "Change: S1");
+    await click(admin, "Replace a lost key…");
+    const visitor = await openPage();
+    await visitor.goto(await admin.locator(".shared-link code").textContent());
+    await admin.keyboard.press("Escape");
+    for (const field of ["passphrase", "again"])
+      await visitor.locator(`input[name=${field}]`).fill("another passphrase of mine");
+    await click(visitor, "Make it and save the file");
+    const link = await visitor.getByText(/#members\/key\//).textContent();
+    expect(JSON.parse(Buffer.from(link.split(".").at(-2), "base64url"))).toMatchObject({
+      name: "S1",
+    });
+    await visitor.close();
   },
 
   async "the admin names the website of transcripts"({admin, node}) {
@@ -338,6 +381,7 @@ export const STEPS = {
     const waiting = ivo.locator(".todo").getByText(/my vote/);
     await go(ivo, "home");
     await expect(waiting).toBeVisible();
+    await see(ivo, /Open vote.{0,40}Summer party/);
     await takePicture(ivo, "faculty_home");
     await expect(zoe.locator(".side .count")).toHaveCount(0);
     for (const [index, option] of ["for", "Okafor", "for", "for"].entries())
@@ -403,6 +447,21 @@ export const STEPS = {
     await expect(outsider.locator("#result")).toContainText(/^Verified/);
     await expect(outsider.locator("#result")).toContainText(/Rows8 in all.*Dean.{0,20}elected/s);
     await outsider.close();
+  },
+
+  async "an open page follows the deadline"({admin, node}) {
+    const soon = await admin.evaluate(
+      (ms) => new Date(Date.now() + ms).toISOString(),
+      1000 * SOON_SECONDS,
+    );
+    const values = {Subject: "Lunch", Deadline: soon.slice(0, 16), Quorum: "1", Majority: "simple"};
+    await act(admin, "records/votes", "Open vote", values);
+    await go(admin, "records/votes/5");
+    await expect(button(admin, /^Vote: /)).toHaveCount(3);
+    await appendFile(`${node.folder}/skipped`, Buffer.alloc(SOON_SECONDS));
+    await admin.clock.fastForward(1000 * SOON_SECONDS);
+    await expect(button(admin, "State the result")).toBeVisible();
+    await expect(button(admin, /^Vote: /)).toHaveCount(0);
   },
 
   async "a German page has the comments and the refusals"({admin}) {

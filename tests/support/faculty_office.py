@@ -12,7 +12,7 @@ from servers import serve
 from usual_register import serve_browser
 
 STAFF = [Person("carol", "Wen Tanaka", "registrar,reads_students,reads_results,reads_students_certificates"),
-         Person("alice", "Ivo Petrov", "teacher,senate"), Person("bob", "Ines Duarte", "teacher,senate,artist")]
+         Person("alice", "Ivo Petrov", "teacher,senate"), Person("bob", "Ines Duarte", "teacher,senate")]
 
 if __name__ == "__main__":
     cache_passphrase_keys()
