@@ -278,7 +278,7 @@ bool run_leave_range(const Step& step) {
     const auto act = draw_act_with_reason(step, *record);
     auto changes = draw_changes(step, *record, false);
     changes[step.dice.pick("ranged", columns, &Column::id).id] =
-        step.dice.chance("is low", 50) ? "0.49" : "99999999.76";
+        step.dice.chance("is low", 50) ? kBelowRange : kAboveRange;
     tell(step, act, "corrects", changes);
     return check_answer(step.world, "a decimal outside its range", Expected::refused,
                         step.world.product.update(act, changes));

@@ -32,6 +32,10 @@ inline constexpr int kForeverDays = 1'000'000;
 /// Which `read` right names a column.  That of an inspector holds where `district` is "passed".
 enum class Opening : std::uint8_t { none, trainee, inspector };
 
+/// The nearest decimals that a column with a range refuses.
+inline constexpr const char* kBelowRange = "0.49";
+inline constexpr const char* kAboveRange = "99999999.76";
+
 /// A column as its users think of it: it stays the same when its name or its type changes.
 struct Column {
     std::string id;  // its first name

@@ -20,6 +20,7 @@ std::string mirror_date(const std::string& text) {
 }
 
 std::string make_twin(const Column& column, std::string text) {
+    if (text == kBelowRange || text == kAboveRange) return text;  // both worlds must refuse it
     if (column.type == Type::date || column.type == Type::time) return mirror_date(text);
     if (column.type == Type::boolean) return text == "true" ? "false" : "true";
     if (column.type == Type::choice) {
