@@ -381,7 +381,7 @@ export const STEPS = {
     const waiting = ivo.locator(".todo").getByText(/my vote/);
     await go(ivo, "home");
     await expect(waiting).toBeVisible();
-    await see(ivo, /Open vote.{0,40}Summer party/);
+    await see(ivo, "“Open vote” and made 3 more changes");
     await takePicture(ivo, "faculty_home");
     await expect(zoe.locator(".side .count")).toHaveCount(0);
     for (const [index, option] of ["for", "Okafor", "for", "for"].entries())

@@ -14,17 +14,22 @@ import {Affiliation, Badge, HeightBadge} from "../widgets/values";
 
 const LINES_MAX = 8;
 
+/** A row with several keys usually belongs to another record. */
+const hasOneKey = (table: string): boolean => describeCollection(table).key.length === 1;
+
 function findRecord({action, records}: TransactionSummary) {
   const own = describeAction(action)?.collection;
   const written = records.filter(({collection}) =>
     own ? collection === own : collections.value.includes(collection));
-  // A row with several keys usually belongs to another record.
-  return written.find(({collection}) => describeCollection(collection).key.length === 1) ??
-    written.at(0);
+  return written.find(({collection}) => hasOneKey(collection)) ?? written.at(0);
 }
 
-const isAboutOneRecord = (one: TransactionSummary) =>
-  one.actions === 1 && !one.refusal && isDeclared(findRecord(one)?.collection ?? "");
+/** The node lists only the first records, so several such rows can hide the one they belong to. */
+function isAboutOneRecord(one: TransactionSummary): boolean {
+  const table = findRecord(one)?.collection ?? "";
+  return one.actions === 1 && !one.refusal && isDeclared(table) &&
+    (hasOneKey(table) || one.records.filter(({collection}) => collection === table).length === 1);
+}
 
 /** Joins transactions that follow each other and are alike, such as those of an import. */
 function joinRuns(transactions: TransactionSummary[]) {
