@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {planRoleEdits, toRoleChoices, toRoleName} from "../src/rights/role_choices";
+import {toRoleName} from "../src/members/role_name";
+import {planRoleEdits, toRoleChoices} from "../src/rights/role_choices";
 import {findSelfGrants} from "../src/rights/self_grants";
 
 const NORTH = {where: [{member: "district", op: "eq", value: "North"}], condition: "north"};

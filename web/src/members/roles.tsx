@@ -2,7 +2,6 @@
 // Roles in words, and the fields that choose them.
 import {useState} from "preact/hooks";
 import {listArguments} from "../registers/schema";
-import {toRoleName} from "../rights/role_choices";
 import {
   certificateKinds, contracts, describeCollection, isDeclared, memberOf, textsOf, titleOfKind,
 } from "../state/descriptions";
@@ -13,6 +12,7 @@ import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {neededApprovals} from "./common";
+import {toRoleName} from "./role_name";
 import {describeRights, listDeclaredTables, readTableRights, selectRights} from "./table_rights";
 
 const READS = "reads_";

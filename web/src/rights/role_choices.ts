@@ -17,17 +17,6 @@ export type RoleChoices = Record<"create" | "delete" | "erase", boolean> & {
   anyState: string[];
 };
 
-/** Makes the name of a role of what the user has typed.  The node refuses what is still wrong. */
-export const toRoleName = (text: string): string =>
-  text
-    .trim()
-    .toLowerCase()
-    .replaceAll("ß", "ss")
-    .normalize("NFD")
-    .replace(/([aou])\u0308/g, "$1e")
-    .replace(/\p{M}/gu, "")
-    .replace(/[\s-]+/g, "_");
-
 function toCondition(json: unknown): Condition {
   const [member, op, variable] = ["member", "op", "variable"].map((name) =>
     textOf(memberOf(json, name)),

@@ -7,6 +7,7 @@ import {showWithSource} from "../designer/column_sheets";
 import {type TypedColumn, hasRule, listColumns} from "../designer/columns";
 import {Conditions, isCompleteCondition} from "../designer/conditions";
 import {SelectField, TextField, Tick} from "../designer/controls";
+import {toRoleName} from "../members/role_name";
 import {isPowerful} from "../members/roles";
 import {
   nameColumns,
@@ -33,7 +34,6 @@ import {
   listConditionalRules,
   planRoleEdits,
   toRoleChoices,
-  toRoleName,
 } from "./role_choices";
 import {Ticks} from "./ticks";
 import {listSelfGrants} from "./warnings";

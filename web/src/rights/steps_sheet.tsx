@@ -9,6 +9,7 @@ import {type Option, SelectField, TextField, Tick} from "../designer/controls";
 import {ConversionNote} from "../designer/conversion_note";
 import {ConversionSheet} from "../designer/conversion_sheet";
 import type {Edit} from "../designer/requests";
+import {toRoleName} from "../members/role_name";
 import {isPowerful, listUsedRoles} from "../members/roles";
 import {labelState, readTableRights} from "../members/table_rights";
 import {describeCollection, textOf, textsOf} from "../state/descriptions";
@@ -16,7 +17,6 @@ import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, closeDialog, showDialog} from "../widgets/sheet";
-import {toRoleName} from "./role_choices";
 import {Ticks} from "./ticks";
 
 type Step = {from: string; to: string; label: string; roles: string[]; reason: boolean};
