@@ -282,7 +282,7 @@ admin.click(f"Change: {ERIN.name}")
 admin.click("Replace a lost key")
 expect_sign_in(guest)
 guest.go(take_link(admin))
-for label, value in ("Your name", "Erin"), ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
+for label, value in ("Passphrase", PASSPHRASE), ("Repeat", PASSPHRASE):
     guest.fill(label, value)
 guest.download("Make it and save the file")
 guest.see("Tell this code to an admin")
