@@ -15,8 +15,10 @@ SOURCE = """contract school version 1;
 collection students { key id: string(1..9); account?: wallet unique; create by admin; }
 collection results keep history {
     key id: int; student: ref students; state: string("open", "final"); grade: private decimal(1);
+    feedback?: private string(1..99);
     create, erase by admin;
     read by student if student.account == caller && state == "final";
+    read feedback by student if student.account == caller;
 }"""
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("program", help="a release build of jotchain; it must be the first argument")
@@ -28,12 +30,13 @@ OPTIONS = parser.parse_args()
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 import harness  # noqa: E402
 from jotchain import Client  # noqa: E402
+from releases.register import wait_until_readable  # noqa: E402
 from wallets import Key  # noqa: E402
 
 from register_tool.command_cost import measure_command  # noqa: E402
 
 Query = dict[str, object]
-FILTER: Query = {"where.student": "S0", "where.state": "final"}
+FILTER: Query = {"where.student": "S0"}
 LISTS: dict[str, Query] = {"by key": {}, "sorted by grade": {"sort": "grade"}}
 
 
@@ -63,13 +66,15 @@ def main() -> None:
     node.start("--alone", "--api-rate", 0)
     (harness.FOLDER / "school.jot").write_text(SOURCE)
     node.cli("contract", "register", harness.FOLDER / "school.jot")
+    node.cli("roles", "Anna", "--give", "reads_results")
+    wait_until_readable(node, "results")
     full, student = (Client(node.api, network=node.network, retry_seconds=900) for _ in range(2))
     full.sign_in(Key("founder"))
     student.sign_in(Key("alice"))
     account = student.request("/v1/rights")["wallet"]
     fill(node, "students", "id,account", (f"S{row},{'' if row else account}" for row in range(OPTIONS.students)))
     fill(node, "results", "id,student,state,grade",
-         (f"{row},S{row % OPTIONS.students},{'final' if row % 7 else 'open'},{1 + row % 3}.3"
+         (f"{row},S{row % OPTIONS.students},{'open' if row % OPTIONS.students % 7 else 'final'},{1 + row % 3}.3"
           for row in range(OPTIONS.rows)))
     print(f"{OPTIONS.rows:,} results of {OPTIONS.students} students")
     ratios = []
