@@ -30,7 +30,6 @@ OPTIONS = parser.parse_args()
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 import harness  # noqa: E402
 from jotchain import Client  # noqa: E402
-from releases.register import wait_until_readable  # noqa: E402
 from wallets import Key  # noqa: E402
 
 from register_tool.command_cost import measure_command  # noqa: E402
@@ -67,7 +66,6 @@ def main() -> None:
     (harness.FOLDER / "school.jot").write_text(SOURCE)
     node.cli("contract", "register", harness.FOLDER / "school.jot")
     node.cli("roles", "Anna", "--give", "reads_results")
-    wait_until_readable(node, "results")
     full, student = (Client(node.api, network=node.network, retry_seconds=900) for _ in range(2))
     full.sign_in(Key("founder"))
     student.sign_in(Key("alice"))
