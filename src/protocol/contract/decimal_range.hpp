@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The range of a decimal in a schema (SPEC 5, Schemas).
 //
-// It is no consensus rule, so it stands in `description`, and `Schema::check` ignores it.  The code
+// It is no consensus rule, so it is in `description`, and `Schema::check` ignores it.  The code
 // of a contract checks a public value.  Clients and the receiving node check a private one.
 #pragma once
 #include <cstdint>

@@ -41,7 +41,7 @@ function isLimited(rights: TableRights): boolean {
   return changes.length > 0 && changes.every((one) => hasReadingCondition(rights, one));
 }
 
-/** Whether the source gives the updates or steps of a role conditions that no tick stands for. */
+/** Whether the source gives the updates or steps of a role conditions that no tick expresses. */
 export const hasOwnConditions = (rights: TableRights): boolean =>
   [...rights.update, ...rights.steps].some(
     (one) => one.condition && !hasReadingCondition(rights, one),
