@@ -16,8 +16,10 @@ jot_check(actions_listed ${python} ${root}/tests/modules/actions_listed.py ${roo
 jot_check(grammar_keywords ${python} -B ${root}/tests/modules/grammar_keywords.py)
 jot_check(translations ${python} -B ${root}/tests/modules/translations.py)
 jot_check(document_links ${python} -B ${root}/tests/modules/document_links.py)
-jot_check(test_selection env JOT_BUILD=${CMAKE_BINARY_DIR} ${python} -B -m pytest --noconftest
-    ${root}/tests/modules/test_selection_test.py)
+if(JOT_JOIN_MODULES)  # `scripts/test --changed` uses this build, in which the unit tests name their files
+    jot_check(test_selection env JOT_BUILD=${CMAKE_BINARY_DIR} ${python} -B -m pytest --noconftest
+        ${root}/tests/modules/test_selection_test.py)
+endif()
 jot_add_test(format lint ${root}/scripts/format --check)
 jot_add_test(lint_catches lint ${python} -B ${root}/tests/modules/lint_catches.py)
 
@@ -86,8 +88,10 @@ jot_check(sim_short jotchain-sim --seed 1 --nodes 4 --hours 1)
 add_executable(random_lives modules/random_lives.cpp)
 jot_compile_for_tests(random_lives)
 target_link_libraries(random_lives PRIVATE lives jot_allocator fmt::fmt)
-math(EXPR seeds "60 * ${JOT_SEED_FACTOR}")
+math(EXPR seeds "30 * ${JOT_SEED_FACTOR}")  # for each of two cores
+math(EXPR second_half "${seeds} + 1")
 jot_check(random_lives random_lives 1 ${seeds})
+jot_check(random_lives_second random_lives ${second_half} ${seeds})
 math(EXPR seeds "3 * ${JOT_SEED_FACTOR}")
 jot_check(two_worlds random_lives 1 ${seeds} --two-worlds --whole)
 
@@ -97,7 +101,7 @@ jot_check(sim_attacks jotchain-sim --attack all --seeds ${seeds})
 jot_check(sim_attacks_version_1 jotchain-sim --attack all --seeds 13 --protocol-version 1)
 math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
 set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
-    sim_scenarios_version_1 sim_short sim_attacks sim_attacks_version_1 random_lives two_worlds
+    sim_scenarios_version_1 sim_short sim_attacks sim_attacks_version_1 random_lives random_lives_second two_worlds
     PROPERTIES LABELS simulation TIMEOUT ${seconds})
 
 # Programs that the scripts below start.
@@ -171,7 +175,7 @@ jot_add_test(pentest_brief functional ${python} ${root}/tests/pentest/brief.py $
 
 # Long tests start first, so that the run does not end with a few tests that only wait.
 set_tests_properties(sim_attacks sim_attacks_version_1 sim_scenarios sim_scenarios_version_1 simulated_networks_first
-    simulated_networks_second random_lives two_worlds office_wide_register
+    simulated_networks_second random_lives random_lives_second two_worlds office_wide_register
     office_organisations office_members office_certificates office_tabs office_register office_designer
     second_client_random second_client_files libraries_install record_certificates bad_days_short docs_verify
     secrets_never_leak node_killed second_copy swarm_reconnects metrics_alerts storage_restart finality_recover
