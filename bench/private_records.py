@@ -20,6 +20,7 @@ parser.add_argument("program", help="a release build of jotchain; it must be the
 parser.add_argument("--before", help="an older jotchain")
 parser.add_argument("--records", type=int, default=1_000_000)
 parser.add_argument("--replacements", type=int, default=3, help="how often each value is replaced")
+parser.add_argument("--only-heap", action="store_true", help="leave out the backup and the joining nodes")
 OPTIONS = parser.parse_args()
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
@@ -144,7 +145,8 @@ def measure(name: str, program: str, replacements: int) -> Figures:
     figures["start, s"], figures["start until a private search, s"] = restart(server)
     figures["heap of a reader, MiB"] = heap = read_idle_heap(server.node)
     figures["  for each value, bytes"] = (heap - figures["empty heap of a reader, MiB"]) * 2**20 / OPTIONS.records
-    figures |= measure_backup(server.node) | measure_newcomers(server.node, outsider)
+    if not OPTIONS.only_heap:
+        figures |= measure_backup(server.node) | measure_newcomers(server.node, outsider)
     print(f"{name}: {figures}", file=sys.stderr, flush=True)
     for _ in range(replacements):
         write(server, "update_student", range(OPTIONS.records))

@@ -3,10 +3,13 @@
 references are an older program, and PostgreSQL with a history table and a trigger.
 
 The correction imports the file again, with one changed cell in each row.  The edit, the list and the totals use the
-Python library.  The other steps are commands, and an import includes opening the wallet.  Writes count until they are
-final.  With two numbers of rows, the program also runs with the second, and the last column has the ratio."""
+Python library, and the download is a CSV file of the plain API.  The other steps are commands, and an import includes
+opening the wallet.  Writes count until they are final.  The processor time is that of the node and the command.
+
+With two numbers of rows, the program also runs with the second, and the last column has the ratio."""
 import argparse
 import contextlib
+import os
 import pathlib
 import signal
 import statistics
@@ -14,7 +17,7 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 
-STEPS = ("correction", "edit", "list", "totals", "export", "changes", "statement")
+STEPS = ("correction", "edit", "list", "totals", "export", "download", "changes", "statement", "idle")
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("program", help="a release build of jotchain; it must be the first argument")
 parser.add_argument("--before", help="an older jotchain")
@@ -37,11 +40,12 @@ Figures = dict[str, float]
 
 @contextlib.contextmanager
 def profile(system: System, file: pathlib.Path) -> Iterator[None]:
-    """Records all processes of the machine."""
+    """Records the node and the commands."""
     if not (OPTIONS.perf and isinstance(system, Ledger)):
         yield
         return
-    with subprocess.Popen(["perf", "record", "-q", "-F", "499", "-a", "-o", file]) as perf:
+    with subprocess.Popen(["perf", "record", "-q", "-F", "299", "--call-graph", "dwarf,16384", "-o", file, "-p",
+                           f"{os.getpid()},{system.node.process.pid}"]) as perf:
         system.wait_until_idle()  # perf attaches meanwhile
         try:
             yield
@@ -50,8 +54,9 @@ def profile(system: System, file: pathlib.Path) -> Iterator[None]:
 
 
 def repeat(step: Callable[[int], Cost]) -> Cost:
-    times = [step(number).seconds for number in range(REPEATS)]
-    return Cost(statistics.median(times), f"the first took {times[0]:.3f} s")
+    costs = [step(number) for number in range(REPEATS)]
+    return Cost(statistics.median(cost.seconds for cost in costs),
+                statistics.median(cost.cpu_seconds or 0 for cost in costs), f"the first took {costs[0].seconds:.3f} s")
 
 
 def start_system(program: str | None, file: pathlib.Path) -> System:
@@ -73,25 +78,30 @@ def measure(name: str, program: str | None, rows: int) -> Figures:
         "list": lambda: repeat(lambda number: system.list_page(TOWNS[number % len(TOWNS)])),
         "totals": lambda: repeat(lambda number: system.add_up(TOWNS[number % len(TOWNS)])),
         "export": lambda: system.export_rows(folder / "export.csv"),
+        "download": lambda: system.download_rows(folder / "download.csv"),
         "changes": lambda: system.export_changes(folder / "changes.csv"),
         "statement": lambda: system.make_statement(folder / "statement.zip")}
     figures: Figures = {}
-    for step in "import", *OPTIONS.steps:
+    for step in "import", *(step for step in OPTIONS.steps if step in steps):
         with profile(system, folder / f"{step}.perf"):
             cost = steps[step]()
         if cost:
             figures[f"{step}, s"] = cost.seconds
+            if cost.cpu_seconds:
+                figures[f"{step}, CPU s"] = cost.cpu_seconds
             print(f"  {step}: {cost.seconds:.3f} s  {cost.details}", flush=True)
         if step in ("import", "correction"):
             parts = {part: size / 1e6 for part, size in sorted(system.measure_disk().items())}
             figures[f"disk after the {step}, MB"] = sum(parts.values())
             print("    MB:", ", ".join(f"{part} {size:.1f}" for part, size in parts.items() if size >= 0.1), flush=True)
+    if "idle" in OPTIONS.steps and rows == OPTIONS.rows[0] and (load := system.measure_idle_load()):
+        figures["idle node, % of a core"] = 100 * load
     if heap := system.measure_heap():
         figures["heap at the end, MiB"] = heap / 2**20
     system.stop()
-    if "export" in OPTIONS.steps:
+    for written in {folder / "export.csv", folder / "download.csv"}.intersection(folder.iterdir()):
         street = "Dyke" if "correction" in OPTIONS.steps else "Quay"
-        assert (folder / "export.csv").read_text().count(f",{street} ") == rows
+        assert written.read_text().count(f",{street} ") == rows
     return figures
 
 

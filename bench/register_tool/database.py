@@ -49,6 +49,9 @@ class Database:
     def export_rows(self, file: pathlib.Path) -> Cost:
         return self.time_statements(rf"\copy (SELECT * FROM members ORDER BY id) TO '{file}' (FORMAT csv, HEADER)")
 
+    def download_rows(self, file: pathlib.Path) -> None:
+        """PostgreSQL has no HTTP API."""
+
     def export_changes(self, file: pathlib.Path) -> Cost:
         return self.time_statements(rf"\copy history TO '{file}' (FORMAT csv, HEADER)")
 
@@ -59,6 +62,9 @@ class Database:
         """Counts the tables and their indexes, without the write-ahead log."""
         return {table: int(self.server.sql(f"SELECT pg_total_relation_size('{table}')"))
                 for table in ("members", "history")}
+
+    def measure_idle_load(self) -> None:
+        """Only the time of its requests is measured."""
 
     def measure_heap(self) -> None:
         """PostgreSQL works in shared buffers of a fixed size."""

@@ -1,20 +1,25 @@
 """The register on the only node of a closed network, with the default settings and the proposed contract."""
 import contextlib
-import os
+import ctypes
 import pathlib
 import signal
 import time
+import urllib.request
 from collections.abc import Callable
 from typing import Any
 
 import harness
 from jotchain import Client
+from service_accounts import add_account
 from wallets import Key
 
 from .command_cost import measure_command, read_memory
 from .workload import PAGE_ROWS, TARIFFS, Cost
 
 ROLES = "clerk,reads_members"
+IDLE_LOAD_MAX = 0.1  # of a core
+IDLE_SECONDS = 10
+SWEPT_PER_SECOND = 2_000
 
 
 class Ledger:
@@ -36,21 +41,23 @@ class Ledger:
         def is_idle() -> bool:
             before = self.read_cpu_seconds()
             time.sleep(1)
-            return self.read_cpu_seconds() - before < 0.03
+            return self.read_cpu_seconds() - before < IDLE_LOAD_MAX
 
         harness.wait_until_idle([self.node])
         harness.wait_for("the node to be idle", is_idle)
 
     def read_cpu_seconds(self) -> float:
-        fields = pathlib.Path(f"/proc/{self.node.process.pid}/stat").read_text().rpartition(")")[2].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+        clock = ctypes.c_int()  # /proc counts in steps of 10 ms, which is too coarse for one request
+        assert ctypes.CDLL(None).clock_getcpuclockid(self.node.process.pid, ctypes.byref(clock)) == 0
+        return time.clock_gettime(clock.value)
 
     def time_command(self, *arguments: object) -> Cost:
         before = self.read_cpu_seconds()
         cost = measure_command(*arguments, "--home", self.node.home)
         self.wait_until_idle()
-        return Cost(cost.seconds, f"CPU: node {self.read_cpu_seconds() - before:.1f} s, command "
-                                  f"{cost.cpu_seconds:.1f} s; the command needs {cost.peak_bytes / 2**20:.0f} MiB")
+        node = self.read_cpu_seconds() - before
+        return Cost(cost.seconds, node + cost.cpu_seconds, f"CPU: node {node:.2f} s, command {cost.cpu_seconds:.2f} s; "
+                                                           f"the command needs {cost.peak_bytes / 2**20:.0f} MiB")
 
     def time_request(self, send: Callable[[Any], bool]) -> Cost:
         """`send` gets a client that is signed in, and returns whether the answer is right."""
@@ -58,9 +65,12 @@ class Ledger:
         client.sign_in(Key("founder"))
         client.functions()
         time.sleep(1)  # a clerk's pace, which stays within the default rates
-        begin = time.monotonic()
-        assert send(client)
-        return Cost(time.monotonic() - begin)
+        return self.time_call(lambda: send(client))
+
+    def time_call(self, call: Callable[[], object]) -> Cost:
+        begin, before = time.monotonic(), self.read_cpu_seconds()
+        assert call()
+        return Cost(time.monotonic() - begin, self.read_cpu_seconds() - before)
 
     def import_rows(self, file: pathlib.Path) -> Cost:
         return self.time_command("import", file, "--action", "members", "--yes", "--final")
@@ -83,6 +93,12 @@ class Ledger:
     def export_rows(self, file: pathlib.Path) -> Cost:
         return self.time_command("export", "members", "--out", file)
 
+    def download_rows(self, file: pathlib.Path) -> Cost:
+        request = urllib.request.Request(f"{self.node.api}/v1/tables/members?format=csv",
+                                         headers={"Authorization": f"Bearer {add_account(self.node).key}"})
+        self.wait_until_idle()
+        return self.time_call(lambda: file.write_bytes(urllib.request.urlopen(request).read()))
+
     def export_changes(self, file: pathlib.Path) -> Cost:
         return self.time_command("change-log", "members", "--out", file)
 
@@ -92,6 +108,13 @@ class Ledger:
     def measure_disk(self) -> dict[str, int]:
         return {part.name: sum(file.stat().st_size for file in (part, *part.rglob("*")) if file.is_file())
                 for part in self.node.home.iterdir()}
+
+    def measure_idle_load(self) -> float:
+        """After a change, a node first makes up to two fast sweeps over its private values."""
+        time.sleep(2 * self.node.get("/v1/status")["private"]["values"] / SWEPT_PER_SECOND)
+        before = self.read_cpu_seconds()
+        time.sleep(IDLE_SECONDS)
+        return (self.read_cpu_seconds() - before) / IDLE_SECONDS
 
     def measure_heap(self) -> int:
         return read_memory(self.node.process.pid, "RssAnon")
