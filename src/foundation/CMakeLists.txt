@@ -1,7 +1,7 @@
 jot_module(base PURE HOT LINKS OpenSSL::Crypto)
 jot_module(jose PURE HOT USES base LINKS OpenSSL::Crypto)
 jot_module(text PURE USES base LINKS PkgConfig::icu)
-jot_module(csv PURE TESTS_USE base)
+jot_module(csv PURE HOT TESTS_USE base)
 jot_module(archive PURE LINKS PkgConfig::zlib)
 jot_module(sheets PURE USES base text csv archive LINKS PkgConfig::libzip PkgConfig::expat)
 jot_module(disk PURE USES base)

@@ -30,7 +30,7 @@ inline int decode_group(const char* group) {
 
 std::string base64url(std::string_view bytes) {
     std::string text((bytes.size() * 4 + 2) / 3, '\0');
-    auto out = text.begin();
+    char* out = text.data();
     std::uint32_t bits = 0;
     unsigned bit_count = 0;
     for (; bytes.size() >= 3; bytes.remove_prefix(3)) {

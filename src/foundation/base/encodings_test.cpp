@@ -54,14 +54,14 @@ TEST(Base64url, checks_each_byte_at_each_position) {
         }
 }
 
-TEST(PlainText, ends_before_the_word_with_an_escape_or_a_byte_above_ascii) {
+TEST(PlainText, ends_before_an_escape_or_a_byte_above_ascii) {
     for (const char other : {' ', '#', ']', '\x7f'})
         for (std::size_t at = 0; at < 20; ++at)
             for (int byte = 0; byte < 256; ++byte) {
                 std::string text(20, other);
                 text[at] = static_cast<char>(byte);
                 const bool is_plain = byte >= 0x20 && byte < 0x80 && byte != '"' && byte != '\\';
-                ASSERT_EQ(skip_plain_words(text), is_plain ? 16 : at / 8 * 8) << byte;
+                ASSERT_EQ(skip_plain_words(text), is_plain || at >= 16 ? 16 : at) << byte;
             }
 }
 

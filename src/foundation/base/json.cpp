@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <functional>
 #include <optional>
 
 #include "base/assert.hpp"
@@ -82,11 +83,27 @@ void append_utf8(std::string& out, unsigned point) {
     put(0x80U | (point & 63U));
 }
 
+/// Returns false if a name occurs twice.
+bool sort_members(Json::Object& members) {
+    // Most texts are canonical, so their members are sorted already.
+    const auto is_in_order = [&members] {
+        return std::ranges::adjacent_find(members, std::not_fn(kNameOrder), &JsonMember::name) ==
+               members.end();
+    };
+    if (is_in_order()) return true;
+    std::ranges::sort(members, {}, &JsonMember::name);
+    return is_in_order();
+}
+
+}  // namespace
+
 /// Recursive-descent parser.  Its functions write directly into the final value, which saves moves.
 /// If one returns false, `fault_` is the reason.
 class JsonReader {
   public:
-    explicit JsonReader(std::string_view text) : rest_{text} {}
+    explicit JsonReader(std::string_view text) : rest_{text} {
+        note_size(0, std::min(text.size() / kUsualItemBytes, kUsualItems));
+    }
 
     Result<Json> document() {
         Json value;
@@ -98,10 +115,18 @@ class JsonReader {
     [[nodiscard]] std::size_t unread() const { return rest_.size(); }
 
   private:
-    static constexpr std::size_t kUsualMembers = 6;
-    /// Only the first objects get spare memory, so that many small ones do not multiply it.
-    static constexpr std::size_t kReservedObjectsMax = 4;
+    static constexpr std::size_t kUsualItems = 16;
+    static constexpr std::size_t kUsualItemBytes = 10;
 
+    /// A container gets the memory that the previous one at its depth has needed, because rows are
+    /// alike.  So the spare memory of a text is at most as large as the memory that it uses.
+    [[nodiscard]] std::size_t expect_size(int depth) const {
+        return last_sizes_[static_cast<std::size_t>(depth)];
+    }
+    void note_size(int depth, std::size_t size) {
+        last_sizes_[static_cast<std::size_t>(depth)] =
+            static_cast<std::uint8_t>(std::min(size, 2 * kUsualItems));
+    }
     bool fail(Fault fault) {
         fault_ = fault;
         return false;
@@ -126,12 +151,7 @@ class JsonReader {
             case 'f': return read_word("false", Json{false}, into);
             case '{': return read_object(into, depth);
             case '[': return read_array(into, depth);
-            case '"': {
-                std::string text;
-                if (!read_string(text)) return false;
-                into = Json{std::move(text)};
-                return true;
-            }
+            case '"': return read_string(into.value_.emplace<std::string>());
             default: return read_number(into);
         }
     }
@@ -144,16 +164,18 @@ class JsonReader {
     }
 
     bool read_object(Json& into, int depth) {
-        Json::Object members;
+        auto& members = into.value_.emplace<Json::Object>();
         consume('{');
         skip_space();
         if (!consume('}')) {
-            if (objects_++ < kReservedObjectsMax) members.reserve(kUsualMembers);
+            members.reserve(expect_size(depth));
             do {
                 skip_space();
                 auto& [name, value] = members.emplace_back();
                 if (!read_string(name)) return false;
-                if (!std::ranges::all_of(name, is_ascii)) return fail(Fault::json_member_name);
+                if (!std::ranges::all_of(std::string_view{name}.substr(skip_plain_words(name)),
+                                         is_ascii))
+                    return fail(Fault::json_member_name);
                 skip_space();
                 if (!consume(':')) return fail(Fault::json_syntax);
                 if (!read(value, depth + 1)) return false;
@@ -161,24 +183,23 @@ class JsonReader {
             } while (consume(','));
             if (!consume('}')) return fail(Fault::json_syntax);
         }
-        auto object = Json::object_of(std::move(members));
-        if (!object) return fail(object.fault());
-        into = std::move(*object);
-        return true;
+        note_size(depth, members.size());
+        return sort_members(members) || fail(Fault::json_duplicate_member);
     }
 
     bool read_array(Json& into, int depth) {
-        Json::Array items;
+        auto& items = into.value_.emplace<Json::Array>();
         consume('[');
         skip_space();
         if (!consume(']')) {
+            items.reserve(expect_size(depth));
             do {
                 if (!read(items.emplace_back(), depth + 1)) return false;
                 skip_space();
             } while (consume(','));
             if (!consume(']')) return fail(Fault::json_syntax);
         }
-        into = Json{std::move(items)};
+        note_size(depth, items.size());
         return true;
     }
 
@@ -196,7 +217,7 @@ class JsonReader {
         if (read.ec != std::errc{} || number > kJsonIntegerMax || number < -kJsonIntegerMax)
             return fail(Fault::json_number);
         rest_.remove_prefix(end);
-        into = Json{number};
+        into.value_ = number;
         return true;
     }
 
@@ -260,11 +281,9 @@ class JsonReader {
     }
 
     std::string_view rest_;
-    std::size_t objects_ = 0;  // that have members
+    std::array<std::uint8_t, kJsonDepthMax + 1> last_sizes_{};
     Fault fault_ = Fault::json_syntax;
 };
-
-}  // namespace
 
 Json Json::object(std::initializer_list<JsonMember> members) {
     Json json;
@@ -274,11 +293,7 @@ Json Json::object(std::initializer_list<JsonMember> members) {
 }
 
 Result<Json> Json::object_of(Object members) {
-    // Most texts are canonical, so their members are sorted already.
-    if (!std::ranges::is_sorted(members, kNameOrder, &JsonMember::name))
-        std::ranges::sort(members, {}, &JsonMember::name);
-    if (std::ranges::adjacent_find(members, {}, &JsonMember::name) != members.end())
-        return Fault::json_duplicate_member;
+    if (!sort_members(members)) return Fault::json_duplicate_member;
     Json json;
     json.value_ = std::move(members);
     return json;
@@ -290,6 +305,8 @@ const Json* Json::find(std::string_view name) const {
     const auto at = std::ranges::lower_bound(*all, name, kNameOrder, &JsonMember::name);
     return at != all->end() && at->name == name ? &at->value : nullptr;
 }
+
+Json* Json::find_mutable(std::string_view name) { return const_cast<Json*>(find(name)); }
 
 void Json::set(std::string name, Json value) {
     auto* all = std::get_if<Object>(&value_);

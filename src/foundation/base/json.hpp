@@ -52,6 +52,8 @@ class Json {
 
     /// Returns the value of a member, or null if there is no such member or this is not an object.
     [[nodiscard]] const Json* find(std::string_view name) const;
+    /// Does the same for a caller that changes the value, or moves it away.
+    [[nodiscard]] Json* find_mutable(std::string_view name);
     /// Adds a member or replaces its value.  Requires: this is an object.
     void set(std::string name, Json value);
     /// Removes a member.  Returns false if there was none.  Requires: this is an object.
@@ -60,6 +62,8 @@ class Json {
     bool operator==(const Json& other) const;
 
   private:
+    friend class JsonReader;
+
     std::variant<std::monostate, bool, std::int64_t, std::string, Array, Object> value_;
 };
 

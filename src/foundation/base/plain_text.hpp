@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -18,7 +19,10 @@ inline std::size_t skip_plain_words(std::string_view text) {
         const auto controls = word - (kOnes * 0x20);
         const auto quotes = (word ^ (kOnes * '"')) - kOnes;
         const auto backslashes = (word ^ (kOnes * '\\')) - kOnes;
-        if (((word | controls | quotes | backslashes) & (kOnes * 0x80)) != 0) break;
+        const auto marks = (word | controls | quotes | backslashes) & (kOnes * 0x80);
+        // A borrow marks only bytes behind the first one that is not plain.
+        static_assert(std::endian::native == std::endian::little);
+        if (marks != 0) return at + (static_cast<std::size_t>(std::countr_zero(marks)) / 8);
     }
     return at;
 }

@@ -2,24 +2,33 @@
 #include "csv/table.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace csv {
 
 namespace {
 
-bool ends_cell(char c) { return c == ',' || c == ';' || c == '\t' || c == '\r' || c == '\n'; }
+/// A table is faster than branches.
+bool ends_cell(char c) {
+    static constexpr auto kEnds = [] {
+        std::array<bool, 256> ends{};
+        for (const char end : std::string_view{",;\t\r\n"})
+            ends.at(static_cast<unsigned char>(end)) = true;
+        return ends;
+    }();
+    return kEnds[static_cast<unsigned char>(c)];
+}
 
 /// Returns true if a cell could begin at this position, and would be a formula without its
 /// leading apostrophes, quotes and spaces.
 bool begins_formula(std::string_view cell, std::size_t at) {
     if (at > 0 && !ends_cell(cell[at - 1])) return false;
-    const auto first = cell.find_first_not_of("'\" ", at);
-    return first < cell.size() && std::string_view{"=+-@"}.contains(cell[first]);
+    while (at < cell.size() && (cell[at] == '\'' || cell[at] == '"' || cell[at] == ' ')) ++at;
+    return at < cell.size() &&
+           (cell[at] == '=' || cell[at] == '+' || cell[at] == '-' || cell[at] == '@');
 }
 
 std::string escape_formulas(std::string_view cell) {
-    if (cell.starts_with('-') && cell.find_first_not_of("0123456789.", 1) == std::string::npos)
-        return std::string{cell};
     std::string escaped;
     for (std::size_t at = 0; at < cell.size(); ++at) {
         if (begins_formula(cell, at)) escaped += '\'';
@@ -28,13 +37,15 @@ std::string escape_formulas(std::string_view cell) {
     return escaped;
 }
 
-std::string quote_if_needed(const std::string& cell) {
+void append_cell(std::string& line, std::string_view cell) {
     if (std::ranges::none_of(cell, ends_cell) && !cell.contains('"') && !cell.starts_with(' ') &&
-        !cell.ends_with(' '))
-        return cell;
-    std::string quoted{'"'};
-    for (const char c : cell) quoted.append(c == '"' ? 2 : 1, c);
-    return quoted + '"';
+        !cell.ends_with(' ')) {
+        line += cell;
+        return;
+    }
+    line += '"';
+    for (const char c : cell) line.append(c == '"' ? 2 : 1, c);
+    line += '"';
 }
 
 }  // namespace
@@ -57,15 +68,26 @@ bool is_changed_by_spreadsheets(std::string_view cell) {
     return cell.size() != 10 || cell[4] != '-' || cell[7] != '-';
 }
 
-bool gets_apostrophe(std::string_view cell) { return escape_formulas(cell) != cell; }
+bool gets_apostrophe(std::string_view cell) {
+    if (cell.starts_with('-') && cell.find_first_not_of("0123456789.", 1) == cell.npos)
+        return false;
+    for (std::size_t at = 0; at < cell.size(); ++at)
+        if (ends_cell(cell[at]) && begins_formula(cell, at + 1)) return true;
+    return begins_formula(cell, 0);
+}
 
 std::string write_row(const std::vector<std::string>& cells, char separator, Formulas formulas) {
     std::string line;
-    for (const auto& cell : cells)
-        line +=
-            quote_if_needed(formulas == Formulas::kept ? cell : escape_formulas(cell)) + separator;
+    for (const auto& cell : cells) {
+        if (formulas != Formulas::kept && gets_apostrophe(cell))
+            append_cell(line, escape_formulas(cell));
+        else
+            append_cell(line, cell);
+        line += separator;
+    }
     if (!line.empty()) line.pop_back();
-    return line + '\n';
+    line += '\n';
+    return line;
 }
 
 }  // namespace csv
