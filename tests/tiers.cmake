@@ -36,7 +36,7 @@ set(share_3
 set(share_4
     # Earlier releases; the first tier runs released_files too, on the build of clang
     format0_migrated format0_refused format0_unusual old_names released_files released_held_keys released_libraries
-    released_restic released_sign_on released_switch released_trails
+    released_interrupted released_restic released_sign_on released_switch released_trails
     # Libraries, keys and proofs
     client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install
     library_types notarise_files outsiders_varied proof_eras proof_offline verify_file wallet_formats

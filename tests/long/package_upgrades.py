@@ -93,7 +93,8 @@ def check_upgrade(old, new):
     first.kill(signal.SIGTERM)
     values = (first.home / "private.log").read_bytes()
     install(old)
-    if old_version == "0.5.0":  # it has the same data format
+    if old_version == "0.5.0":  # it has the same data format, and makes these files again (UPGRADING.md)
+        run("rm", "-r", first.home / "state", first.home / "private_index", *first.home.glob("read_model.db*"))
         register(first.start(port=first.port), 4)
         assert "Student 3" in first.cli("state", "students")
         return

@@ -220,7 +220,9 @@ TEST_F(StoredChain, rebuilds_if_a_file_that_the_start_needs_is_damaged) {
 
 TEST_F(StoredChain, rebuilds_a_state_of_an_older_format_without_a_warning) {
     fill();
-    disk::replace_file(disk, "state/saved", with_sum(raw_bytes(std::int64_t{1})));
+    const std::string format{raw_bytes(std::int64_t{1})};
+    disk::replace_file(disk, "state/saved",
+                       format + std::string{base::view(base::sha256(format)).substr(0, 8)});
     StoringNode node{disk, example};
     EXPECT_FALSE(node.store.take_repairs().at(0).is_damage);
     node.expect_example();

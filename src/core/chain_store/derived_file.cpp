@@ -21,24 +21,21 @@ std::optional<std::string> read_all_or_nothing(const disk::File& file, std::uint
 
 }  // namespace
 
-ShortSum short_sum(std::string_view bytes) {
-    return from_raw_bytes<ShortSum>(base::view(base::sha256(bytes)));
-}
-
 std::string with_sum(std::string_view bytes) {
     std::string result{bytes};
-    result += raw_bytes(short_sum(bytes));
+    result += raw_bytes(ledger::checksum_of(bytes));
     return result;
 }
 
 bool ends_with_sum(std::string_view bytes) {
-    return bytes.size() >= sizeof(ShortSum) &&
-           bytes.ends_with(raw_bytes(short_sum(bytes.substr(0, bytes.size() - sizeof(ShortSum)))));
+    return bytes.size() >= sizeof(ledger::Checksum) &&
+           bytes.ends_with(raw_bytes(
+               ledger::checksum_of(bytes.substr(0, bytes.size() - sizeof(ledger::Checksum)))));
 }
 
 std::optional<std::string> read_range(const disk::File& file, const FileRange& range) {
     auto bytes = read_all_or_nothing(file, range.offset, range.size);
-    if (bytes && short_sum(*bytes) != range.sum) return std::nullopt;
+    if (bytes && ledger::checksum_of(*bytes) != range.sum) return std::nullopt;
     return bytes;
 }
 
@@ -60,19 +57,19 @@ std::string DerivedFile::read_unchecked(std::uint64_t offset, std::uint64_t coun
 }
 
 std::string DerivedFile::read_with_sum(std::uint64_t offset, std::uint64_t count) const {
-    auto bytes = read_unchecked(offset, count + sizeof(ShortSum));
+    auto bytes = read_unchecked(offset, count + sizeof(ledger::Checksum));
     if (!ends_with_sum(bytes)) throw_damage();
     bytes.resize(count);
     return bytes;
 }
 
 std::string DerivedFile::read_whole() const {
-    if (size() < sizeof(ShortSum)) throw_damage();
-    return read_with_sum(0, size() - sizeof(ShortSum));
+    if (size() < sizeof(ledger::Checksum)) throw_damage();
+    return read_with_sum(0, size() - sizeof(ledger::Checksum));
 }
 
 FileRange DerivedFile::append(std::string_view bytes) {
-    const FileRange range{size(), bytes.size(), short_sum(bytes)};
+    const FileRange range{size(), bytes.size(), ledger::checksum_of(bytes)};
     if (bytes.empty()) return range;
     file_->append(bytes);
     needs_sync_ = true;

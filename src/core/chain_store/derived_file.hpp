@@ -55,9 +55,6 @@ T from_raw_bytes(std::string_view bytes) {
     return value;
 }
 
-/// The first bytes of a SHA-256 hash.  They detect accidents, not forgery.
-using ShortSum = std::uint64_t;
-ShortSum short_sum(std::string_view bytes);
 /// Returns the bytes followed by their checksum.
 std::string with_sum(std::string_view bytes);
 bool ends_with_sum(std::string_view bytes);
@@ -66,7 +63,7 @@ bool ends_with_sum(std::string_view bytes);
 struct FileRange {
     std::uint64_t offset = 0;
     std::uint64_t size = 0;
-    ShortSum sum = 0;
+    ledger::Checksum sum = 0;
     [[nodiscard]] std::uint64_t end() const { return offset + size; }
 };
 /// Returns nullopt if the bytes are damaged, or if the device cannot read them.

@@ -20,7 +20,7 @@ struct DigestPlace {
 
     static DigestPlace describe(std::uint64_t at, std::string_view entry, bool has_value) {
         return {at, static_cast<std::uint32_t>((2 * entry.size()) + (has_value ? 1 : 0)),
-                static_cast<std::uint32_t>(short_sum(entry))};
+                static_cast<std::uint32_t>(ledger::checksum_of(entry))};
     }
     [[nodiscard]] std::uint32_t size() const { return size_and_kind / 2; }
     [[nodiscard]] bool is_value() const { return size_and_kind % 2 == 1; }
@@ -75,7 +75,7 @@ void DigestFile::commit(std::uint64_t size) {
     if (indexed_bytes_ > size) file_->throw_damage();
     while (indexed_bytes_ < size) {
         const auto head = file_->read_with_sum(indexed_bytes_, sizeof(std::uint64_t));
-        const auto begin = indexed_bytes_ + head.size() + sizeof(ShortSum);
+        const auto begin = indexed_bytes_ + head.size() + sizeof(ledger::Checksum);
         const auto entries = file_->read_with_sum(begin, from_raw_bytes<std::uint64_t>(head));
         ledger::LayeredMap::Entries places;
         ledger::DigestIndex::for_each_entry(entries, [&](const base::Hash& key,
@@ -84,7 +84,7 @@ void DigestFile::commit(std::uint64_t size) {
             places.emplace_back(key, raw_bytes(DigestPlace::describe(offset, entry, is_value)));
         });
         index_.put_all(std::move(places));
-        indexed_bytes_ = begin + entries.size() + sizeof(ShortSum);
+        indexed_bytes_ = begin + entries.size() + sizeof(ledger::Checksum);
         if (index_.unsaved() >= kUnsavedDigestsMax) index_.save(raw_bytes(indexed_bytes_));
     }
 }

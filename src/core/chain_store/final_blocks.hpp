@@ -60,7 +60,7 @@ class FinalBlocks {
         std::uint64_t unpacked_bytes = 0;  // of the results; they are packed if this is more
         FileRange digests;                 // in `digests`
     };
-    static constexpr std::uint64_t kRowStride = sizeof(Row) + sizeof(ShortSum);
+    static constexpr std::uint64_t kRowStride = sizeof(Row) + sizeof(ledger::Checksum);
 
     [[nodiscard]] std::uint64_t count() const;
     [[nodiscard]] Row read_row(std::uint64_t position) const;

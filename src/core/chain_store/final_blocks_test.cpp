@@ -81,7 +81,7 @@ TEST_F(SavedRows, can_have_hundreds_of_private_values) {
 TEST_F(SavedRows, report_a_damaged_digest) {
     add_row("0", 1);
     save();
-    disk.damage("state/digests", disk.open("state/digests")->size() - sizeof(ShortSum) - 1);
+    disk.damage("state/digests", disk.open("state/digests")->size() - sizeof(ledger::Checksum) - 1);
     EXPECT_THROW(expect_all_values(), ledger::DamagedFile);
 }
 

@@ -13,7 +13,7 @@ using IdSlot = std::uint32_t;
 
 constexpr IdSlot kIdSlots = 2 * IdIndex::kTableBlocks;
 constexpr std::uint64_t kIdTableBytes = kIdSlots * sizeof(IdSlot);
-constexpr std::uint64_t kIdTableStride = kIdTableBytes + sizeof(ShortSum);
+constexpr std::uint64_t kIdTableStride = kIdTableBytes + sizeof(ledger::Checksum);
 
 IdSlot leading_bits(const base::BlockId& id) { return from_raw_bytes<IdSlot>(base::view(id.hash)); }
 

@@ -17,15 +17,20 @@ namespace {
 
 constexpr std::string_view kSavePointName = "saved";
 
+std::string with_slow_sum(std::string_view bytes) {
+    return std::string{bytes}.append(raw_bytes(ledger::slow_checksum_of(bytes)));
+}
+
 SavePoint read_save_point(const StoreFolder& folder) {
     const DerivedFile file{folder, kSavePointName};
-    const auto point = from_raw_bytes<SavePoint>(file.read_with_sum(0, sizeof(SavePoint)));
-    if (std::cmp_not_equal(point.format, kSavedFormat)) file.throw_damage();
-    return point;
+    const auto bytes = file.read_unchecked(0, sizeof(SavePoint) + sizeof(ledger::Checksum));
+    if (parse_saved_format(bytes) != kSavedFormat) file.throw_damage();
+    return from_raw_bytes<SavePoint>(bytes);
 }
 
 void write_save_point(const StoreFolder& folder, const SavePoint& point) {
-    disk::replace_file(folder.disk, folder.derived(kSavePointName), with_sum(raw_bytes(point)));
+    disk::replace_file(folder.disk, folder.derived(kSavePointName),
+                       with_slow_sum(raw_bytes(point)));
 }
 
 void write_first_block(const StoreFolder& folder, const chain::ExecutedBlock& block,
@@ -79,7 +84,8 @@ class SavedArchive final : public chain::Archive {
 }  // namespace
 
 std::optional<std::int64_t> parse_saved_format(std::string_view bytes) {
-    if (bytes.size() < sizeof(std::int64_t) + sizeof(ShortSum) || !ends_with_sum(bytes))
+    if (bytes.size() < sizeof(std::int64_t) + sizeof(ledger::Checksum) ||
+        bytes != with_slow_sum(bytes.substr(0, bytes.size() - sizeof(ledger::Checksum))))
         return std::nullopt;
     return from_raw_bytes<std::int64_t>(bytes);
 }

@@ -53,6 +53,27 @@ struct HashIndex : testing::Test {
     Model model;
 };
 
+TEST_F(HashIndex, reads_a_run_with_slow_checksums_until_a_merge_converts_it) {
+    const auto key = base::sha256("old");
+    index->put(key, "12345678");
+    index->save("");
+    index.reset();
+    auto page = disk.open("runs-0-0")->read_at(0, ledger::kPageBytes);
+    const auto old_entry =
+        page.substr(0, 40).append(base::view(base::sha256(page.substr(0, 40))).substr(0, 8));
+    ASSERT_FALSE(page.starts_with(old_entry));
+    page.replace(0, old_entry.size(), old_entry);
+    disk::replace_file(disk, "runs-0-0",
+                       page + std::string{ledger::stored_bytes(ledger::checksum_of(page))});
+    open();
+    for (int save = 0; save < 4; ++save) {
+        EXPECT_EQ(index->version().find(key), "12345678");
+        index->save("");
+    }
+    EXPECT_FALSE(disk.exists("runs-0-0"));
+    EXPECT_FALSE(disk.open("runs-0-3")->read_at(0, ledger::kPageBytes).contains(old_entry));
+}
+
 TEST_F(HashIndex, answers_like_a_map_in_each_version_while_long_merges_are_unfinished) {
     constexpr std::uint64_t kKeys = 80'000;
     std::vector<std::pair<Version, Model>> earlier;

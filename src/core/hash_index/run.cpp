@@ -50,7 +50,10 @@ base::Hash Run::key_at(std::uint64_t position) const {
 Entry Run::at(std::uint64_t position) const {
     const auto summed = bytes_.read(position * entry_bytes_, entry_bytes_);
     const auto bytes = summed.substr(0, entry_bytes_ - sizeof(ledger::Checksum));
-    if (!summed.ends_with(ledger::stored_bytes(ledger::checksum_of(bytes)))) bytes_.report_damage();
+    // The next merge converts a run with slow checksums, so an upgrade needs no space for it.
+    if (const auto sum = ledger::stored_value<ledger::Checksum>(summed.substr(bytes.size()));
+        sum != ledger::checksum_of(bytes) && sum != ledger::slow_checksum_of(bytes))
+        bytes_.report_damage();
     const auto value = bytes.substr(sizeof(base::Hash));
     return {ledger::stored_value<base::Hash>(bytes),
             value.find_first_not_of('\0') == value.npos ? std::string_view{} : value};

@@ -6,8 +6,6 @@
 #include <cstring>
 #include <numeric>
 
-#include "base/assert.hpp"
-
 namespace base {
 
 namespace {
@@ -22,15 +20,16 @@ std::uint64_t add_to_checksum(std::uint64_t sum, std::uint64_t word) {
 
 std::uint64_t page_checksum(std::string_view page) {
     std::array<std::uint64_t, 4> sums{1, 2, 3, 4};  // the processor computes them in parallel
-    JOT_ASSERT(page.size() % sizeof sums == 0);
-    while (!page.empty())
-        for (auto& sum : sums) {
-            std::uint64_t word = 0;
-            std::memcpy(&word, page.data(), sizeof word);
-            page.remove_prefix(sizeof word);
-            sum = add_to_checksum(sum, word);
-        }
-    return std::accumulate(sums.begin(), sums.end(), std::uint64_t{0}, add_to_checksum);
+    const auto add_words = [&sums](std::string_view bytes) {
+        decltype(sums) words{};
+        std::memcpy(words.data(), bytes.data(), bytes.size());
+        for (std::size_t i = 0; i < sums.size(); ++i) sums[i] = add_to_checksum(sums[i], words[i]);
+    };
+    for (; page.size() >= sizeof sums; page.remove_prefix(sizeof sums))
+        add_words({page.data(), sizeof sums});
+    if (!page.empty()) add_words(page);
+    return std::accumulate(sums.begin(), sums.end(), std::uint64_t{page.size()} << 32U,
+                           add_to_checksum);
 }
 
 }  // namespace base

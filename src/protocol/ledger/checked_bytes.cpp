@@ -8,8 +8,9 @@
 
 namespace ledger {
 
-Checksum checksum_of(std::string_view bytes) {
-    if (bytes.size() == kPageBytes) return base::page_checksum(bytes);
+Checksum checksum_of(std::string_view bytes) { return base::page_checksum(bytes); }
+
+Checksum slow_checksum_of(std::string_view bytes) {
     return stored_value<Checksum>(base::view(base::sha256(bytes)));
 }
 

@@ -12,9 +12,11 @@
 
 namespace ledger {
 
-/// base::page_checksum for a complete page, and otherwise the first 8 bytes of the SHA-256 hash.
+/// It detects accidents, not forgery.
 using Checksum = std::uint64_t;
 Checksum checksum_of(std::string_view bytes);
+/// Returns the first bytes of the SHA-256 hash, for files that programs up to 0.5.0 write or read.
+Checksum slow_checksum_of(std::string_view bytes);
 
 /// The end of a file at one time.  The checksum of an incomplete page changes when the file grows,
 /// so it is kept with the size and not with the other checksums.
