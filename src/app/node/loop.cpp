@@ -417,16 +417,15 @@ bool Loop::handle_message(engine::Scheduler::From from) {
 /// the verifiers begin with those behind it.
 void Loop::verify_ahead(const std::string& token) {
     // The queue can drop commands.
-    if (next_tokens_ && next_tokens_->id(next_token_).hash != base::sha256(token))
-        next_tokens_.reset();
+    if (next_tokens_ && next_texts_[next_token_] != token) next_tokens_.reset();
     if (next_tokens_) {
         driver_.finish_verifying(*next_tokens_, next_token_++);
         if (next_token_ < next_tokens_->size()) return;
         next_tokens_.reset();
     }
     next_token_ = 0;
-    if (const auto tokens = node_.queue.peek_tokens(kVerifiedAheadBytes); !tokens.empty())
-        next_tokens_ = driver_.start_verifying(tokens);
+    next_texts_ = node_.queue.peek_tokens(kVerifiedAheadBytes);
+    if (!next_texts_.empty()) next_tokens_ = driver_.start_verifying(next_texts_);
 }
 
 void Loop::handle(ApiCommand command) {

@@ -157,6 +157,7 @@ class Loop final : engine::Host {
     engine::Ticket next_ticket_ = 1;
     std::map<engine::Ticket, std::function<void(engine::Answer)>> tickets_;  // open API commands
     std::optional<chain::PreparedEntries> next_tokens_;  // of the commands in the queue
+    std::vector<std::string> next_texts_;                // of these tokens
     std::size_t next_token_ = 0;                         // index in them
     bool is_disk_full_ = false;
     bool has_export_failed_ = false;  // the next ExportResult is not true

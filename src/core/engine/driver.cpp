@@ -113,8 +113,12 @@ std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from
     const auto& prepared = received->prepared;
     const auto signatures = prepared ? finish_verifying(*prepared) : 0;
     auto message = prepared ? std::move(prepared->message) : wire::decode(received->bytes);
-    auto effects =
-        step(message ? Event{PeerMessage{peer, std::move(*message)}} : InvalidMessage{peer});
+    std::vector<base::EntryId> ids;
+    if (prepared && prepared->entries)
+        for (std::size_t i = 0; i < prepared->entries->size(); ++i)
+            ids.push_back(prepared->entries->id(i));
+    auto effects = step(message ? Event{PeerMessage{peer, std::move(*message), std::move(ids)}}
+                                : InvalidMessage{peer});
     auto work = engine_.last_work();
     work.signatures += signatures;
     work.received_bytes = std::ssize(received->bytes);

@@ -102,8 +102,7 @@ void Engine::dispatch(Event event) {
             connections_.disconnect(invalid.peer, base::Fault::bad_message);
         },
         [this](PeerMessage& received) {
-            if (connections_.accepts(received))
-                dispatch_message(received.peer, std::move(received.message));
+            if (connections_.accepts(received)) dispatch_message(std::move(received));
         },
         [this](LinkSigned& tokens) {
             connections_.set_link_token(std::move(tokens.token));
@@ -141,7 +140,8 @@ void Engine::dispatch(Event event) {
     std::visit(handlers, event);
 }
 
-void Engine::dispatch_message(wire::PeerId from, wire::Message message) {
+void Engine::dispatch_message(PeerMessage received) {
+    const auto from = received.peer;
     const base::Overloaded handlers{
         [&](wire::Identity& identity) { connections_.receive(from, identity); },
         [&](wire::Hello& hello) {
@@ -149,7 +149,9 @@ void Engine::dispatch_message(wire::PeerId from, wire::Message message) {
         },
         [&](wire::Inv& ids) { entry_gossip_.receive(from, ids); },
         [&](wire::Get& request) { entry_gossip_.receive(from, request); },
-        [&](wire::Entries& entries) { entry_gossip_.receive(from, std::move(entries)); },
+        [&](wire::Entries& entries) {
+            entry_gossip_.receive(from, std::move(entries), received.ids);
+        },
         [&](wire::Head& head) { block_gossip_.receive(from, std::move(head)); },
         [&](wire::NewBlock& block) { block_gossip_.receive(from, std::move(block)); },
         [&](wire::NewBlockEntries& entries) { block_gossip_.receive(from, std::move(entries)); },
@@ -166,7 +168,7 @@ void Engine::dispatch_message(wire::PeerId from, wire::Message message) {
         },
         [&](wire::HistoryMessage& history) { dispatch_history(from, std::move(history)); },
     };
-    std::visit(handlers, message);
+    std::visit(handlers, received.message);
 }
 
 void Engine::dispatch_history(wire::PeerId from, wire::HistoryMessage message) {

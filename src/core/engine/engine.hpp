@@ -71,6 +71,7 @@ class Engine {
     /// The memory for headers and blocks of peers that are not in the chain yet.
     [[nodiscard]] std::int64_t download_bytes() const { return sync_.bytes() + relay_.bytes(); }
     [[nodiscard]] const chain::Chain& chain() const { return chain_; }
+    [[nodiscard]] std::int64_t count_contract_calls() const { return cache_.calls; }
     [[nodiscard]] const ClockGuard& clock_guard() const { return clock_guard_; }
     /// Set if the node was restored or lacks its last vote, even after the recovery has ended.
     [[nodiscard]] const std::optional<VoteRecovery>& vote_recovery() const {
@@ -99,7 +100,7 @@ class Engine {
   private:
     void set_time(const Event& event, base::Time clock, std::optional<std::int64_t> uptime);
     void dispatch(Event event);
-    void dispatch_message(wire::PeerId from, wire::Message message);
+    void dispatch_message(PeerMessage received);
     void dispatch_history(wire::PeerId from, wire::HistoryMessage message);
     void tick();
     void publish_view();

@@ -44,6 +44,7 @@ struct LinkSigned {
 struct PeerMessage {
     wire::PeerId peer;
     wire::Message message;
+    std::vector<base::EntryId> ids = {};  // of the tokens in `entries`, if they are hashed already
 };
 /// The node has sent the messages that forward a block, so the engine can execute it now.  See
 /// Engine::has_forwarded_block.

@@ -105,7 +105,8 @@ const ExecutionResult* Chain::find_draft(const Header& header) const {
 }
 
 base::RuleResult<ValidBlockPtr> Chain::add(Block block, base::Time now,
-                                           ledger::ValidationCache& cache) {
+                                           ledger::ValidationCache& cache,
+                                           const HashedEntries& hashed) {
     if (auto known = find(block.token.id)) return known;
     const Header& header = block.token.header;
     if (header.height.value == 0) return Fault::wrong_chain;
@@ -117,7 +118,7 @@ base::RuleResult<ValidBlockPtr> Chain::add(Block block, base::Time now,
     if (replaces_pinned || parent == nullptr || !parent->contains(*final_))
         return Refusal{Fault::below_final, "block " + std::to_string(header.height.value)};
     const auto id = block.token.id;
-    const EarlierWork earlier{.draft = find_draft(header)};
+    const EarlierWork earlier{.draft = find_draft(header), .hashed = hashed};
     auto added = validate_block(parent, std::move(block), now, cache, earlier);
     if (!added) {
         if (is_proven_by_id(added.fault())) {

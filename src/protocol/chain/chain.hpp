@@ -52,8 +52,8 @@ class Chain {
     /// Validates and adds a block.  Returns it, even if it is already in memory.  Refuses with
     /// `unknown_parent`, with `below_final` if its chain does not contain the last final block or
     /// the pinned one, and with the rules of validate_block.
-    base::RuleResult<ValidBlockPtr> add(Block block, base::Time now,
-                                        ledger::ValidationCache& cache);
+    base::RuleResult<ValidBlockPtr> add(Block block, base::Time now, ledger::ValidationCache& cache,
+                                        const HashedEntries& hashed = {});
     /// Validates and adds a vote.  Returns false if it was added before.  Refuses with
     /// `vote_target` if the target is unknown or not above the last final block, and with the rules
     /// of validate_vote.

@@ -6,18 +6,20 @@
 namespace chain {
 
 PreparedEntries::PreparedEntries(const std::vector<std::string>& entries, const ledger::State& keys,
-                                 ledger::ValidationCache& cache, std::size_t jobs_min) {
+                                 ledger::ValidationCache& cache, std::size_t jobs_min,
+                                 std::span<const base::EntryId> ids) {
     entries_.reserve(entries.size());
     std::vector<ledger::VerificationJob> jobs;
     for (const auto& token : entries) {
-        auto& entry = entries_.emplace_back(Entry{{base::sha256(token)}});
+        auto& entry = entries_.emplace_back(
+            Entry{ids.empty() ? base::EntryId{base::sha256(token)} : ids[entries_.size()]});
         if (cache.verifiers == nullptr || cache.transactions.find(entry.id) != nullptr) continue;
         const auto header = jose::peek_header(token);
         if (!header || header->typ != jose::Typ::transaction) continue;
         auto sender = cache.wallets.find_by_key(keys, header->kid);
         if (sender == nullptr) continue;
         entry.job = jobs.size();
-        jobs.push_back({token, std::move(sender)});
+        jobs.push_back({token, entry.id, std::move(sender)});
     }
     if (jobs.size() < jobs_min) return;
     cache.verifier.add_to_count(std::ssize(jobs));

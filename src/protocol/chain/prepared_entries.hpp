@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -22,9 +23,10 @@ class PreparedEntries {
     static constexpr std::size_t kJobsMin = 16;
 
     /// Starts to verify the transactions that are not in the cache and whose keys are in `keys`, if
-    /// there are at least `jobs_min`.
+    /// there are at least `jobs_min`.  Requires: `ids` is empty, or has the hashes of the entries.
     PreparedEntries(const std::vector<std::string>& entries, const ledger::State& keys,
-                    ledger::ValidationCache& cache, std::size_t jobs_min = kJobsMin);
+                    ledger::ValidationCache& cache, std::size_t jobs_min = kJobsMin,
+                    std::span<const base::EntryId> ids = {});
 
     [[nodiscard]] std::size_t size() const { return entries_.size(); }
     [[nodiscard]] const base::EntryId& id(std::size_t index) const { return entries_.at(index).id; }

@@ -13,6 +13,10 @@ struct EntryPosition {
     int index = 0;  // within the block
 };
 
+struct RecentEntry : EntryPosition {
+    bool is_applied = false;  // it is a transaction that no contract has refused
+};
+
 /// Finds the entries of the newest blocks of a chain.  It has all entries above the last final
 /// block.  It also has some thousand earlier ones, so that a client that waits for finality finds
 /// its transaction.  Cheap to copy, and a change does not affect the copies.
@@ -24,12 +28,12 @@ class RecentEntries {
     /// Requires: the block is the child of the one that was added last.
     void add(const ExecutedBlock& block);
     /// Returns null if no block from `first_height` on contains the entry.
-    [[nodiscard]] const EntryPosition* find(const base::EntryId& entry) const;
+    [[nodiscard]] const RecentEntry* find(const base::EntryId& entry) const;
     [[nodiscard]] base::Height first_height() const { return older_first_; }
 
   private:
-    ledger::Trie<EntryPosition> newer_;
-    ledger::Trie<EntryPosition> older_;  // is dropped as a whole
+    ledger::Trie<RecentEntry> newer_;
+    ledger::Trie<RecentEntry> older_;  // is dropped as a whole
     std::size_t newer_count_ = 0;
     base::Height newer_first_;
     base::Height older_first_;

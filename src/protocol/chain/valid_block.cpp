@@ -78,10 +78,10 @@ base::RuleResult<void> validate_size(const Block& block, const ledger::Params& p
     return {};
 }
 
-base::RuleResult<void> validate_entries(const Block& block) {
+base::RuleResult<void> validate_entries(const Block& block, const HashedEntries& hashed) {
     const Header& header = block.token.header;
     if (header.entries_count != static_cast<std::int64_t>(block.entries.size()) ||
-        header.entries_root != merkle_root(block.entries))
+        (!hashed.match_root && header.entries_root != merkle_root(block.entries)))
         return Fault::wrong_entries_root;
     return {};
 }
@@ -154,8 +154,9 @@ base::RuleResult<ExecutionResult> validate_execution(const ValidBlockPtr& parent
         return executed;
     }
     std::optional<PreparedEntries> own;
-    auto& prepared =
-        earlier.entries ? *earlier.entries : own.emplace(block.entries, parent->state, cache);
+    auto& prepared = earlier.entries ? *earlier.entries
+                                     : own.emplace(block.entries, parent->state, cache,
+                                                   PreparedEntries::kJobsMin, earlier.hashed.ids);
     auto executed = execute_and_compare(parent, block, prepared, cache);
     if (executed || !ledger::check_files_again(parent->state, cache)) return executed;
     // A file may have been damaged since its last check.  Then the second attempt throws.
@@ -269,7 +270,8 @@ base::RuleResult<ValidBlockPtr> validate_block(const ValidBlockPtr& parent, Bloc
             validate_follow_up(header_before, block.token, allows_follow_up(*parent));
         !valid)
         return in_block(valid.error());
-    if (const auto valid = validate_entries(block); !valid) return in_block(valid.error());
+    if (const auto valid = validate_entries(block, earlier.hashed); !valid)
+        return in_block(valid.error());
     auto executed = validate_execution(parent, block, earlier, cache);
     if (!executed) return in_block(executed.error());
     if (const auto valid = validate_segment(*parent, header); !valid)

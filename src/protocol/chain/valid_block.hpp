@@ -2,6 +2,7 @@
 #pragma once
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -133,12 +134,19 @@ bool is_proven_by_id(base::Fault fault);
 struct ExecutionResult;
 class PreparedEntries;
 
-/// Work on a block that was done before its validation.  Both members may be null.
+/// What the caller has found by hashing the entries of a block.
+struct HashedEntries {
+    std::span<const base::EntryId> ids = {};  // of all entries, or of none
+    bool match_root = false;                  // they give the entries root of the header
+};
+
+/// Work on a block that was done before its validation.  The pointers may be null.
 struct EarlierWork {
     /// Requires: the parent, the time and the entries root of the draft are those in the header.
     const ExecutionResult* draft = nullptr;
     /// Requires: it was made from the entries of the block.
     PreparedEntries* entries = nullptr;
+    HashedEntries hashed = {};
 };
 
 /// Validates a block and executes it.  Returns the block with the state after it, or the first rule

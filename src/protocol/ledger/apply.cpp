@@ -128,6 +128,7 @@ base::RuleResult<void> execute_actions(const Transaction& tx, const Wallet& send
         }
         const auto& function = *actions[i].function;
         const auto gas = std::min(context.params.tx_gas_max - receipt.gas, function.gas_max);
+        ++cache.calls;
         auto result = contract::call(function,
                                      {&tx.actions[i], sender.id, sender.roles, context.height,
                                       context.time, gas, context.params.record_bytes_max,
@@ -207,7 +208,7 @@ base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const State& befo
 base::RuleResult<VerifiedTx> verify_tx(std::string_view token, const base::EntryId& id,
                                        const State& before, ValidationCache& cache) {
     if (const auto* cached = cache.transactions.find(id)) return *cached;
-    auto tx = parse_tx(token);
+    auto tx = parse_tx(token, id);
     if (!tx) return tx.error();
     const auto sender = cache.wallets.find_by_key(before, tx->jws.kid);
     if (sender == nullptr && before.get({"keys", base::text(tx->jws.kid)}))

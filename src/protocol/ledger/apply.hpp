@@ -43,6 +43,7 @@ struct ValidationCache {
     /// The heads of the seeds, by the ids of the last blocks without trails.
     std::map<base::BlockId, TrailHeads> seeds;
     std::function<void()> beat;  // if it is set, work that can take many seconds calls it often
+    std::int64_t calls = 0;      // counts the executions of contracts
 };
 /// Calls State::check_files_again, and makes the cache read wallets and functions again.
 bool check_files_again(const State& state, ValidationCache& cache);

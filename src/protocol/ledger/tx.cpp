@@ -40,8 +40,8 @@ std::size_t cached_bytes(const Transaction& tx) {
     return std::max(tx.bytes, values * sizeof(Json));
 }
 
-base::RuleResult<std::vector<Json>> parse_actions(const Json& value) {
-    const auto* list = value.array();
+base::RuleResult<std::vector<Json>> parse_actions(Json value) {
+    auto* list = value.array();
     if (list == nullptr || list->empty() || list->size() > kActionsMax)
         return Refusal{Fault::payload_value, "actions"};
     for (std::size_t i = 0; i < list->size(); ++i) {
@@ -49,15 +49,19 @@ base::RuleResult<std::vector<Json>> parse_actions(const Json& value) {
         if (name == nullptr || name->string() == nullptr || name->string()->size() > 64)
             return Refusal{Fault::payload_value, "actions/" + std::to_string(i) + "/action"};
     }
-    return *list;
+    return std::move(*list);
 }
 
 }  // namespace
 
 base::RuleResult<Transaction> parse_tx(std::string_view token) {
+    return parse_tx(token, {base::sha256(token)});
+}
+
+base::RuleResult<Transaction> parse_tx(std::string_view token, const base::EntryId& id) {
     auto jws = jose::parse_jws(token, jose::Typ::transaction);
     if (!jws) return jws.fault();
-    const auto payload = base::parse_json(jws->payload);
+    auto payload = base::parse_json(jws->payload);
     if (!payload) return payload.fault();
     if (!base::has_members(*payload, {"actions", "aud", "exp", "iat", "seq"}))
         return Fault::payload_members;
@@ -67,11 +71,11 @@ base::RuleResult<Transaction> parse_tx(std::string_view token) {
     for (const auto* name : {"exp", "iat"})
         if (integer_from(*payload, name, 0) == nullptr) return Refusal{Fault::payload_value, name};
     if (integer_from(*payload, "seq", 1) == nullptr) return Refusal{Fault::payload_value, "seq"};
-    auto actions = parse_actions(*payload->find("actions"));
+    auto actions = parse_actions(std::move(*payload->find_mutable("actions")));
     if (!actions) return actions.error();
     const auto secret = base::sha256(jws->signature);
     return Transaction{token.size(),
-                       {base::sha256(token)},
+                       id,
                        std::move(*jws),
                        *network,
                        *integer_from(*payload, "seq", 1),
@@ -127,11 +131,12 @@ void VerifiedTxCache::clear() {
 }
 
 std::string tx_payload(const TxFields& fields) {
-    return base::write_json(Json::object({{"actions", Json::Array(fields.actions)},
-                                          {"aud", fields.network.hex()},
-                                          {"exp", fields.exp.seconds},
-                                          {"iat", fields.iat.seconds},
-                                          {"seq", fields.seq}}));
+    auto payload = Json::object({{"aud", fields.network.hex()},
+                                 {"exp", fields.exp.seconds},
+                                 {"iat", fields.iat.seconds},
+                                 {"seq", fields.seq}});
+    payload.set("actions", fields.actions);
+    return base::write_json(payload);
 }
 
 Json register_wallet_action(std::string_view wallet_token, const std::set<std::string>& roles) {

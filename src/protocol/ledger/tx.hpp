@@ -30,6 +30,8 @@ struct Transaction {
 
 /// Parses a token.  Refuses with rules of chapters 1 and 2.
 base::RuleResult<Transaction> parse_tx(std::string_view token);
+/// Does the same for a caller that has the id.  Requires: `id` is the SHA-256 hash of the token.
+base::RuleResult<Transaction> parse_tx(std::string_view token, const base::EntryId& id);
 
 /// A transaction with a valid signature.  Only `verify` creates objects of this type.  Copies
 /// share the transaction, and any thread may read it.

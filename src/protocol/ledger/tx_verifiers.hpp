@@ -15,11 +15,12 @@ namespace ledger {
 /// A transaction to parse and verify.  The job owns its input and reads no state and no file.
 struct VerificationJob {
     std::string token;
+    base::EntryId id;
     std::shared_ptr<const Wallet> sender;
 
     /// Returns nullopt if the token is not valid.  `verify_tx` gives the reason.
     [[nodiscard]] std::optional<VerifiedTx> run(jose::Verifier& verifier) const {
-        auto tx = parse_tx(token);
+        auto tx = parse_tx(token, id);
         if (!tx) return std::nullopt;
         auto verified = VerifiedTx::verify(std::move(*tx), sender->key, verifier);
         return verified ? std::optional{std::move(*verified)} : std::nullopt;

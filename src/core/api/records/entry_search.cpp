@@ -2,6 +2,7 @@
 #include "api/records/entry_search.hpp"
 
 #include <algorithm>
+#include <map>
 #include <ranges>
 
 #include "api/batch_limits.hpp"
@@ -123,27 +124,22 @@ Outcome list_applied(const NodeRequest& request) {
     if (!ids || ids->empty() || ids->size() > kAppliedIdsMax)
         return bad_request("The parameter `id` must be given 1 to " +
                            std::to_string(kAppliedIdsMax) + " times.");
-    std::vector<chain::EntryPosition> places;
+    std::multimap<base::Height, base::EntryId> by_height;
     for (const auto& text : *ids) {
         const auto id = base::id_from_hex<base::EntryId>(text);
         if (!id) return refused({base::Fault::bad_hex, "expected the id of a transaction"});
-        if (const auto* place = view.tip->find_entry(*id)) places.push_back(*place);
+        if (const auto* entry = view.tip->entries.find(*id); entry != nullptr && entry->is_applied)
+            by_height.emplace(entry->height, *id);
     }
-    // In this order, each block is read once.
-    std::ranges::stable_sort(places, {}, &chain::EntryPosition::height);
-    LimitedBlocks blocks{*view.tip};
     base::Json::Array applied;
-    for (const auto& place : places) {
-        const auto* block = blocks.read(place.height);
-        if (block == nullptr) continue;
-        const auto& receipt = block->receipts.at(static_cast<std::size_t>(place.index));
-        if (!ledger::is_transaction(receipt) || receipt.status != contract::Status::applied)
-            continue;
-        applied.push_back(base::Json::object({{"block", block->id().hex()},
-                                              {"final", place.height <= view.final->height()},
-                                              {"height", place.height.value},
-                                              {"id", receipt.id.hex()},
-                                              {"shared", is_shared(view, *block)}}));
+    for (const auto& [height, id] : by_height) {
+        const bool is_final = height <= view.final->height();  // other blocks are in memory
+        applied.push_back(base::Json::object(
+            {{"block", view.tip->id_at(height).hex()},
+             {"final", is_final},
+             {"height", height.value},
+             {"id", id.hex()},
+             {"shared", is_final || is_shared(view, view.tip->block_at(height))}}));
     }
     return json_response(base::Json::object({{"transactions", std::move(applied)}}));
 }

@@ -90,7 +90,7 @@ void ChainUpdates::on(const BlockSaved& event) {
 
 base::RuleResult<void> ChainUpdates::add_block(chain::Block block, const Source& source) {
     const auto old_tip = chain_.tip();
-    auto added = add_single_block(std::move(block), source.from_disk);
+    auto added = add_single_block(std::move(block), source.from_disk, source.hashed);
     if (!added) return added;
     while (auto next = detached_.take_next())
         static_cast<void>(add_single_block(std::move(*next), true));
@@ -98,7 +98,8 @@ base::RuleResult<void> ChainUpdates::add_block(chain::Block block, const Source&
     return added;
 }
 
-base::RuleResult<void> ChainUpdates::add_single_block(chain::Block block, bool from_disk) {
+base::RuleResult<void> ChainUpdates::add_single_block(chain::Block block, bool from_disk,
+                                                      const chain::HashedEntries& hashed) {
     const auto id = block.token.id;
     if (is_known(chain_, block.token)) return {};
     if (chain_.was_refused(id)) return Refusal{Fault::block_shape, "the block was refused before"};
@@ -106,8 +107,8 @@ base::RuleResult<void> ChainUpdates::add_single_block(chain::Block block, bool f
     // The node has accepted a stored block before, and may have reported it as final.  If it is in
     // the future now, the clock may be the one that is wrong.
     const auto now = from_disk ? std::max(clock_now(), block.token.header.iat) : clock_now();
-    auto added =
-        refuse_before_snapshot([&] { return writable_chain_.add(std::move(block), now, cache_); });
+    auto added = refuse_before_snapshot(
+        [&] { return writable_chain_.add(std::move(block), now, cache_, hashed); });
     if (!added) {
         outbox_.remember_refusal(added.error(), name);
         return added.error();

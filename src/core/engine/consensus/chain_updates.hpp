@@ -39,6 +39,7 @@ class ChainUpdates : public Handler {
         std::optional<wire::PeerId> peer = std::nullopt;
         bool from_disk = false;  // it is not written again
         bool announce = true;    // false while more blocks follow
+        chain::HashedEntries hashed = {};
     };
     /// Adds a block, and those from the disk that waited for it.
     base::RuleResult<void> add_block(chain::Block block, const Source& source);
@@ -47,7 +48,8 @@ class ChainUpdates : public Handler {
     void describe(View& view) const;
 
   private:
-    base::RuleResult<void> add_single_block(chain::Block block, bool from_disk);
+    base::RuleResult<void> add_single_block(chain::Block block, bool from_disk,
+                                            const chain::HashedEntries& hashed = {});
     base::RuleResult<bool> keep_early_vote(ledger::Vote vote);
     void tip_changed(const chain::ValidBlockPtr& old_tip, const Source& source);
     void announce_tip(const chain::ValidBlock& old_tip, std::optional<wire::PeerId> source);

@@ -214,7 +214,7 @@ void BlockGossip::complete_block(wire::PeerId from, bool may_forward_block) {
     if (pauses_.stops_downloads()) return sync_.want_parents(from);
     const auto targets =
         is_next && may_forward_block ? forward_targets(*complete) : std::vector<wire::PeerId>{};
-    if (targets.empty()) return execute_block(std::move(*complete));
+    if (targets.empty()) return execute_block(std::move(*complete), false);
     const auto& block = complete->block;
     if (chain::merkle_root(block.entries) != block.token.header.entries_root)
         return connections_.disconnect(from, Fault::wrong_entries_root);
@@ -237,13 +237,16 @@ std::vector<wire::PeerId> BlockGossip::forward_targets(const Relay::Announcement
 
 void BlockGossip::on(const BlockForwarded&) {
     if (auto complete = std::exchange(forwarded_, std::nullopt))
-        execute_block(std::move(*complete));
+        execute_block(std::move(*complete), true);
 }
 
-void BlockGossip::execute_block(Relay::Announcement complete) {
+void BlockGossip::execute_block(Relay::Announcement complete, bool matches_root) {
     const auto miner = complete.block.token.jws.kid;
     const bool is_next = complete.block.token.header.prev == chain_.tip()->id();
-    const auto added = updates_.add_block(std::move(complete.block), {.peer = complete.from});
+    // Relay has found each entry by its id.  If an id occurs twice, its second entry can be empty.
+    if (std::ranges::any_of(complete.block.entries, &std::string::empty)) complete.ids.clear();
+    const auto added = updates_.add_block(
+        std::move(complete.block), {.peer = complete.from, .hashed = {complete.ids, matches_root}});
     if (added) return;
     // Relay has checked the header and the size.  After the entries root, the miner is at fault.
     if (added.fault() == Fault::wrong_entries_root)

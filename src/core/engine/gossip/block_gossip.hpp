@@ -69,7 +69,7 @@ class BlockGossip : public Handler {
                             std::vector<base::EntryId> ids, Relay::Claim claim);
     [[nodiscard]] std::vector<wire::PeerId> forward_targets(
         const Relay::Announcement& complete) const;
-    void execute_block(Relay::Announcement complete);
+    void execute_block(Relay::Announcement complete, bool matches_root);
 
     Connections& connections_;
     ChainUpdates& updates_;

@@ -22,12 +22,13 @@ void EntryGossip::receive(wire::PeerId from, const wire::Get& message) {
     for (auto& part : answer(message, pool_, chain_)) outbox_.send(from, std::move(part));
 }
 
-void EntryGossip::receive(wire::PeerId from, wire::Entries message) {
+void EntryGossip::receive(wire::PeerId from, wire::Entries message,
+                          const std::vector<base::EntryId>& ids) {
     // The pool would only delay the next block by executing its entries.
     const bool awaits_next_block = blocks_.begin_entries(from);
     std::vector<base::EntryId> new_votes;
-    for (auto& token : message.tokens) {
-        const base::EntryId id{base::sha256(token)};
+    for (std::size_t index = 0; auto& token : message.tokens) {
+        const auto id = ids.empty() ? base::EntryId{base::sha256(token)} : ids.at(index++);
         if (!awaits_next_block || !relay_.lacks(from, id))
             if (const auto added = add_entry(id, token, from, new_votes); !added)
                 return connections_.disconnect(from, added.error());

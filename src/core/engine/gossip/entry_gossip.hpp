@@ -27,7 +27,8 @@ class EntryGossip : public Handler {
 
     void receive(wire::PeerId from, const wire::Inv& message);
     void receive(wire::PeerId from, const wire::Get& message);
-    void receive(wire::PeerId from, wire::Entries message);
+    /// See PeerMessage for `ids`.
+    void receive(wire::PeerId from, wire::Entries message, const std::vector<base::EntryId>& ids);
     /// Announces all pending transactions and votes to this peer.
     void send_list(wire::PeerId peer);
     /// Repeats lists that lacked transactions.  See Connections::holds_transactions.

@@ -26,6 +26,7 @@ class EarlyTransactions {
     struct Transaction {
         std::string token;
         wire::PeerId from;
+        base::EntryId id = {};
     };
     /// Of two transactions with the same `seq`, the first one stays.  A wallet that exceeds its
     /// share loses the highest `seq`.

@@ -173,8 +173,10 @@ Pool::Attempt Pool::attempt(const ledger::VerifiedTx& tx, base::Time now,
 std::optional<RecordedExecution> Pool::commit(const ledger::Transaction& tx, Attempt applied,
                                               ledger::ValidationCache& cache) {
     state_->apply(std::move(applied.writes));
+    // A correction of many rows has a short token, but writes whole records.
+    constexpr std::size_t kSpareBytes = 64 << 10;  // 16 MiB in all
     return RecordedExecution::record(tx, std::move(applied.reads), std::move(*applied.receipt),
-                                     tip_->state, cache);
+                                     tip_->state, size() < kPoolWalletMax ? kSpareBytes : 0, cache);
 }
 
 Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base::Time now,

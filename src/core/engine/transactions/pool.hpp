@@ -71,6 +71,11 @@ class Pool {
                                                            const ledger::DigestIndex&)>;
     Outcome add(std::string_view token, base::Time now, ledger::ValidationCache& cache,
                 const Condition& condition = {});
+    /// Does the same for a caller that has the id, which is the hash of the token.
+    Outcome add(std::string_view token, const base::EntryId& id, base::Time now,
+                ledger::ValidationCache& cache) {
+        return insert(token, id, now, cache, true);
+    }
     /// Like `add`, but defers the execution if it can.  Requires: `id` is the hash of the token.
     Outcome add_deferred(std::string_view token, const base::EntryId& id, base::Time now,
                          ledger::ValidationCache& cache);

@@ -37,9 +37,10 @@ std::optional<std::string_view> ReadRecorder::get(const ledger::RecordKey& key) 
 std::optional<RecordedExecution> RecordedExecution::record(const ledger::Transaction& tx,
                                                            ReadSet reads, ledger::Receipt receipt,
                                                            const ledger::State& before,
+                                                           std::size_t spare_bytes,
                                                            ledger::ValidationCache& cache) {
-    if (receipt.has_read_block ||
-        count_recorded_bytes(reads, receipt.changes) > kRecordedBytesPerTokenByte * tx.bytes)
+    if (receipt.has_read_block || count_recorded_bytes(reads, receipt.changes) >
+                                      spare_bytes + (kRecordedBytesPerTokenByte * tx.bytes))
         return std::nullopt;
     RecordedExecution execution;
     for (const auto& action : tx.actions) {

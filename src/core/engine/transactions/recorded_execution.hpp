@@ -37,9 +37,11 @@ class RecordedExecution {
     /// - A contract has read the height or the time.
     /// - It has an action of the protocol.  These depend on the block in many ways.
     /// - Its reads and writes need much more memory than its token, which is what the pool limits.
+    ///   The first `spare_bytes` do not count.
     static std::optional<RecordedExecution> record(const ledger::Transaction& tx, ReadSet reads,
                                                    ledger::Receipt receipt,
                                                    const ledger::State& before,
+                                                   std::size_t spare_bytes,
                                                    ledger::ValidationCache& cache);
 
     /// Has the effect of ledger::apply_tx if all inputs are the same.  Otherwise it changes nothing

@@ -19,17 +19,18 @@ constexpr std::int64_t from(Port port) { return static_cast<std::int64_t>(port);
 // A source that is not a port is the handle of one of these constants.
 constexpr std::int64_t kNotes = 1;
 constexpr std::int64_t kKey = 2;
+constexpr std::int64_t kText = 3;
 
 /// Returns a function like `note` whose program consists of these moves.
-Json function_of(const std::string& name, const PortMoves& moves) {
+Json function_of(const std::string& name, const PortMoves& moves, const std::string& text = "t") {
     oisc::Image image;
     const auto data = 3 * (std::ssize(moves) + 1);
     for (const auto& [source, port] : moves)
         image.cells.insert(image.cells.end(), {source < 0 ? source : data + source, from(port),
                                                std::ssize(image.cells) + 3});
-    image.cells.insert(image.cells.end(), {data, data, -1, 0, kNotes, kKey});
+    image.cells.insert(image.cells.end(), {data, data, -1, 0, kNotes, kKey, kText});
     image.code = data;
-    image.constants = {"notes", "k"};
+    image.constants = {"notes", "k", text};
     auto payload = TestNetwork::note_payload(1, false);
     payload.set("name", name);
     payload.set("image", base::base64url(oisc::encode(image)));
@@ -123,6 +124,16 @@ TEST_F(RecordedExecutionTest, a_block_executes_only_the_transactions_whose_reads
     EXPECT_EQ(mine({next_tx("founder", note("another text"))}), 2);
     EXPECT_EQ(mine({pending.begin(), pending.begin() + 10}), 0);
     EXPECT_EQ(pool.size(), 11U);
+}
+
+TEST_F(RecordedExecutionTest, a_short_token_that_writes_a_long_record_is_executed_only_once) {
+    auto fill = function_of("fill", {{kNotes, Port::X}, {kKey, Port::Y}, {kText, Port::PUT}},
+                            std::string(3'000, 'x'));
+    fill.set("gas_max", 500'000);
+    mine({net.register_function_tx(fill, 9)});
+    add(next_tx("alice", call_of("fill")));
+    ASSERT_EQ(pool.size(), 1U);
+    EXPECT_EQ(mine({}), 0);
 }
 
 TEST_F(RecordedExecutionTest, each_block_executes_the_transactions_that_depend_on_the_block) {

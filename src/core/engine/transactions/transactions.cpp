@@ -94,7 +94,7 @@ void Transactions::publish_submitted(const base::EntryId& id, const TokenSubmitt
 
 Pool::Outcome Transactions::add_to_pool(const std::string& token_of_peer, const base::EntryId& id) {
     return may_defer_ ? pool_.add_deferred(token_of_peer, id, now_, cache_)
-                      : pool_.add(token_of_peer, now_, cache_);
+                      : pool_.add(token_of_peer, id, now_, cache_);
 }
 
 void Transactions::execute_for(const wire::PrivateMessage& message) {
@@ -121,7 +121,7 @@ base::RuleResult<void> Transactions::add_from_peer(const std::string& token,
     const auto outcome = add_to_pool(token, id);
     if (const auto* why = std::get_if<Refusal>(&outcome)) {
         if (is_hostile(why->fault)) return *why;
-        if (why->fault == Fault::seq_gap) keep_early_transaction(token, from);
+        if (why->fault == Fault::seq_gap) keep_early_transaction(token, id, from);
     }
     if (const auto* receipt = std::get_if<ledger::Receipt>(&outcome))
         if (const auto tx = ledger::verify_tx(token, chain_.tip()->state, cache_))
@@ -226,17 +226,18 @@ void Transactions::describe(View& view) const {
     view.is_unfinal_memory_full = unfinal_.is_full();
 }
 
-void Transactions::keep_early_transaction(const std::string& token, wire::PeerId from) {
+void Transactions::keep_early_transaction(const std::string& token, const base::EntryId& id,
+                                          wire::PeerId from) {
     const auto& state = chain_.tip()->state;
-    const auto tx = ledger::verify_tx(token, state, cache_);
+    const auto tx = ledger::verify_tx(token, id, state, cache_);
     if (!tx) return;
     if (const auto sender = cache_.wallets.find_by_key(state, (*tx)->jws.kid))
-        early_transactions_.add(sender->id, (*tx)->seq, {token, from}, now_);
+        early_transactions_.add(sender->id, (*tx)->seq, {token, from, id}, now_);
 }
 
 void Transactions::add_early_transactions(base::WalletId wallet, std::int64_t seq) {
     while (const auto next = early_transactions_.take(wallet, seq++, now_)) {
-        const auto outcome = add_to_pool(next->token, {base::sha256(next->token)});
+        const auto outcome = add_to_pool(next->token, next->id);
         const auto* added = std::get_if<Pool::Admission>(&outcome);
         if (added == nullptr) return early_transactions_.drop_after(wallet, seq - 1, now_);
         if (!added->is_new) continue;

@@ -62,7 +62,8 @@ class Transactions : public Handler {
     /// Returns true if the transaction is new, and UnfinalMemory has no space for it.
     [[nodiscard]] bool exceeds_memory(const std::string& token, bool is_submitted) const;
     Pool::Outcome add_to_pool(const std::string& token_of_peer, const base::EntryId& id);
-    void keep_early_transaction(const std::string& token, wire::PeerId from);
+    void keep_early_transaction(const std::string& token, const base::EntryId& id,
+                                wire::PeerId from);
     /// Adds the waiting transactions of this wallet to the pool, from `seq` up to the next gap.
     void add_early_transactions(base::WalletId wallet, std::int64_t seq);
     void announce(const GossipBatch& batch, const std::vector<wire::PeerId>& peers,
