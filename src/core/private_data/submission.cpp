@@ -2,8 +2,8 @@
 #include "private_data/submission.hpp"
 
 #include <algorithm>
-#include <set>
 #include <string>
+#include <unordered_set>
 
 #include "base/loose_json.hpp"
 #include "ledger/functions.hpp"
@@ -38,7 +38,8 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
                                         const ledger::DigestIndex& written,
                                         const ledger::State& state,
                                         ledger::ValidationCache& cache) {
-    std::set<std::string> matched;
+    std::unordered_set<std::string> matched;
+    contract::PlainSchemas schemas;
     for (const auto& action : tx.actions) {
         if (disclosures.empty() && action.find("reason") == nullptr) continue;
         const auto function = ledger::find_function(state, *action.find("action")->string(), cache);
@@ -47,7 +48,7 @@ base::RuleResult<void> check_submission(const ledger::Transaction& tx,
             return base::Refusal{base::Fault::bad_arguments,
                                  "/reason must not be only white space"};
         const auto digests =
-            contract::check_disclosures(function->params.document(), action, disclosures);
+            contract::check_disclosures(function->params.document(), action, disclosures, &schemas);
         if (!digests) return digests.error();
         matched.insert(digests->begin(), digests->end());
     }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/base64url.hpp"
+#include "base/plain_text.hpp"
 #include "contract/decimal_range.hpp"
 #include "contract/schema.hpp"
 
@@ -41,49 +42,43 @@ std::string_view description_in(const Json& schema) {
     return description && description->string() ? *description->string() : std::string_view{};
 }
 
-/// Gets a private value, its schema on the ledger, and a JSON pointer to it.
-using ReplacePrivate =
-    std::function<base::RuleResult<Json>(const Json&, const Json&, const std::string&)>;
+/// Gets a private value, which it may replace, and its schema on the ledger.  The detail of a
+/// refusal continues the JSON pointer to the value.
+using VisitPrivate = std::function<base::RuleResult<void>(Json&, const Json&)>;
 
-base::RuleResult<Json> replace_private(const Json& schema, const Json& value, const std::string& at,
-                                       const ReplacePrivate& replace) {
-    if (is_private_schema(schema)) return replace(value, schema, at);
-    Json result = value;
+base::RuleResult<void> visit_private(const Json& schema, Json& value, const VisitPrivate& visit) {
+    if (is_private_schema(schema)) return visit(value, schema);
+    const auto refuse_in = [](std::string_view step, const Refusal& why) {
+        return Refusal{why.fault, json_pointer_step("", step) + why.detail};
+    };
     if (const Json* items = schema.find("items"); items && value.array())
-        for (std::size_t i = 0; i < value.array()->size(); ++i) {
-            auto item = replace_private(*items, value.array()->at(i), at + '/' + std::to_string(i),
-                                        replace);
-            if (!item) return item;
-            result.array()->at(i) = std::move(*item);
-        }
+        for (std::size_t i = 0; i < value.array()->size(); ++i)
+            if (const auto valid = visit_private(*items, value.array()->at(i), visit); !valid)
+                return refuse_in(std::to_string(i), valid.error());
     if (const Json* properties = schema.find("properties"); properties && value.members())
-        for (const auto& [name, old] : *value.members()) {
-            const Json* property = properties->find(name);
+        for (const auto& member : *value.members()) {
+            const Json* property = properties->find(member.name);
             if (property == nullptr) continue;
-            auto member = replace_private(*property, old, json_pointer_step(at, name), replace);
-            if (!member) return member;
-            result.set(name, std::move(*member));
+            const auto valid = visit_private(*property, *value.find_mutable(member.name), visit);
+            if (!valid) return refuse_in(member.name, valid.error());
         }
-    return result;
+    return {};
 }
 
-/// The schemas of plain values, by their descriptions.  The columns of a row share a few types.
-using PlainSchemas = std::map<std::string_view, base::RuleResult<Schema>>;
-
-base::RuleResult<void> check_plain(const Json& value, const Json& schema, const std::string& at,
-                                   PlainSchemas& known) {
+base::RuleResult<void> check_plain(const Json& value, const Json& schema, PlainSchemas& known) {
     if (value.is_null()) return {};
     const auto description = description_in(schema);
-    if (!known.contains(description))
-        known.emplace(description, Schema::parse(plain_schema(schema).value()));
-    const auto& parsed = known.at(description);
+    auto found = known.find(description);
+    if (found == known.end())
+        found = known.emplace(description, Schema::parse(plain_schema(schema).value())).first;
+    const auto& parsed = found->second;
     if (!parsed)
-        return Refusal{Fault::bad_arguments, at + ": the schema of the private value is not valid"};
+        return Refusal{Fault::bad_arguments, ": the schema of the private value is not valid"};
     auto valid = parsed->check(value);
     if (valid) valid = check_decimal_ranges(parsed->document(), value);
     if (valid) return {};
     const auto& detail = valid.error().detail;
-    return Refusal{Fault::bad_arguments, at + detail.substr(detail.starts_with("/:") ? 1 : 0)};
+    return Refusal{Fault::bad_arguments, detail.substr(detail.starts_with("/:") ? 1 : 0)};
 }
 
 }  // namespace
@@ -93,22 +88,31 @@ std::string digest_of(std::string_view disclosure) {
 }
 
 Disclosure make_disclosure(std::string_view salt, Json value) {
-    const auto text = base::base64url(base::write_json(Json::Array{base::base64url(salt), value}));
-    return {text, digest_of(text), std::move(value)};
+    auto text =
+        base::base64url("[\"" + base::base64url(salt) + "\"," + base::write_json(value) + ']');
+    auto digest = digest_of(text);
+    return {std::move(text), std::move(digest), std::move(value)};
 }
 
 base::RuleResult<Disclosure> parse_disclosure(std::string_view text) {
+    auto value = parse_disclosed_value(text);
+    if (!value) return value.error();
+    return Disclosure{std::string{text}, digest_of(text), std::move(*value)};
+}
+
+base::RuleResult<Json> parse_disclosed_value(std::string_view text) {
     if (text.size() > kDisclosureBytesMax)
         return Refusal{Fault::bad_disclosure, "it has more than 16 KiB"};
-    const auto json = base::parse_json(base::base64url_decode(text).value_or(""));
-    const auto* parts = json ? json->array() : nullptr;
+    const auto bytes = base::base64url_decode(text);
+    auto json = base::parse_json(bytes ? std::string_view{*bytes} : "");
+    auto* parts = json ? json->array() : nullptr;
     if (parts == nullptr || parts->size() != 2 || parts->front().string() == nullptr)
         return Refusal{Fault::bad_disclosure, "it is not [SALT, VALUE] in base64url"};
     if (parts->front().string()->size() < kSaltLengthMin)
         return Refusal{Fault::bad_disclosure, "its salt has fewer than 22 characters"};
     if (has_reserved_member(parts->back()))
         return Refusal{Fault::bad_disclosure, "its value has a member `...` or `_sd`"};
-    return Disclosure{std::string{text}, digest_of(text), parts->back()};
+    return std::move(parts->back());
 }
 
 std::vector<std::string_view> find_digests(std::string_view text) {
@@ -117,7 +121,8 @@ std::vector<std::string_view> find_digests(std::string_view text) {
     std::vector<std::string_view> digests;
     for (auto at = text.find(kStart); at != std::string_view::npos; at = text.find(kStart, at)) {
         const auto begin = at + kStart.size();
-        for (at = begin; at < text.size() && text[at] != '"';) at += text[at] == '\\' ? 2U : 1U;
+        at = begin + base::skip_plain_words(text.substr(begin));
+        while (at < text.size() && text[at] != '"') at += text[at] == '\\' ? 2U : 1U;
         if (at + 1 < text.size() && text[at + 1] == '}')
             digests.push_back(text.substr(begin, at - begin));
     }
@@ -126,13 +131,18 @@ std::vector<std::string_view> find_digests(std::string_view text) {
 
 const std::string* digest_in(const Json& value) {
     const auto* items = value.array();
-    if (items == nullptr || items->size() != 1 || !base::has_members(items->front(), {"..."}))
+    const auto* members =
+        items != nullptr && items->size() == 1 ? items->front().members() : nullptr;
+    if (members == nullptr || members->size() != 1 ||
+        members->front().name != std::string_view{"..."})
         return nullptr;
-    return items->front().find("...")->string();
+    return members->front().value.string();
 }
 
 Json sealed_value(std::string digest) {
-    return Json::Array{Json::object({{"...", std::move(digest)}})};
+    Json::Array items(1, Json::object());  // a list in braces would copy the digest twice
+    items.front().set("...", std::move(digest));
+    return items;
 }
 
 base::RuleResult<SdJwt> parse_sd_jwt(std::string_view text) {
@@ -174,25 +184,24 @@ std::optional<Json> plain_schema(const Json& schema) {
     return base::parse_json(text.substr(kPrivatePrefix.size())).value_or(Json{});
 }
 
-base::RuleResult<Json> seal(const Json& schema, const Json& arguments,
+base::RuleResult<Json> seal(const Json& schema, Json arguments,
                             const std::function<std::string(std::size_t)>& random_bytes,
-                            std::vector<Disclosure>& disclosures) {
-    PlainSchemas known;
-    const auto seal_one = [&](const Json& value, const Json& field,
-                              const std::string& at) -> base::RuleResult<Json> {
-        if (digest_in(value) || (value.array() && value.array()->empty())) return value;
-        if (const auto valid = check_plain(value, field, at, known); !valid) return valid.error();
-        disclosures.push_back(make_disclosure(random_bytes(kSaltBytes), value));
+                            std::vector<Disclosure>& disclosures, PlainSchemas* known) {
+    PlainSchemas own;
+    const auto seal_one = [&](Json& value, const Json& field) -> base::RuleResult<void> {
+        if (digest_in(value) || (value.array() && value.array()->empty())) return {};
+        if (auto valid = check_plain(value, field, known ? *known : own); !valid) return valid;
+        disclosures.push_back(make_disclosure(random_bytes(kSaltBytes), std::move(value)));
         if (disclosures.back().text.size() > kDisclosureBytesMax)
-            return Refusal{Fault::bad_arguments, at + ": a private value has at most 12,000 bytes"};
-        return sealed_value(disclosures.back().digest);
+            return Refusal{Fault::bad_arguments, ": a private value has at most 12,000 bytes"};
+        value = sealed_value(disclosures.back().digest);
+        return {};
     };
-    auto sealed = replace_private(schema, arguments, "", seal_one);
+    if (const auto valid = visit_private(schema, arguments, seal_one); !valid) return valid.error();
     // With this in the signed transaction, no later version of the function can widen the readers.
-    if (sealed && sealed->members() && has_readers_argument(schema) &&
-        !sealed->find(kReadersArgument))
-        sealed->set(kReadersArgument, Json::Array{});
-    return sealed;
+    if (arguments.members() && has_readers_argument(schema) && !arguments.find(kReadersArgument))
+        arguments.set(kReadersArgument, Json::Array{});
+    return arguments;
 }
 
 bool has_readers_argument(const Json& schema) {
@@ -201,21 +210,21 @@ bool has_readers_argument(const Json& schema) {
 }
 
 base::RuleResult<std::vector<std::string>> check_disclosures(
-    const Json& schema, const Json& arguments, std::span<const Disclosure> disclosures) {
+    const Json& schema, Json arguments, std::span<const Disclosure> disclosures,
+    PlainSchemas* known) {
     std::vector<std::string> digests;
-    PlainSchemas known;
-    const auto check_one = [&](const Json& value, const Json& field,
-                               const std::string& at) -> base::RuleResult<Json> {
+    PlainSchemas own;
+    const auto check_one = [&](const Json& value, const Json& field) -> base::RuleResult<void> {
         const auto* digest = digest_in(value);
-        if (digest == nullptr) return value;
-        const auto found = std::ranges::find(disclosures, *digest, &Disclosure::digest);
-        if (found == disclosures.end()) return value;
-        if (const auto valid = check_plain(found->value, field, at, known); !valid)
-            return valid.error();
+        if (digest == nullptr) return {};
+        const auto found = std::ranges::find_if(disclosures, [digest](const Disclosure& one) {
+            return one.digest[0] == (*digest)[0] && one.digest == *digest;  // mostly without memcmp
+        });
+        if (found == disclosures.end()) return {};
         digests.push_back(*digest);
-        return value;
+        return check_plain(found->value, field, known ? *known : own);
     };
-    if (const auto valid = replace_private(schema, arguments, "", check_one); !valid)
+    if (const auto valid = visit_private(schema, arguments, check_one); !valid)
         return valid.error();
     return digests;
 }

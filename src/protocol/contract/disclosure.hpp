@@ -7,6 +7,7 @@
 #pragma once
 #include <cstddef>
 #include <functional>
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -15,6 +16,7 @@
 
 #include "base/hash.hpp"
 #include "base/json.hpp"
+#include "contract/schema.hpp"
 
 namespace contract {
 
@@ -40,6 +42,8 @@ Disclosure make_disclosure(std::string_view salt, base::Json value);
 /// Refuses with `bad_disclosure`, including when the salt is short or the value has a member `...`
 /// or `_sd`.  The detail never contains a part of the text.
 base::RuleResult<Disclosure> parse_disclosure(std::string_view text);
+/// Does the same, but computes no digest.
+base::RuleResult<base::Json> parse_disclosed_value(std::string_view text);
 std::string digest_of(std::string_view disclosure);
 
 /// Returns the strings of all objects `{"...":STRING}` in canonical JSON, in the order of the text
@@ -66,17 +70,22 @@ base::Json private_schema(const base::Json& value_schema);
 /// Returns the schema of the value itself, or nullopt if `schema` is not that of a private value.
 std::optional<base::Json> plain_schema(const base::Json& schema);
 
+/// Parsed schemas of plain values, by their descriptions.  A caller with many rows keeps them.
+using PlainSchemas = std::map<std::string, base::RuleResult<Schema>, std::less<>>;
+
 /// Replaces each private value in `arguments` by its digest, and appends the disclosures.  A value
 /// that already is `[{"...":DIGEST}]` or `[]` remains.  Refuses with `bad_arguments` if a private
 /// value is neither null nor fits its schema.  Does not check the other values.  Adds an empty
 /// kReadersArgument if it is missing and the schema has it.
-base::RuleResult<base::Json> seal(const base::Json& schema, const base::Json& arguments,
+base::RuleResult<base::Json> seal(const base::Json& schema, base::Json arguments,
                                   const std::function<std::string(std::size_t)>& random_bytes,
-                                  std::vector<Disclosure>& disclosures);
+                                  std::vector<Disclosure>& disclosures,
+                                  PlainSchemas* known = nullptr);
 /// Checks the disclosures whose digests are private arguments, as `seal` does.  Returns their
 /// digests.
 base::RuleResult<std::vector<std::string>> check_disclosures(
-    const base::Json& schema, const base::Json& arguments, std::span<const Disclosure> disclosures);
+    const base::Json& schema, base::Json arguments, std::span<const Disclosure> disclosures,
+    PlainSchemas* known = nullptr);
 
 /// Replaces each `[{"...":DIGEST}]` for which `open` returns a value by this value.
 base::Json reveal(const base::Json& value,

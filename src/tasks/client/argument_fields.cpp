@@ -157,24 +157,20 @@ bool is_calendar_date(std::string_view text) {
 
 void set_field_value(Json& object, std::span<const std::string> steps, Json value) {
     if (steps.size() == 1) return object.set(steps.front(), std::move(value));
-    const Json* existing = object.find(steps.front());
-    auto inner = existing ? *existing : Json::object();
-    set_field_value(inner, steps.subspan(1), std::move(value));
-    object.set(steps.front(), std::move(inner));
+    if (object.find(steps.front()) == nullptr) object.set(steps.front(), Json::object());
+    set_field_value(*object.find_mutable(steps.front()), steps.subspan(1), std::move(value));
 }
 
 /// Adds the objects that must exist although the user has given none of their fields.
 void add_required_objects(const Json& schema, Json& object) {
     for (const auto& [name, property] : registers::list_member_schemas(schema)) {
+        const Json* existing = object.find(name);
+        if (existing ? !existing->members() : !registers::requires_member(schema, name)) continue;
         const auto inner_schema = contract::plain_schema(property);  // `add_fields` has checked it
         const Json& plain = inner_schema ? *inner_schema : property;
-        const Json* existing = object.find(name);
-        if (text_of(plain, "type") != "object" || contract::read_file_limits(plain) ||
-            !(existing || registers::requires_member(schema, name)))
-            continue;
-        auto inner = existing ? *existing : Json::object();
-        add_required_objects(plain, inner);
-        object.set(name, std::move(inner));
+        if (text_of(plain, "type") != "object" || contract::read_file_limits(plain)) continue;
+        if (!existing) object.set(name, Json::object());
+        add_required_objects(plain, *object.find_mutable(name));
     }
 }
 
@@ -229,6 +225,13 @@ std::string ArgumentField::describe() const {
 }
 
 std::expected<Json, std::string> ArgumentField::parse(std::string_view text) const {
+    auto value = convert(text);
+    if (auto mistake = value ? find_value_mistake(schema, *value, path) : std::nullopt)
+        return std::unexpected{std::move(*mistake)};
+    return value;
+}
+
+std::expected<Json, std::string> ArgumentField::convert(std::string_view text) const {
     if (!base::is_utf8(text) || text.contains('\0'))
         return std::unexpected{path + " is not valid text in UTF-8."};
     if (is_date() && !has_date_form(text))
@@ -247,8 +250,6 @@ std::expected<Json, std::string> ArgumentField::parse(std::string_view text) con
     } catch (const RefusedError& why) {
         return std::unexpected{std::string{why.what()} + '.'};
     }
-    if (auto mistake = find_value_mistake(schema, value, path))
-        return std::unexpected{std::move(*mistake)};
     return value;
 }
 
@@ -324,6 +325,23 @@ const ArgumentField* ArgumentFields::find(std::string_view path) const {
 }
 
 std::expected<Json, std::string> ArgumentFields::make_action(const Texts& texts) const {
+    // Checking single fields parses their schemas, so it only serves to name the first mistake.
+    if (auto action = join_fields(texts, &ArgumentField::convert);
+        action && fits_plain_schema(*action))
+        return action;
+    auto action = join_fields(texts, &ArgumentField::parse);
+    if (auto mistake = action ? find_mistake(*action) : std::nullopt)
+        return std::unexpected{std::move(*mistake)};
+    return action;
+}
+
+bool ArgumentFields::fits_plain_schema(const Json& action) const {
+    return plain_schema_ && plain_schema_->check(action, "action") &&
+           contract::check_decimal_ranges(plain_schema_->document(), action);
+}
+
+std::expected<Json, std::string> ArgumentFields::join_fields(
+    const Texts& texts, decltype(&ArgumentField::parse) read) const {
     auto action = Json::object();
     std::set<const ArgumentField*> given;
     for (const auto& [path, text] : texts) {
@@ -334,22 +352,19 @@ std::expected<Json, std::string> ArgumentFields::make_action(const Texts& texts)
             return std::unexpected{describe_unknown_field(path, known)};
         }
         if (!given.insert(field).second) return std::unexpected{path + " is given twice."};
-        auto value = field->parse(text);
+        auto value = (field->*read)(text);
         if (!value) return value;
         set_field_value(action, field->steps, std::move(*value));
     }
     add_required_objects(schema_.document(), action);
     action.set("action", action_);
-    if (auto mistake = find_mistake(action)) return std::unexpected{std::move(*mistake)};
     return action;
 }
 
 std::optional<std::string> ArgumentFields::find_mistake(const Json& action) const {
     if (action.members() == nullptr) return "An action must be a JSON object.";
     // The search below parses the schema of each value, which is too slow for all rows of a file.
-    if (plain_schema_ && plain_schema_->check(action, "action") &&
-        contract::check_decimal_ranges(plain_schema_->document(), action))
-        return std::nullopt;
+    if (fits_plain_schema(action)) return std::nullopt;
     auto arguments = action;
     arguments.erase("action");
     return find_member_mistake(schema_.document(), arguments, "");

@@ -38,6 +38,8 @@ struct ArgumentField {
     /// Converts the text to the type of the field, and checks its limits.  A list is JSON.  A
     /// decimal gets its missing zeros, and the label of a choice becomes its value.
     [[nodiscard]] std::expected<base::Json, std::string> parse(std::string_view text) const;
+    /// Does the same, but checks no limit.
+    [[nodiscard]] std::expected<base::Json, std::string> convert(std::string_view text) const;
     /// Returns null if the action lacks the field.
     [[nodiscard]] const base::Json* find_in(const base::Json& action) const;
     /// Sets the field in an action, without checking the value.
@@ -72,6 +74,9 @@ class ArgumentFields {
 
   private:
     void add_fields(const ArgumentField& parent);
+    [[nodiscard]] bool fits_plain_schema(const base::Json& action) const;
+    [[nodiscard]] std::expected<base::Json, std::string> join_fields(
+        const Texts& texts, decltype(&ArgumentField::parse) read) const;
 
     std::string action_;
     registers::ActionDescription description_;

@@ -150,6 +150,10 @@ const Json::Array& list_of(const Json& answer, std::string_view member) {
     return checked(member_of(answer, member).array(), member);
 }
 
+Json::Array& mutable_list_of(Json& answer, std::string_view member) {
+    return const_cast<Json::Array&>(list_of(answer, member));
+}
+
 std::vector<std::string> texts_of(const Json& answer, std::string_view member) {
     std::vector<std::string> texts;
     for (const Json& text : list_of(answer, member))

@@ -23,6 +23,8 @@ std::string text_of(const base::Json& answer, std::string_view member);
 std::int64_t number_of(const base::Json& answer, std::string_view member);
 bool flag_of(const base::Json& answer, std::string_view member);
 const base::Json::Array& list_of(const base::Json& answer, std::string_view member);
+/// Does the same for a caller that moves parts of the items away.
+base::Json::Array& mutable_list_of(base::Json& answer, std::string_view member);
 /// Returns a member that is a list of strings.
 std::vector<std::string> texts_of(const base::Json& answer, std::string_view member);
 /// Returns all members of an answer that must be an object.

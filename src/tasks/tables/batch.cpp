@@ -34,7 +34,8 @@ bool fits_into_transaction(std::size_t action_bytes, std::size_t disclosure_byte
 }  // namespace
 
 std::expected<SealedAction, std::string> SealedAction::seal(const contract::Schema& schema,
-                                                            const base::Json& plain) {
+                                                            base::Json plain,
+                                                            contract::PlainSchemas& known) {
     SealedAction sealed;
     // A call of the generator costs far more than its bytes, so one serves several salts.
     std::string unused;
@@ -44,7 +45,8 @@ std::expected<SealedAction, std::string> SealedAction::seal(const contract::Sche
         unused.erase(0, size);
         return salt;
     };
-    auto action = contract::seal(schema.document(), plain, take_salt, sealed.disclosures);
+    auto action =
+        contract::seal(schema.document(), std::move(plain), take_salt, sealed.disclosures, &known);
     if (!action) return std::unexpected{std::string{RefusedError{action.error()}.what()}};
     sealed.action = std::move(*action);
     sealed.action_bytes = base::write_json(sealed.action).size() + 1;

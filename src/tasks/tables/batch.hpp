@@ -27,7 +27,8 @@ struct SealedAction {
 
     /// Uses new salts each time.  The error says why no transaction can contain the action.
     static std::expected<SealedAction, std::string> seal(const contract::Schema& schema,
-                                                         const base::Json& plain);
+                                                         base::Json plain,
+                                                         contract::PlainSchemas& known);
 };
 
 /// Collects as many actions as fit into one transaction and one request.

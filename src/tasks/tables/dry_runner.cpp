@@ -29,30 +29,33 @@ constexpr std::size_t kDryRunActionBytesMax = api::kHttpBodyBytesMax - 128;
 /// The node executes one request while the client prepares the next, and reads the one before.
 constexpr std::size_t kOpenDryRunsMax = 3;
 
-ActionEffect read_action_effect(const Json& action, const Json& result) {
+ActionEffect read_action_effect(const Json& action, Json& result) {
     if (text_of(result, "status") != "applied") return {text_of(result, "message")};
     // The node has charged the action for a token of its own.
     const auto token_bytes = kEmptyTokenBytesMin + std::ssize(base::write_json(action)) * 4 / 3;
     ActionEffect effect{
         std::nullopt, {}, number_of(result, "gas") - ledger::kTokenByteGas * token_bytes};
-    for (const Json& change : list_of(result, "changes")) {
-        const Json* before = change.find("before");
-        const Json* after = change.find("after");
+    for (Json& change : mutable_list_of(result, "changes")) {
+        Json* before = change.find_mutable("before");
+        Json* after = change.find_mutable("after");
         effect.changes.push_back({text_of(change, "collection"), text_of(change, "key"),
-                                  before ? *before : Json{}, after ? *after : Json{}});
+                                  before ? std::move(*before) : Json{},
+                                  after ? std::move(*after) : Json{}});
     }
     return effect;
 }
 
 /// Divides the actions if the node refuses their number, or finds the dry run too expensive.
 std::vector<ActionEffect> request_effects(const Node& node, const std::string& wallet,
-                                          std::span<const Json> actions,
+                                          std::span<const Json> actions, bool needs_before,
                                           std::atomic<std::size_t>& actions_max) {
     const auto request_in_halves = [&] {
         const auto half = actions.size() / 2;
-        auto effects = request_effects(node, wallet, actions.first(half), actions_max);
-        std::ranges::move(request_effects(node, wallet, actions.subspan(half), actions_max),
-                          std::back_inserter(effects));
+        auto effects =
+            request_effects(node, wallet, actions.first(half), needs_before, actions_max);
+        std::ranges::move(
+            request_effects(node, wallet, actions.subspan(half), needs_before, actions_max),
+            std::back_inserter(effects));
         return effects;
     };
     if (actions.size() > actions_max) return request_in_halves();
@@ -62,15 +65,16 @@ std::vector<ActionEffect> request_effects(const Node& node, const std::string& w
     const auto reply = retry_while_busy(node.clock(), kDryRunRetrySeconds, [&] {
         // The rates of a node do not apply to its operator.  They would slow down a large file.
         const auto key = node.find_api_key();
-        return node.send("POST", "/v1/dry-run", {"application/json", body, key.value_or("")});
+        return node.send("POST", needs_before ? "/v1/dry-run" : "/v1/dry-run?brief=true",
+                         {"application/json", body, key.value_or("")});
     });
     // Older nodes answer 400 to more actions than a transaction has.
     if (actions.size() > ledger::kActionsMax && (reply.status == 400 || reply.status == 413))
         actions_max = ledger::kActionsMax;
     if (actions.size() > actions_max || (reply.status == 413 && actions.size() > 1))
         return request_in_halves();
-    const auto answer = read_reply(reply);
-    const auto& results = list_of(answer, "results");
+    auto answer = read_reply(reply);
+    auto& results = mutable_list_of(answer, "results");
     if (results.size() != actions.size())
         throw RefusedError{"The dry run of the node has a wrong number of results."};
     std::vector<ActionEffect> effects;
@@ -158,7 +162,7 @@ std::vector<ActionEffect> DryRunner::run_in_parts(const Json::Array& actions, bo
         }
         if (part.actions.empty()) continue;
         part.effects = std::async(is_parallel ? std::launch::async : std::launch::deferred, [&] {
-            return request_effects(node_, wallet_, part.actions, actions_max_);
+            return request_effects(node_, wallet_, part.actions, part.reveals, actions_max_);
         });
     }
     return effects;
@@ -195,7 +199,7 @@ void DryRunner::finish_part(Part& part, std::vector<ActionEffect>& all) {
             for (Json* record : {&change.before, &change.after}) {
                 if (part.reveals) *record = contract::reveal(*record, open);
                 if (!record->members() || !describe(change.collection).is_declared) continue;
-                *record = describe(change.collection).current_form(*record);
+                *record = describe(change.collection).current_form(std::move(*record));
                 record->erase(registers::kRevisionArgument);
             }
         }

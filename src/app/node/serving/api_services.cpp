@@ -73,8 +73,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     if (what != dry_run) join_requests_.remove_finished(view->final->state, now);
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {
-        case dry_run:
-            return api::answer_dry_run(request.body, *view, now, os::random_bytes, cache_);
+        case dry_run: return api::answer_dry_run(request, *view, now, os::random_bytes, cache_);
         case attention:
             return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,
                                          replacements_, contracts_, *info_.get());

@@ -177,8 +177,7 @@ class TableJobs::Job final : public client::Transport {
 
     api::Response dry_run() {
         const auto now = wall_clock();
-        return api::answer_dry_run(request_.body, *jobs_.view_.get(), now, os::random_bytes,
-                                   cache_);
+        return api::answer_dry_run(request_, *jobs_.view_.get(), now, os::random_bytes, cache_);
     }
 
     http::Reply dispatch() {

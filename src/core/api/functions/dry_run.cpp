@@ -49,7 +49,8 @@ class DryRun {
         return finish(Json::object());
     }
 
-    Response run_each(const Json::Array& actions) {
+    Response run_each(const Json::Array& actions, bool is_brief) {
+        is_brief_ = is_brief;
         Json::Array results;
         for (const Json& action : actions) {
             if (gas_ > kDryRunTransactionsMax * context_.params.tx_gas_max)
@@ -58,7 +59,9 @@ class DryRun {
             results.push_back(
                 run_transaction(Json::Array(1, action), static_cast<int>(results.size())));
         }
-        return finish(Json::object({{"results", std::move(results)}}));
+        auto answer = Json::object();
+        answer.set("results", std::move(results));
+        return finish(std::move(answer));
     }
 
   private:
@@ -76,14 +79,10 @@ class DryRun {
         auto receipt = seal_and_try(actions, changes);
         if (!receipt) return report_rule(receipt.error(), actions, first);
         gas_ += receipt->gas;
-        auto result = Json::object({{"changes", describe_changes(receipt->changes, state_)},
-                                    {"gas", receipt->gas},
-                                    {"status", "applied"}});
+        auto result = Json::object({{"gas", receipt->gas}, {"status", "applied"}});
+        result.set("changes", describe_changes(receipt->changes, state_));
         state_.apply(changes.diff());
-        for (const auto& [key, text] : receipt->changes) changes_[key] = text;
-        for (const auto& event : receipt->events)
-            events_.push_back(Json::object(
-                {{"action", first + event.action}, {"data", event.data}, {"text", event.text}}));
+        if (!is_brief_) add_to_summary(*receipt, first);
         if (receipt->status == contract::Status::applied) return result;
         result.set("status", "refused");
         result.set("message", failure_message(*receipt));
@@ -97,13 +96,20 @@ class DryRun {
         return result;
     }
 
+    void add_to_summary(const ledger::Receipt& receipt, int first) {
+        for (const auto& [key, text] : receipt.changes) changes_[key] = text;
+        for (const auto& event : receipt.events)
+            events_.push_back(Json::object(
+                {{"action", first + event.action}, {"data", event.data}, {"text", event.text}}));
+    }
+
     base::RuleResult<ledger::Receipt> seal_and_try(Json::Array actions, ledger::Overlay& changes) {
         for (Json& action : actions) {
             const auto function = ledger::find_function(tip_.state, name_of(action), cache_);
             if (function == nullptr) continue;
             std::vector<contract::Disclosure> values;
-            auto sealed =
-                contract::seal(function->params.document(), action, random_bytes_, values);
+            auto sealed = contract::seal(function->params.document(), std::move(action),
+                                         random_bytes_, values);
             if (!sealed) return sealed.error();
             action = std::move(*sealed);
             if (values.empty()) continue;
@@ -155,7 +161,8 @@ class DryRun {
             record_bytes_ += (before ? before->size() : 0) + (after ? after->size() : 0);
             if (record_bytes_ > kDryRunRecordBytesMax) break;
             auto change = Json::object({{"collection", key.collection}, {"key", key.key}});
-            if (before) change.set("before", base::parse_json(*before).value_or(Json{}));
+            if (before && !is_brief_)
+                change.set("before", base::parse_json(*before).value_or(Json{}));
             if (after) change.set("after", base::parse_json(*after).value_or(Json{}));
             changes.push_back(std::move(change));
         }
@@ -187,6 +194,7 @@ class DryRun {
     std::map<std::string, bool> hidden_;  // by collection
     Json::Array events_;
     std::optional<Json> failure_;  // the first one
+    bool is_brief_ = false;        // only `results` has changes, and those have no `before`
     bool needs_approval_ = false;
     bool is_wrong_node_ = false;  // the request has values that this node must not see
     std::int64_t gas_ = 0;
@@ -229,9 +237,9 @@ base::RuleResult<void> check_receiving_node(const Json& action, const contract::
     return private_data::check_receiver(action, function, sender, node ? &*node : nullptr, state);
 }
 
-Response answer_dry_run(std::string_view body, const engine::View& view, base::Time now,
+Response answer_dry_run(const Request& request, const engine::View& view, base::Time now,
                         const RandomBytes& random_bytes, ledger::ValidationCache& cache) {
-    const auto json = base::parse_json(body);
+    const auto json = base::parse_json(request.body);
     if (!json) return refused(json.fault());
     if (!is_dry_run_body(*json))
         return problem(400, "Bad Request",
@@ -248,7 +256,8 @@ Response answer_dry_run(std::string_view body, const engine::View& view, base::T
     const auto wallet = find_named_wallet(view.tip->state, *json->find("wallet")->string());
     if (!wallet) return refused(wallet.error());
     DryRun run{view, now, *wallet, random_bytes, cache};
-    return is_each ? run.run_each(actions) : run.run_together(actions);
+    return is_each ? run.run_each(actions, query_value(request.query, "brief") == "true")
+                   : run.run_together(actions);
 }
 
 base::RuleResult<ledger::Wallet> find_named_wallet(const ledger::State& state,

@@ -36,7 +36,7 @@ base::RuleResult<void> check_receiving_node(const base::Json& action,
 using RandomBytes = std::function<std::string(std::size_t)>;
 
 /// Answers POST /v1/dry-run.  `random_bytes` makes the salts for private values.
-Response answer_dry_run(std::string_view body, const engine::View& view, base::Time now,
+Response answer_dry_run(const Request& request, const engine::View& view, base::Time now,
                         const RandomBytes& random_bytes, ledger::ValidationCache& cache);
 
 }  // namespace api

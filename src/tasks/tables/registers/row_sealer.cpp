@@ -93,7 +93,7 @@ std::expected<SealedAction, std::string> RowSealer::seal(const Json& plain) cons
                       has_reason() ? reason_ : std::string(static_cast<std::size_t>(length), '?'));
     }
     add_declared_readers(node_, schema.document(), action);
-    return SealedAction::seal(schema, action);
+    return SealedAction::seal(schema, std::move(action), plain_schemas_);
 }
 
 }  // namespace tables

@@ -43,6 +43,7 @@ class RowSealer {
     bool expects_reason_ = false;
     std::map<std::string, client::ArgumentFields> functions_;  // by name
     std::string reason_;
+    mutable contract::PlainSchemas plain_schemas_;
 };
 
 /// Returns the argument that says why the action is called, or null.
