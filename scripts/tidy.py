@@ -21,7 +21,7 @@ IMPURE = set(
 PURE_LAYERS = {"foundation", "protocol", "language", "core"}
 EXEMPT = {"src/foundation/base/assert.cpp"}  # ends the process with a message
 # Pure code that starts no threads, but that several threads call.  It may include these headers.
-THREAD_SAFE = "chain_store hash_index/run ledger/checked_bytes base/latest"
+THREAD_SAFE = "chain_store hash_index/run ledger/checked_bytes base/latest base/work_counter"
 LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a third-party library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/store_tasks",

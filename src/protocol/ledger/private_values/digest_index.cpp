@@ -7,6 +7,7 @@
 #include "ledger/apply.hpp"
 #include "ledger/private_values/index_editor.hpp"
 #include "ledger/private_values/index_entries.hpp"
+#include "ledger/private_values/record_periods.hpp"
 
 namespace ledger {
 
@@ -52,6 +53,7 @@ void DigestIndex::for_each_entry(std::string_view bytes, const EntryVisitor& vis
 }
 
 std::string DigestIndex::find_entry(const base::Hash& key) const {
+    searches_.add();
     if (const auto* entry = unsaved_.find(key)) return *entry;
     return saved_ ? saved_->find(key) : std::string{};
 }
@@ -62,32 +64,12 @@ std::optional<PrivateValue> DigestIndex::find(const ValueId& id) const {
 
 std::optional<ValueId> DigestIndex::find_id(const RecordKey& record,
                                             std::string_view digest) const {
-    return digest_entries::id_unless_ended(digest_entries::find_last_period(
-        record, digest, [this](const base::Hash& key) { return find_entry(key); }));
+    return digest_entries::id_unless_ended(RecordPeriods{*this, record}.find_last(digest));
 }
 
 std::optional<ValueId> DigestIndex::find_id(const RecordKey& record, std::string_view digest,
                                             base::Height height) const {
-    auto period = digest_entries::find_last_period(
-        record, digest, [this](const base::Hash& key) { return find_entry(key); });
-    if (period && period->first > height) {
-        const auto position = digest_entries::position_of(record, digest);
-        // A writer can add a period with each block, so the search is binary.
-        for (std::int64_t low = 0, high = std::exchange(period, {})->number; low < high;) {
-            const auto middle =
-                digest_entries::decode_period(
-                    find_entry(digest_entries::numbered_key(position, (low + high) / 2)))
-                    .value();
-            if (middle.first > height) {
-                high = middle.number;
-            } else {
-                period = middle;
-                low = middle.number + 1;
-            }
-        }
-    }
-    if (!period || (period->end && *period->end <= height)) return std::nullopt;
-    return period->id;
+    return RecordPeriods{*this, record}.find_id(digest, height);
 }
 
 std::vector<ValueId> DigestIndex::list_kept(const RecordKey& record,

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/work_counter.hpp"
 #include "ledger/private_values/digests.hpp"
 #include "ledger/private_values/layered_map.hpp"
 
@@ -65,8 +66,11 @@ class DigestIndex {
                                                  std::string_view member) const;
     /// Returns the first `max` ids that are not below `from`, in order.
     [[nodiscard]] std::vector<ValueId> list_values(const ValueId& from, std::size_t max) const;
+    /// Counts the searches for an entry in this index and in all its copies.
+    [[nodiscard]] std::int64_t count_searches() const { return searches_.count(); }
 
   private:
+    friend class RecordPeriods;
     class Editor;
     using Entries = LayeredMap::Entries;
 
@@ -76,6 +80,7 @@ class DigestIndex {
     std::shared_ptr<const SavedDigests> saved_;  // may be null
     LayeredMap unsaved_;
     std::shared_ptr<const Entries> last_block_;  // null if it has changed nothing
+    base::WorkCounter searches_;
 };
 
 }  // namespace ledger

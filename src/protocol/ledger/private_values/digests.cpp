@@ -24,13 +24,18 @@ std::set<std::string_view> digests_in(std::optional<std::string_view> json) {
     return digests;
 }
 
-/// Returns the member of each digest of a record.  One without an entry is in no member.
-std::map<std::string, std::string, std::less<>> find_members(std::string_view record) {
+/// Returns the members of at least these digests.  One without an entry is in no member.
+std::map<std::string, std::string, std::less<>> find_members(
+    std::string_view record, const std::set<std::string_view>& digests) {
     std::map<std::string, std::string, std::less<>> members;
     const auto json = *base::parse_json(record);
     if (json.members() == nullptr) return members;
     for (const auto& [name, value] : *json.members()) {
         if (value.array() == nullptr && value.members() == nullptr) continue;
+        // A digest with an escape has another text in `digests`.
+        if (const auto* only = contract::digest_in(value);
+            only && only->size() == contract::kDigestLength && !digests.contains(*only))
+            continue;
         const auto text = base::write_json(value);
         for (const auto digest : contract::find_digests(text))
             members.emplace(digest, name.substr(0, contract::kErasedMemberBytesMax));
@@ -87,7 +92,7 @@ void find_digest_changes(const base::Json& action, const contract::RecordView& b
         for (const auto digest : digests_in(text))
             if (old.erase(digest) == 0) gained.emplace(digest, &record);
         if (old.empty()) continue;
-        auto members = find_members(*old_text);
+        auto members = find_members(*old_text, old);
         for (const auto digest : old) {
             const std::string name{digest};
             lost.emplace(digest, DigestChange{removed, record, name, {}, members[name]});

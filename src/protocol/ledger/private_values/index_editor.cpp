@@ -134,10 +134,17 @@ PrivateValue DigestIndex::Editor::value_of(const ValueId& id) const {
     return digest_entries::decode_value(entry_at(id.hash)).value();
 }
 
-std::optional<digest_entries::Period> DigestIndex::Editor::period_of(
-    const RecordKey& record, std::string_view digest) const {
+const digest_entries::RecordKeys& DigestIndex::Editor::keys_of(const RecordKey& record) {
+    if (const auto known = keys_.find(record); known != keys_.end()) return known->second;
+    return keys_.emplace(record, digest_entries::RecordKeys{key_hash(record)}).first->second;
+}
+
+std::optional<digest_entries::Period> DigestIndex::Editor::period_of(const RecordKey& record,
+                                                                     std::string_view digest) {
+    const auto& keys = keys_of(record);
     return digest_entries::find_last_period(
-        record, digest, [this](const base::Hash& key) { return entry_at(key); });
+        keys, digest_entries::decode_first_values(entry_at(keys.first_values)), digest,
+        [this](const base::Hash& key) { return entry_at(key); });
 }
 
 void DigestIndex::Editor::add(const DigestChange& change, const ValueId& id, PrivateValue value) {
@@ -145,7 +152,7 @@ void DigestIndex::Editor::add(const DigestChange& change, const ValueId& id, Pri
     changes_[id.hash] = digest_entries::encode(value);
     const auto last = period_of(change.record, change.digest);
     if (!last && add_first_value(change.record, id, value.transaction)) return;
-    const auto position = digest_entries::position_of(change.record, change.digest);
+    const auto position = keys_of(change.record).position_of(change.digest);
     digest_entries::Period period{id, height_};
     if (last) {
         period.number = last->number;
@@ -158,7 +165,7 @@ void DigestIndex::Editor::add(const DigestChange& change, const ValueId& id, Pri
 
 bool DigestIndex::Editor::add_first_value(const RecordKey& record, const ValueId& id,
                                           const base::EntryId& transaction) {
-    const auto key = digest_entries::first_values_key(record);
+    const auto key = keys_of(record).first_values;
     auto first = digest_entries::decode_first_values(entry_at(key))
                      .value_or(digest_entries::FirstValues{transaction, height_});
     if (first.transaction != transaction || first.height != height_ || !first.add(id)) return false;
@@ -195,8 +202,7 @@ void DigestIndex::Editor::remove(const DigestChange& change) {
         drop_holder(value, change.record.collection);
     settle(period->id, std::move(value));
     period->end = height_;
-    changes_[digest_entries::position_of(change.record, change.digest)] =
-        digest_entries::encode(*period);
+    changes_[keys_of(change.record).position_of(change.digest)] = digest_entries::encode(*period);
 }
 
 void DigestIndex::Editor::keep(const RecordKey& record, std::string_view member, const ValueId& id,

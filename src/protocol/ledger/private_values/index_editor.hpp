@@ -35,8 +35,9 @@ class DigestIndex::Editor {
   private:
     [[nodiscard]] std::string entry_at(const base::Hash& key) const;
     [[nodiscard]] PrivateValue value_of(const ValueId& id) const;
-    [[nodiscard]] std::optional<digest_entries::Period> period_of(const RecordKey& record,
-                                                                  std::string_view digest) const;
+    const digest_entries::RecordKeys& keys_of(const RecordKey& record);
+    std::optional<digest_entries::Period> period_of(const RecordKey& record,
+                                                    std::string_view digest);
     /// The longest period that the collection has declared since this block, or 0.
     std::int64_t retention_since(const std::string& collection, base::Height height);
 
@@ -58,6 +59,7 @@ class DigestIndex::Editor {
     base::Height height_;
     base::Time time_;
     std::map<base::Hash, std::string, KeyOrder> changes_;
+    std::map<RecordKey, digest_entries::RecordKeys> keys_;
     std::map<std::string, std::vector<digest_entries::Retention>> retentions_;  // that were read
 };
 

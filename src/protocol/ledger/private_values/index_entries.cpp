@@ -175,11 +175,9 @@ std::optional<Period> FirstValues::find_period(std::string_view digest) const {
     return Period{id, height};
 }
 
-base::Hash position_of(const RecordKey& record, std::string_view digest) {
-    return base::sha256_of({base::view(key_hash(record)), digest});
+base::Hash RecordKeys::position_of(std::string_view digest) const {
+    return base::sha256_of({base::view(record), digest});
 }
-
-base::Hash first_values_key(const RecordKey& record) { return position_of(record, ""); }
 
 base::Hash numbered_key(const base::Hash& key, std::int64_t number) {
     return base::sha256_of({base::view(key), std::to_string(number)});
@@ -288,11 +286,11 @@ std::vector<Retention> decode_retentions(std::string_view entry) {
 }
 
 std::optional<Period> find_last_period(
-    const RecordKey& record, std::string_view digest,
+    const RecordKeys& keys, const std::optional<FirstValues>& first, std::string_view digest,
     const std::function<std::string(const base::Hash&)>& entry_at) {
-    if (const auto period = decode_period(entry_at(position_of(record, digest)))) return period;
-    const auto first = decode_first_values(entry_at(first_values_key(record)));
-    return first ? first->find_period(digest) : std::nullopt;
+    if (!first) return std::nullopt;
+    const auto period = decode_period(entry_at(keys.position_of(digest)));
+    return period ? period : first->find_period(digest);
 }
 
 std::string write_entries(std::span<const std::pair<base::Hash, std::string>> entries) {

@@ -56,8 +56,13 @@ struct Retention {
 /// The reasons of a record are listed like a member.  No member has a name that is not ASCII.
 inline constexpr std::string_view kReasonsMember = "\xff";
 
-base::Hash position_of(const RecordKey& record, std::string_view digest);
-base::Hash first_values_key(const RecordKey& record);
+/// The keys of the entries of one record, whose own key is hashed only once.
+struct RecordKeys {
+    base::Hash record;  // its `key_hash`
+    base::Hash first_values = position_of("");
+
+    [[nodiscard]] base::Hash position_of(std::string_view digest) const;
+};
 base::Hash numbered_key(const base::Hash& key, std::int64_t number);
 base::Hash kept_list_key(const RecordKey& record, std::string_view member);
 base::Hash retention_key(std::string_view collection);
@@ -78,9 +83,9 @@ KeptList decode_kept_list(std::string_view entry);
 KeptValue decode_kept_value(std::string_view entry);
 std::vector<Retention> decode_retentions(std::string_view entry);
 
-/// Returns the last period of a digest in a record.
+/// Returns the last period of a digest in a record.  One without first values has never had any.
 std::optional<Period> find_last_period(
-    const RecordKey& record, std::string_view digest,
+    const RecordKeys& keys, const std::optional<FirstValues>& first, std::string_view digest,
     const std::function<std::string(const base::Hash&)>& entry_at);
 
 inline std::optional<ValueId> id_unless_ended(const std::optional<Period>& period) {
