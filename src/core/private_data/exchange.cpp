@@ -17,7 +17,6 @@ namespace {
 constexpr int kCopiesMax = 3;    // members to which a new value is pushed
 constexpr int kOpenGetsMax = 2;  // for one peer; the same number of forwarded ones
 constexpr std::int64_t kAnswerSeconds = 30;
-constexpr std::size_t kItemsPerSweep = 2'000;
 constexpr int kValueDepthMax = 24;
 /// After this time, a node that has started would have reached any better informed member.
 constexpr std::int64_t kCatchUpSeconds = 30;
@@ -436,13 +435,22 @@ void Exchange::update_peers(const Situation& situation) {
 
 void Exchange::sweep(CopyCheck& check, const Situation& situation) {
     const auto count = store_.totals().values;
+    const auto items = pace_.choose_items(
+        {situation.tip->first_height(), situation.tip->last_transaction,
+         situation.final->last_transaction, store_.revision(), readers_.revision(),
+         situation.members.size(), circumstances_.sent_bytes, circumstances_.has_backup,
+         circumstances_.has_abandoned_transactions},
+        situation.now, count + store_.totals().deposits);
     if (!next_swept_) values_.begin_sweep(situation);
-    for (const auto& item : store_.items().list(next_swept_, kItemsPerSweep)) switch (item.kind) {
+    for (const auto& item : store_.items().list(next_swept_, items)) switch (item.kind) {
             case Item::Kind::value: values_.sweep(item, situation, circumstances_, check); break;
             case Item::Kind::deposit: deposits_.sweep(item, situation); break;
             case Item::Kind::token: break;
         }
-    if (!next_swept_) values_.end_sweep();
+    if (!next_swept_) {
+        values_.end_sweep();
+        pace_.end_sweep();
+    }
     output_.deleted_values = count - store_.totals().values;
     store_.tick();
     if (std::exchange(damaged_lines_, store_.damaged_lines()) != store_.damaged_lines())

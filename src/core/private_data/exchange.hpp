@@ -26,6 +26,7 @@
 #include "private_data/missing_values.hpp"
 #include "private_data/readers.hpp"
 #include "private_data/snapshot.hpp"
+#include "private_data/sweep_pace.hpp"
 
 namespace private_data {
 
@@ -156,6 +157,7 @@ class Exchange {
     Store& store_;
     Values values_{store_};
     Deposits deposits_{store_};
+    SweepPace pace_;
     std::optional<base::Hash> next_swept_;
     std::int64_t damaged_lines_ = 0;  // at the last tick
     Readers readers_{store_};

@@ -38,13 +38,14 @@ void Store::add_all(std::span<const Content> contents) {
     is_sealed_ = false;
     const auto nonces = random_bytes_(contents.size() * kLineNonceBytes);
     FieldReader unused_nonces{nonces};
+    const auto before = items();
     std::set<base::Hash> added;
     std::vector<std::pair<base::Hash, std::string>> entries;
     for (const auto& content : contents) {
         auto item = content.describe({});
         if (!added.insert(item.key).second) continue;
         item.line = log_.append(content.encrypt(*keys_, unused_nonces.take(kLineNonceBytes)));
-        erase_key(item.key);
+        if (const auto old = before.find(item.key)) erase(*old);
         entries.emplace_back(item.key, make_entry(item));
     }
     index_.put_all(std::move(entries));
@@ -87,6 +88,7 @@ void Store::erase_with_note(const Item& item) {
 }
 
 void Store::count(const Item& item, std::int64_t sign) {
+    ++revision_;
     totals_.add(item, sign);
     if (item.needs_copy && since_ && item.received >= *since_ &&
         (!next_counted_ || item.key < *next_counted_))

@@ -59,9 +59,11 @@ class Store {
 
     /// Other threads can read the lines of these items after `write`.
     [[nodiscard]] StoredItems items() const {
-        return {index_.version(), parties_.list(), log_.file(), keys_};
+        return {index_.version(), parties_.list(), log_.file(), keys_, work_};
     }
     [[nodiscard]] const Totals& totals() const { return totals_; }
+    /// A number that increases with each change of an item.
+    [[nodiscard]] std::uint64_t revision() const { return revision_; }
     /// If the line is damaged, erases the item and returns nullopt.
     std::optional<Content> read_content(const Item& item);
     /// Does the same, but returns only the text.
@@ -123,6 +125,8 @@ class Store {
     hash_index::Index index_;
     Parties parties_;
     Totals totals_;
+    std::uint64_t revision_ = 0;
+    StoredItems::Work work_;
     bool has_old_lines_ = false;
     Line seal_;
     bool is_sealed_ = false;  // the log has not changed since its last seal

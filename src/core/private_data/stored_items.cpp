@@ -8,6 +8,7 @@ namespace private_data {
 using base::Json;
 
 std::optional<Item> StoredItems::find(const base::Hash& key) const {
+    work_.searches.add();
     const auto bytes = index_.find(key);
     return bytes.empty() ? std::nullopt : std::optional{Item::decode(key, bytes, *parties_)};
 }
@@ -46,6 +47,7 @@ std::optional<std::string> StoredItems::read_disclosure(const base::ValueId& id)
 }
 
 std::optional<Content> StoredItems::decrypt(const Item& item, std::string_view line) const {
+    work_.decryptions.add();
     auto content = Content::decrypt(line, *keys_);
     if (content && (!content->kind || content->describe(item.line).key != item.key))
         content.reset();

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/work_counter.hpp"
 #include "hash_index/version.hpp"
 #include "private_data/content.hpp"
 
@@ -16,13 +17,20 @@ namespace private_data {
 /// throws DamagedIndex.
 class StoredItems {
   public:
+    struct Work {
+        base::WorkCounter searches;
+        base::WorkCounter decryptions;
+    };
+
     StoredItems() = default;
     StoredItems(hash_index::Version index, std::shared_ptr<const std::vector<Party>> parties,
-                std::shared_ptr<const disk::File> log, std::shared_ptr<const jose::DataKeys> keys)
+                std::shared_ptr<const disk::File> log, std::shared_ptr<const jose::DataKeys> keys,
+                const Work& work)
         : index_{std::move(index)},
           parties_{std::move(parties)},
           log_{std::move(log)},
-          keys_{std::move(keys)} {}
+          keys_{std::move(keys)},
+          work_{work} {}
 
     [[nodiscard]] std::optional<Item> find(const base::Hash& key) const;
     [[nodiscard]] std::optional<Item> find_value(const base::ValueId& id) const;
@@ -38,12 +46,15 @@ class StoredItems {
     [[nodiscard]] std::optional<Content> decrypt(const Item& item, std::string_view line) const;
     /// Returns the key that encrypts private values on the disk of this node.
     [[nodiscard]] const jose::Secret& disk_key() const { return keys_->store; }
+    /// It counts for all moments of the store.
+    [[nodiscard]] const Work& work() const { return work_; }
 
   private:
     hash_index::Version index_;
     std::shared_ptr<const std::vector<Party>> parties_;
     std::shared_ptr<const disk::File> log_;
     std::shared_ptr<const jose::DataKeys> keys_;
+    Work work_;
 };
 
 /// The sums over all items.
