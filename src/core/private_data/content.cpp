@@ -3,12 +3,12 @@
 
 #include <cstdint>
 
-#include "base/base64url.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/gcm.hpp"
 #include "ledger/private_values/digests.hpp"
 #include "private_data/fields.hpp"
 #include "private_data/old_lines.hpp"
+#include "private_data/packed_disclosure.hpp"
 
 namespace private_data {
 
@@ -25,6 +25,7 @@ constexpr unsigned kPackedFlag = 16;
 
 /// Newlines end lines, spaces erase them, and zeros are the sign of a torn write.
 void append_escaped(std::string& line, std::string_view bytes) {
+    line.reserve(line.size() + (2 * bytes.size()));
     for (const char byte : bytes)
         if (byte == '\n' || byte == ' ' || byte == '\0' || byte == kEscape)
             line += {kEscape, static_cast<char>(byte ^ kEscapedBit)};
@@ -57,29 +58,11 @@ base::ValueId derive_id(const Content& value) {
     return ledger::value_id(value.origin.transaction, contract::digest_of(value.text));
 }
 
-/// Returns the bytes of the salt and the JSON of the value, if the disclosure and the id follow
-/// from them.  Other clients can choose other salts, or add white space.
-std::optional<std::string> pack_disclosure(const Content& value) {
-    constexpr std::size_t kSaltLength = 22;
-    constexpr std::size_t kValueOffset = kSaltLength + 4;  // ["SALT",VALUE]
-    const auto decoded = base::base64url_decode(value.text);
-    if (!decoded || decoded->size() <= kValueOffset) return std::nullopt;
-    const std::string_view json = *decoded;
-    auto packed = base::base64url_decode(json.substr(2, kSaltLength));
-    if (!packed || !json.starts_with("[\"") || !json.substr(0, kValueOffset).ends_with("\",") ||
-        !json.ends_with(']') || derive_id(value) != value.id)
-        return std::nullopt;
-    return packed->append(json.substr(kValueOffset, json.size() - kValueOffset - 1));
-}
-
-std::string unpack_disclosure(FieldReader& fields) {
-    auto json = "[\"" + base::base64url(fields.take(contract::kSaltBytes));
-    return base::base64url(json.append("\",").append(fields.rest()).append("]"));
-}
-
 std::string write_plaintext(const Content& content) {
     const auto kind = content.kind.value();
-    const auto packed = kind == Item::Kind::value ? pack_disclosure(content) : std::nullopt;
+    const auto packed = kind == Item::Kind::value && derive_id(content) == content.id
+                            ? pack_disclosure(content.text)
+                            : std::nullopt;
     std::string bytes;
     append_number(bytes,
                   static_cast<unsigned>(kind) | (content.needs_copy ? kNeedsCopyFlag : 0) |
@@ -119,7 +102,7 @@ Content read_plaintext(std::string_view bytes) {
     if (content.kind != Item::Kind::value) content.reader = {fields.take_hash()};
     if (content.kind == Item::Kind::deposit) content.depositor = {fields.take_hash()};
     if ((flags & kPackedFlag) != 0) {
-        content.text = unpack_disclosure(fields);
+        content.text = unpack_disclosure(fields.rest());
         content.id = derive_id(content);
     } else {
         content.id = {fields.take_hash()};

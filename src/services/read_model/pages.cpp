@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <span>
 #include <utility>
 
 #include "read_model/erased_cells.hpp"
@@ -180,11 +181,23 @@ class PageReader {
         const auto cells = collection_.derived->compute_column(member_, selected_);
         PrivateOrder records;
         for (const auto& cell : cells) records.emplace_back(cell.sort_key, cell.record);
-        return cut_page(records);
+        return cut_page(records, query_.with_following);
     }
 
-    /// Sorts only the records of the page.
-    RecordPage cut_page(PrivateOrder& records) {
+    /// Returns nothing if the keys are too long for one answer.
+    std::vector<std::string> list_sorted_keys(std::span<PrivateOrder::value_type> records) const {
+        constexpr std::size_t kKeyBytesMax = 2 * kPageBytesMax;
+        std::ranges::sort(records, order());
+        std::vector<std::string> keys;
+        for (std::size_t bytes = 0; const auto& [sort_key, record] : records) {
+            bytes += keys.emplace_back(collection_.read_key(record)).size() + std::size("\"\"");
+            if (bytes > kKeyBytesMax) return {};
+        }
+        return keys;
+    }
+
+    /// Sorts only the records that the answer names.
+    RecordPage cut_page(PrivateOrder& records, bool with_following = false) {
         const auto earlier = count_earlier(records);
         const auto clamp = [&](std::int64_t index) { return std::min(index, std::ssize(records)); };
         const auto offset =
@@ -203,6 +216,7 @@ class PageReader {
         const auto& [sort_key, record] = first[count - 1];
         page.next =
             write_cursor({seal_position(query_, {std::string{sort_key}, record}), offset + count});
+        if (with_following) page.following = list_sorted_keys({first + count, records.end()});
         return page;
     }
 

@@ -6,6 +6,7 @@
 
 #include "contract/disclosure.hpp"
 #include "ledger/base_format.hpp"
+#include "ledger/private_values/record_periods.hpp"
 #include "private_data/snapshot.hpp"
 #include "read_model/histories.hpp"
 #include "read_model/record_index.hpp"
@@ -19,6 +20,17 @@ namespace {
 /// Under this name, which no member has, the terms list the private members without a digest.
 constexpr std::string_view kPlainMembers;
 
+/// The size of a name or of a sort key.  Both have limits of a few hundred bytes.
+using PartSize = std::uint16_t;
+
+/// A record whose values are being read.
+struct LoadedRecord {
+    ledger::RecordKey key;
+    private_data::OpenedRecord before;
+    std::optional<ledger::RecordPeriods> periods = {};  // from its first digest on
+    std::vector<private_data::OpenedValue> kept = {};
+};
+
 /// Reads the terms of the records of one collection.
 struct PrivateLoader {
     Database& database;
@@ -29,6 +41,8 @@ struct PrivateLoader {
     std::string name;
     PrivateCollection& records;
     std::string organisation;  // of this node
+    std::size_t value_bytes_max;
+    std::optional<ledger::State> state = tip.state_at(height);
     Members members = read_members(database, collection);
     api::TableRights columns{read_collection_entry(database, collection)};
     const registers::Table& description = columns.description;
@@ -38,15 +52,15 @@ struct PrivateLoader {
 
     /// Notes the records that either branch has changed, and those that lacked a value.
     void note_changes_above(base::Height fork) {
-        auto& [loaded, outdated, is_complete] = records;
+        auto& [loaded, outdated, is_complete, values] = records;
         for (std::uint32_t number = 0; const auto& terms : loaded) {
             if (terms.height > fork || terms.lacks_values) outdated.push_back(number);
             ++number;
         }
-        auto row = database.query(
-            "SELECT record FROM versions NOT INDEXED WHERE record >= ? AND record < ? AND id >= "
-            "(SELECT first_version FROM blocks WHERE height = ?)",
-            {first, first + std::ssize(loaded), fork.next().value});
+        auto row = database.query("SELECT record FROM stored_versions NOT INDEXED WHERE record >= "
+                                  "? AND record < ? AND id >= "
+                                  "(SELECT first_version FROM blocks WHERE height = ?)",
+                                  {first, first + std::ssize(loaded), fork.next().value});
         while (row.next()) outdated.push_back(static_cast<std::uint32_t>(row.integer(0) - first));
         std::ranges::sort(outdated);
         outdated.erase(std::ranges::unique(outdated).begin(), outdated.end());
@@ -54,7 +68,7 @@ struct PrivateLoader {
 
     /// Lowers `budget` by the number of records that it reads.
     void load(std::size_t& budget) {
-        auto& [loaded, outdated, is_complete] = records;
+        auto& [loaded, outdated, is_complete, values] = records;
         is_complete = false;
         for (; !outdated.empty(); outdated.pop_back(), --budget) {
             if (budget == 0) return;
@@ -70,19 +84,25 @@ struct PrivateLoader {
         is_complete = true;
     }
 
-    PrivateTerms read(std::int64_t record) {
+    PrivateTerms read(std::int64_t number) {
         PrivateTerms terms;
-        auto row =
-            database.query("SELECT key, value, height FROM latest WHERE record = ?", {record});
+        // A record that was undone has no version, but it can have values in memory.
+        auto row = database.query(
+            "SELECT key, value, coalesce(position / 1000000, -1) FROM records LEFT JOIN versions "
+            "ON record = records.id WHERE records.id = ? ORDER BY position DESC LIMIT 1",
+            {number});
         if (!row.next()) return terms;
+        LoadedRecord record{{name, row.text(0)}, records.values.take(row.text(0))};
         terms.height = {row.integer(2)};
         terms.exists = !row.view(1).empty();
         if (!terms.exists) return terms;
-        const ledger::RecordKey key{name, row.text(0)};
         const auto stored = parse_members(row.view(1), description);
         const auto revealed = columns.reads.empty() && columns.in_conditions.empty()
-                                  ? open_all(key, stored, terms, terms.text, [](const auto*) {})
-                                  : open_columns(key, stored, terms);
+                                  ? open_all(record, stored, terms, terms.text, [](const auto*) {})
+                                  : open_columns(record, stored, terms);
+        if (state && !record.kept.empty())
+            records.values.put(record.key.key, state->get(record.key).value_or(""),
+                               private_data::OpenedRecord{std::move(record.kept)}, value_bytes_max);
         for (std::size_t at = 0; at < terms.text.size(); ++at)
             if (terms.text[at] == ' ')
                 terms.beginnings |= bits_of_beginning(std::string_view{terms.text}.substr(at + 1));
@@ -102,16 +122,15 @@ struct PrivateLoader {
     }
 
     /// Each column has its own limit of words, so that a hidden value cannot crowd out others.
-    base::Json open_columns(const ledger::RecordKey& key, const base::Json& record,
-                            PrivateTerms& terms) {
-        api::RecordOrigins origins{columns, read_record_writes(database, key, height)};
+    base::Json open_columns(LoadedRecord& record, const base::Json& stored, PrivateTerms& terms) {
+        api::RecordOrigins origins{columns, read_record_writes(database, record.key, height)};
         auto revealed = base::Json::object();
-        for (const auto& [member, value] : *record.members()) {
+        for (const auto& [member, value] : *stored.members()) {
             const auto column = columns.find_number(member);
             if (!column) continue;
             std::string words;
             const auto note = std::bind_front(&api::RecordOrigins::note_value, &origins, *column);
-            revealed.set(member, open_all(key, value, terms, words, note));
+            revealed.set(member, open_all(record, value, terms, words, note));
             if (words.empty()) continue;
             terms.text += words;
             terms.columns.push_back({static_cast<std::uint32_t>(*column),
@@ -126,11 +145,11 @@ struct PrivateLoader {
 
     /// Replaces a digest by null if the node does not have the value, and by `[]` if the value is
     /// null.  `note` gets what the ledger knows about each value, or null for a missing one.
-    base::Json open_all(const ledger::RecordKey& key, const base::Json& sealed, PrivateTerms& terms,
+    base::Json open_all(LoadedRecord& record, const base::Json& sealed, PrivateTerms& terms,
                         std::string& words,
                         const std::function<void(const ledger::PrivateValue*)>& note) {
         return contract::reveal(sealed, [&](const std::string& digest) {
-            auto opened = open(key, digest, terms);
+            auto opened = open(record, digest, terms);
             note(opened ? &opened->first : nullptr);
             if (!opened) return std::optional{base::Json{}};
             auto& value = opened->second;
@@ -140,20 +159,28 @@ struct PrivateLoader {
         });
     }
 
-    std::optional<std::pair<ledger::PrivateValue, base::Json>> open(const ledger::RecordKey& key,
+    std::optional<std::pair<ledger::PrivateValue, base::Json>> open(LoadedRecord& record,
                                                                     const std::string& digest,
                                                                     PrivateTerms& terms) {
-        const auto id = tip.digests.find_id(key, digest, height);
-        if (!id) return std::nullopt;
-        auto found = tip.digests.find(*id).value();
+        if (!record.periods) record.periods.emplace(tip.digests, record.key);
+        const auto period = record.periods->find(digest, height);
+        if (!period) return std::nullopt;
+        const auto& id = period->id;
+        const auto* old = record.before.find(digest);
+        const bool is_known = old != nullptr && old->since == period->first &&
+                              ledger::value_id(old->transaction, digest) == id;
+        auto found = is_known ? old->describe(name) : tip.digests.find(id).value();
         const auto& readers = found.organisations;
         if (!readers.empty() && !readers.contains(organisation)) return std::nullopt;
-        const auto stored = view.private_values->values.read_disclosure(*id);
+        auto stored = is_known ? old->disclosure : view.private_values->values.read_disclosure(id);
         terms.lacks_values |= !stored;
         if (!stored) return std::nullopt;
         (readers.empty() ? terms.has_common : terms.has_own) = true;
-        if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_back(*id);
-        return std::pair{std::move(found), contract::parse_disclosure(*stored)->value};
+        if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_front(id);
+        auto value = contract::parse_disclosed_value(*stored).value();
+        if (private_data::OpenedValue::is_usual(found))
+            record.kept.push_back({digest, std::move(*stored), found.transaction, period->first});
+        return std::pair{std::move(found), std::move(value)};
     }
 };
 
@@ -170,16 +197,15 @@ std::uint64_t bits_of_beginning(std::string_view word) {
 
 void PrivateTerms::add_sort_key(std::string_view member, std::string_view key) {
     for (const auto part : {member, key})
-        text.append(ledger::stored_bytes(static_cast<std::uint32_t>(part.size()))).append(part);
+        text.append(ledger::stored_bytes(static_cast<PartSize>(part.size()))).append(part);
 }
 
 std::optional<std::string_view> PrivateTerms::find_sort_key(
     std::string_view member, const std::function<bool(std::string_view)>& accepts) const {
     auto rest = std::string_view{text}.substr(word_bytes);
     const auto take = [&rest] {
-        const auto part =
-            rest.substr(sizeof(std::uint32_t), ledger::stored_value<std::uint32_t>(rest));
-        rest.remove_prefix(sizeof(std::uint32_t) + part.size());
+        const auto part = rest.substr(sizeof(PartSize), ledger::stored_value<PartSize>(rest));
+        rest.remove_prefix(sizeof(PartSize) + part.size());
         return part;
     };
     while (!rest.empty()) {
@@ -231,15 +257,23 @@ void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base
             collections_.erase(id);
             continue;
         }
-        PrivateLoader loader{
-            database, tip,         height,           view,
-            id,       row.text(1), collections_[id], std::string{wallet->organisation()}};
+        auto& records = collections_[id];
+        const auto room = kValueBytesMax - count_value_bytes() + records.values.count_bytes();
+        PrivateLoader loader{database, tip,         height,  view,
+                             id,       row.text(1), records, std::string{wallet->organisation()},
+                             room};
         if (block_ && has_changed) loader.note_changes_above(continues ? block_->height : final_);
         loader.load(records_max);
     }
     block_ = block;
     final_ = std::min(height, tip.finality.final);
     values_ = counts;
+}
+
+std::size_t PrivateIndex::count_value_bytes() const {
+    std::size_t bytes = 0;
+    for (const auto& [id, records] : collections_) bytes += records.values.count_bytes();
+    return bytes;
 }
 
 bool PrivateIndex::is_complete() const {

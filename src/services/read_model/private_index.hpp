@@ -3,6 +3,7 @@
 // words in its full-text index and its write-ahead log.  Queries scan them in memory instead.
 #pragma once
 #include <deque>
+#include <forward_list>
 #include <functional>
 #include <map>
 #include <memory>
@@ -10,6 +11,7 @@
 
 #include "api/rights/record_origins.hpp"
 #include "engine/view.hpp"
+#include "private_data/opened_values.hpp"
 #include "read_model/sqlite.hpp"
 
 namespace read_model {
@@ -33,7 +35,7 @@ struct PrivateTerms {
     bool has_common = false;  // a value that is not restricted to organisations
     bool has_own = false;     // a value that is
     /// The restricted values that a contract has moved here.  Other roles open them.
-    std::vector<ledger::ValueId> moved;
+    std::forward_list<ledger::ValueId> moved;
     std::string text;  // the words, and then the sort keys
     // Only a collection that `read` rights open or test has these two.
     std::shared_ptr<const api::RecordFacts> facts;
@@ -68,6 +70,7 @@ struct PrivateCollection {
     std::deque<PrivateTerms> loaded;
     std::vector<std::uint32_t> outdated;  // the numbers of those that must be loaded again
     bool is_complete = false;
+    private_data::OpenedValues values = {};  // they are valid while no record is outdated
 
     /// Throws PrivateTermsMissing.
     [[nodiscard]] const std::deque<PrivateTerms>& records() const {
@@ -80,6 +83,9 @@ struct PrivateCollection {
 /// time may use it.  After an exception, or for a new file, it must be replaced by an empty one.
 class PrivateIndex {
   public:
+    /// The limit for the values of all collections.  Queries read the others from the disk.
+    static constexpr std::size_t kValueBytesMax = 64 << 20;
+
     /// Reads what has changed, but at most `records_max` records.  Requires: the newest block in
     /// `database` is the one at `height` in the chain of `tip`.
     void update(Database& database, const chain::ValidBlock& tip, base::Height height,
@@ -90,6 +96,8 @@ class PrivateIndex {
     [[nodiscard]] const PrivateCollection* find(std::int64_t collection) const;
 
   private:
+    [[nodiscard]] std::size_t count_value_bytes() const;
+
     std::map<std::int64_t, PrivateCollection> collections_;
     std::string private_members_;  // of all collections, with the descriptions of these
     std::optional<ledger::Checkpoint> block_;

@@ -53,7 +53,11 @@ base::Height Reader::first_height() {
 }
 
 std::int64_t Reader::find_collection(const std::string& name) {
-    return database_.find_integer("SELECT id FROM collections WHERE name = ?", {name}).value_or(0);
+    if (const auto known = collections_.find(name); known != collections_.end())
+        return known->second;
+    return collections_[name] =
+               database_.find_integer("SELECT id FROM collections WHERE name = ?", {name})
+                   .value_or(0);
 }
 
 Collection Reader::open_collection(const api::RecordQuery& query) {
@@ -286,7 +290,21 @@ api::RecordEntries Reader::list_entries(const ledger::RecordKey& key, base::Heig
 
 registers::ErasedNames Reader::read_erased_names(const ledger::RecordKey& key,
                                                  std::int64_t position) {
+    if (!has_erased_cells(database_, find_collection(key.collection))) return {};
     return read_model::read_erased_names(database_, key, position);
+}
+
+private_data::OpenedRecord Reader::find_opened(const ledger::RecordKey& key,
+                                               const chain::ValidBlock& tip) {
+    const auto* records =
+        private_index_ != nullptr ? private_index_->find(find_collection(key.collection)) : nullptr;
+    if (records == nullptr || !records->outdated.empty()) return {};
+    const auto text = tip.state.get(key);
+    if (tip.id() != block_.id() || tip.height() != height_) {
+        const auto state = tip.contains(block_) ? block_.state_at(height_) : std::nullopt;
+        if (!state || state->get(key) != text) return {};
+    }
+    return text ? records->values.find(key.key, *text) : private_data::OpenedRecord{};
 }
 
 api::RecordPage Reader::list_mentions(const api::MentionQuery& query) {

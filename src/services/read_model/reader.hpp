@@ -44,6 +44,8 @@ class Reader final : public api::Queries {
                                     bool with_erasures) override;
     registers::ErasedNames read_erased_names(const ledger::RecordKey& key,
                                              std::int64_t position) override;
+    private_data::OpenedRecord find_opened(const ledger::RecordKey& key,
+                                           const chain::ValidBlock& tip) override;
     api::RecordPage list_mentions(const api::MentionQuery& query) override;
     std::vector<api::TransactionRow> list_transactions(const api::TransactionQuery& query) override;
     base::Height find_height(base::Time time) override;
@@ -72,6 +74,7 @@ class Reader final : public api::Queries {
     Database& database_;
     const chain::ValidBlock& block_;
     base::Height height_;
+    std::map<std::string, std::int64_t> collections_;  // that `find_collection` has read
     api::LimitedBlocks blocks_{block_};
     const PrivateIndex* private_index_;  // null after its release
     std::function<void()> release_index_;

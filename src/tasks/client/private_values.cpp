@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "api/request.hpp"
+#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -50,12 +51,23 @@ PrivateValues PrivateValues::from_answer(const Json& answer) {
             values.missing_.emplace(digest, std::move(*missing));
             continue;
         }
-        auto disclosure = contract::parse_disclosure(text_of(item, "disclosure"));
-        if (!disclosure || disclosure->digest != digest)
-            throw RefusedError{"The node sent a private value that does not match its digest."};
-        values.disclosures_.emplace_hint(values.disclosures_.end(), digest, std::move(*disclosure));
+        values.add_checked(digest, text_of(item, "disclosure"));
+    }
+    const auto& compact =
+        base::loose::items_or_none(base::loose::member_or_null(answer, "disclosures"));
+    values.disclosures_.reserve(values.disclosures_.size() + compact.size());
+    for (const Json& item : compact) {
+        const auto text = item.string() != nullptr ? *item.string() : std::string_view{};
+        values.add_checked(text.substr(0, text.find('~')), text.substr(text.find('~') + 1));
     }
     return values;
+}
+
+void PrivateValues::add_checked(std::string_view digest, std::string_view text) {
+    auto disclosure = contract::parse_disclosure(text);
+    if (!disclosure || disclosure->digest != digest)
+        throw RefusedError{"The node sent a private value that does not match its digest."};
+    disclosures_.emplace(digest, std::move(*disclosure));
 }
 
 const contract::Disclosure* PrivateValues::find(const std::string& digest) const {

@@ -5,6 +5,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <unordered_map>
 #include <vector>
 
 #include "client/node.hpp"
@@ -36,7 +37,8 @@ class PrivateValues {
     static PrivateValues request(const Node& node, const std::string& collection,
                                  const std::string& key, std::optional<std::int64_t> height = {},
                                  jose::Signer* wallet = nullptr);
-    /// Reads the member `private` of an answer.  Throws RefusedError if a value is forged.
+    /// Reads the members `private` and `disclosures` of an answer.  Throws RefusedError if a value
+    /// is forged.
     static PrivateValues from_answer(const base::Json& answer);
 
     /// Returns null if the node has not sent a disclosure with this digest.
@@ -53,9 +55,12 @@ class PrivateValues {
     [[nodiscard]] bool has_withheld() const;
 
   private:
-    std::map<std::string, contract::Disclosure> disclosures_;  // by digest
-    std::map<std::string, registers::Missing> missing_;        // by digest
-    std::map<std::string, std::vector<std::string>> readers_;  // by digest
+    /// Throws RefusedError.
+    void add_checked(std::string_view digest, std::string_view text);
+
+    std::unordered_map<std::string, contract::Disclosure> disclosures_;  // by digest
+    std::map<std::string, registers::Missing> missing_;                  // by digest
+    std::map<std::string, std::vector<std::string>> readers_;            // by digest
 };
 
 }  // namespace client

@@ -24,9 +24,6 @@ using base::Json;
 
 namespace {
 
-constexpr std::size_t kKeysPerRequest = 200;
-constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
-
 std::string write_selection(const RecordSelection& selection, base::Time now, bool has_derived) {
     std::string query;
     for (const auto& [member, value] : selection.where)
@@ -47,21 +44,6 @@ std::string write_selection(const RecordSelection& selection, base::Time now, bo
     if (selection.with_earlier) query += "&earlier=true";
     if (selection.at) query += "&at=" + std::to_string(*selection.at);
     return query;
-}
-
-/// Returns the parameters `key` for each request.  Without keys, there is one request.
-std::vector<std::string> write_key_queries(const std::vector<std::string>& keys) {
-    std::vector<std::string> queries(1);
-    std::size_t count = 0;
-    for (const auto& key : std::set<std::string>{keys.begin(), keys.end()}) {
-        if (count == kKeysPerRequest || queries.back().size() > kKeyBytesPerRequest) {
-            queries.emplace_back();
-            count = 0;
-        }
-        queries.back() += "&key=" + base::percent_encode(key);
-        ++count;
-    }
-    return queries;
 }
 
 /// Turns `a, b` into `["a","b"]`.  A list in JSON stays as it is.
@@ -152,8 +134,9 @@ std::string RecordReader::note() const {
                        undecided_ == 1 ? "1 record is" : fmt::format("{} records are", undecided_));
 }
 
-RowsAnswer RecordReader::request(const std::string& private_path, const std::string& public_path) {
-    return states_.ask([&](const std::string& parameter) {
+RowsAnswer RecordReader::request(NewerParameters& newer, const std::string& private_path,
+                                 const std::string& public_path) {
+    return newer.ask([&](const std::string& parameter) {
         return request_either(private_path + parameter, public_path + parameter);
     });
 }
@@ -229,10 +212,11 @@ void RecordReader::read(const RecordSelection& selection,
     if (!sort.empty() && sort != "key") check_member(sort);
     const auto request_page = [this](const std::string& query) {
         const auto rest = base::percent_encode(collection_.name) + '?' + query.substr(1);
-        return request("/v1/private/" + rest, "/v1/records/" + rest);
+        return request(list_parameters_, "/v1/private/" + rest, "/v1/records/" + rest);
     };
     Rows rows{collection_, request_page, visit, selection.limit.value_or(INT64_MAX)};
-    for (const auto& keys : write_key_queries(selection.keys))
+    const std::set<std::string> sorted{selection.keys.begin(), selection.keys.end()};
+    for (const auto& keys : write_key_queries({sorted.begin(), sorted.end()}))
         rows.read_all(write_query(selection) + keys,
                       !sort.empty() || (!view.sort.empty() && !selection.at));
     undecided_ += rows.undecided();
@@ -245,8 +229,8 @@ std::int64_t RecordReader::read_history(const std::string& key,
     const auto record = base::percent_encode(collection_.name) + '/' + base::percent_encode(key);
     for_each_page([&](const std::string& after) {
         const auto query = "?limit=50" + after;
-        auto page =
-            request("/v1/private/" + record + "/history" + query, "/v1/history/" + record + query);
+        auto page = request(history_parameters_, "/v1/private/" + record + "/history" + query,
+                            "/v1/history/" + record + query);
         for (const Json& item : list_of(page.document, "versions")) {
             auto version = skips_private_ ? item : page.read_version(collection_, item);
             version.erase("emptied");

@@ -12,6 +12,7 @@
 #include "base/json.hpp"
 #include "client/errors.hpp"
 #include "client/lists/collections.hpp"
+#include "client/lists/newer_parameters.hpp"
 #include "client/lists/rows.hpp"
 #include "client/node.hpp"
 #include "jose/jws.hpp"
@@ -62,27 +63,6 @@ struct ListedView {
 /// Throws UsageError, with a similar name, if the collection has no such view.
 ListedView request_view(const Node& node, const std::string& collection, const std::string& name);
 
-/// Asks for the states of cells.  A node of an earlier release refuses the parameter.
-class CellStatesParameter {
-  public:
-    /// Calls `send` with `&emptied=true`, and again with "" if the node has never accepted that.
-    auto ask(const auto& send) {
-        try {
-            auto answer = send(std::string{is_known_.value_or(true) ? "&emptied=true" : ""});
-            is_known_ = is_known_.value_or(true);
-            return answer;
-        } catch (const RefusedError&) {
-            if (is_known_) throw;
-            auto answer = send(std::string{});
-            is_known_ = false;
-            return answer;
-        }
-    }
-
-  private:
-    std::optional<bool> is_known_;
-};
-
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses
 /// that, it continues without the private values.
 class RecordReader {
@@ -113,7 +93,8 @@ class RecordReader {
 
   private:
     /// These two request `private_path` if the reader can, and otherwise `public_path`.
-    RowsAnswer request(const std::string& private_path, const std::string& public_path);
+    RowsAnswer request(NewerParameters& newer, const std::string& private_path,
+                       const std::string& public_path);
     RowsAnswer request_either(const std::string& private_path, const std::string& public_path);
     base::Json request_public(const std::string& path);
     [[nodiscard]] std::string write_query(const RecordSelection& selection) const;
@@ -124,7 +105,8 @@ class RecordReader {
     Node node_;
     ListedCollection collection_;
     jose::Signer* wallet_;
-    CellStatesParameter states_;
+    NewerParameters list_parameters_{"&compact=true&following=true"};
+    NewerParameters history_parameters_;
     bool skips_private_ = false;
     bool needs_caller_ = false;       // for the view that is being read
     bool reads_linked_ = false;       // the selection needs private values of other collections

@@ -30,7 +30,7 @@ std::string read_problem(const http::HttpReply& reply, const char* member) {
 
 /// Each parameter of `query` begins with `&`.
 Json request_list(const Call& call, const Table& table, const std::string& query) {
-    const auto rest = table.name + "?emptied=true" + query;
+    const auto rest = table.name + "?emptied=true&compact=true" + query;
     const auto public_path = "/v1/records/" + rest + "&linked=true";
     if (!table.description.has_private) return read_or_pass_on(call.node.send("GET", public_path));
     const auto private_reply = call.node.send("GET", "/v1/private/" + rest);
@@ -100,7 +100,7 @@ api::Response answer_csv(const Call& call, const Table& table, std::string query
     CsvFile file{table};
     open_rows(call, table, [&](const client::ListedRecord& record) {
         file.add(flatten(table, record));
-    }).read_all(query, has("sort") || has("view"));
+    }).read_all(query + "&following=true", has("sort") || has("view"));
     return file.finish();
 }
 

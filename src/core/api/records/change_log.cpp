@@ -14,6 +14,7 @@
 #include "api/records/time_parameters.hpp"
 #include "base/base64url.hpp"
 #include "base/hash.hpp"
+#include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "ledger/organisations/organisation.hpp"
 
@@ -35,6 +36,8 @@ struct ChangeLogRequest {
     std::optional<std::string> wallet = {};
     std::optional<std::string> organisation = {};
     bool with_emptied = false;
+    bool is_compact = false;
+    bool only_changed = false;
     std::optional<Caller> reader = {};  // who asks for private values
 };
 
@@ -58,7 +61,9 @@ ChangeLogRequest parse_change_log_request(ListParameters& parameters) {
                              .zone = take_zone(parameters),
                              .wallet = parameters.take("wallet"),
                              .organisation = parameters.take("organisation"),
-                             .with_emptied = parameters.take_flag("emptied")};
+                             .with_emptied = parameters.take_flag("emptied"),
+                             .is_compact = parameters.take_flag("compact"),
+                             .only_changed = parameters.take_flag("only_changed")};
     if (request.wallet && !base::id_from_text<base::WalletId>(*request.wallet))
         parameters.report("`wallet` must be the id of a wallet.");
     auto& query = request.query;
@@ -120,29 +125,23 @@ class LogReaders {
             refusals_.emplace(name, std::move(*refusal));
             return nullptr;
         }
+        reader->second.use_memory_of(queries_);
         add_private_values(reader->second, change.key, version, tip);
         if (!old_text.empty()) reader->second.add_version(change.key, *change.older, tip);
         return &reader->second;
     }
 
     /// Sets the members `private` and `unreadable`.  Returns a refusal that is not about rights.
-    std::optional<Response> finish(Json& list) {
+    std::optional<Response> finish(Json& list, bool is_compact) {
         if (!caller_) return std::nullopt;
         auto unreadable = Json::object();
         for (const auto& [name, refusal] : refusals_) {
             if (refusal.status != 403) return refusal;
             unreadable.set(name, *base::parse_json(refusal.body)->find("detail"));
         }
-        std::map<std::string, Json> items;
-        for (auto& [name, reader] : readers_) {
-            const auto own = reader.take_items();
-            // A value that has moved is missing in one collection, and not in the other.
-            for (const auto& [digest, item] : *own.members())
-                if (item.find("value") != nullptr || !items.contains(digest)) items[digest] = item;
-        }
-        Json::Object members;
-        for (auto& [digest, item] : items) members.push_back({digest, std::move(item)});
-        list.set("private", *Json::object_of(std::move(members)));
+        PrivateItems items;
+        for (auto& [name, reader] : readers_) items.add_all(reader.take_items());
+        std::move(items).write(list, is_compact);
         list.set("unreadable", std::move(unreadable));
         return std::nullopt;
     }
@@ -157,8 +156,7 @@ class LogReaders {
 
 /// Replaces the long members of a wallet or a contract by their hashes.  That of a key is its
 /// thumbprint.
-Json read_logged_value(const std::string& collection, const std::string& text) {
-    auto value = *base::parse_json(text);
+Json shorten_logged_value(const std::string& collection, Json value) {
     if (!contract::is_protocol_collection(collection)) return value;
     for (const char* name : {"collections", "description", "jwk"})
         if (const auto* member = value.find(name))
@@ -166,18 +164,16 @@ Json read_logged_value(const std::string& collection, const std::string& text) {
     return value;
 }
 
-Json logged_change_document(const LoggedChange& change, const ledger::State& state,
-                            const registers::Table& table, const PrivateReader* reader) {
+Json logged_change_document(const LoggedChange& change, const ledger::State& state) {
     const auto& [collection, key] = change.key;
-    const auto* older = change.older ? &*change.older : nullptr;
     auto item = describe_authorship(change.version, state);
     item.set("id", write_log_position(change.id));
     item.set("collection", collection);
     item.set("key", key);
-    item.set("changed", changed_members(table, older, change.version, reader));
-    if (older != nullptr && older->text)
-        item.set("before", read_logged_value(collection, *older->text));
-    if (change.version.text) item.set("after", read_logged_value(collection, *change.version.text));
+    if (change.older && change.older->text)
+        item.set("before", shorten_logged_value(collection, parse_version(&*change.older)));
+    if (change.version.text)
+        item.set("after", shorten_logged_value(collection, parse_version(&change.version)));
     if (!change.erased.empty())
         item.set("erased", base::parse_json(change.erased).value_or(Json{}));
     return item;
@@ -200,6 +196,26 @@ void add_cell_states(Json& item, const LoggedChange& change, const registers::Ta
     if (cells != Json::object()) item.set("cells", std::move(cells));
 }
 
+/// Removes the members that both sides have alike, from the item and from the change.  A column
+/// with earlier names stays, because a client joins its members.
+void drop_unchanged_members(Json& item, LoggedChange& change, const registers::Table& table) {
+    Json* before = item.find_mutable("before");
+    Json* after = item.find_mutable("after");
+    if (!table.is_declared || !table.has_objects || before == nullptr || after == nullptr) return;
+    for (const auto& name : table.members) {
+        const Json* old = before->find(name);
+        const Json* present = after->find(name);
+        if (old == nullptr || present == nullptr || *old != *present ||
+            table.find_column(name) != name || table.former_names.contains(name) ||
+            table.predecessors.contains(name))
+            continue;
+        before->erase(name);
+        after->erase(name);
+    }
+    change.older.value().text = base::write_json(*before);
+    change.version.text = base::write_json(*after);
+}
+
 Response answer_change_log(ChangeLogRequest request, Queries& queries, const engine::View& view) {
     const auto& block = queries.block();
     if (auto refusal = refuse_log_filters(request, block.state)) return std::move(*refusal);
@@ -212,22 +228,26 @@ Response answer_change_log(ChangeLogRequest request, Queries& queries, const eng
         query.first = queries.find_height({request.from->first(zone).seconds - 1}).next();
     query.last = request.until ? queries.find_height(request.until->last(zone)) : queries.height();
     query.authors = list_authors(request, block.state);
-    const auto page = queries.list_logged_changes(query);
+    auto page = queries.list_logged_changes(query);
     LogReaders readers{view, queries, request.reader};
     Json::Array items;
     std::map<std::string, registers::Table> tables;
-    for (const auto& change : page.changes) {
+    for (auto& change : page.changes) {
         const auto& name = change.key.collection;
         if (!tables.contains(name))
             tables[name] = registers::describe_collection(block.state, name);
-        items.push_back(
-            logged_change_document(change, block.state, tables[name], readers.add(change, block)));
+        const auto& table = tables[name];
+        auto& item = items.emplace_back(logged_change_document(change, block.state));
         if (request.with_emptied && !contract::is_protocol_collection(name))
-            add_cell_states(items.back(), change, tables[name], queries);
+            add_cell_states(item, change, table, queries);
+        if (request.only_changed) drop_unchanged_members(item, change, table);
+        item.set("changed", changed_members(table, base::loose::member_or_null(item, "before"),
+                                            base::loose::member_or_null(item, "after"),
+                                            readers.add(change, block)));
     }
     list.set("changes", std::move(items));
     if (page.next) list.set("next", write_log_position(*page.next));
-    if (auto refusal = readers.finish(list)) return std::move(*refusal);
+    if (auto refusal = readers.finish(list, request.is_compact)) return std::move(*refusal);
     return history_response(std::move(list), queries, view);
 }
 

@@ -44,30 +44,37 @@ void set_sender(Json& item, const std::string& wallet, base::Height block,
     if (ledger::was_key_held(record, block)) item.set("held", true);
 }
 
-Json::Array changed_members(const registers::Table& table, const RecordVersion* older,
-                            const RecordVersion& newer, const PrivateReader* reader) {
-    const auto value_of = [&](const RecordVersion* version) {
-        const auto value = version && version->text ? *base::parse_json(*version->text) : Json{};
-        return reader ? reader->reveal(value) : value;
+Json parse_version(const RecordVersion* version) {
+    return version && version->text ? *base::parse_json(*version->text) : Json{};
+}
+
+Json::Array changed_members(const registers::Table& table, const Json& before, const Json& after,
+                            const PrivateReader* reader) {
+    const auto reveal = [reader](const Json& value) {
+        return reader ? reader->items().reveal(value) : value;
     };
-    const auto before = value_of(older);
-    const auto after = value_of(&newer);
+    // A record without members can be a private object.
+    if (reader && (before.array() || after.array()))
+        return changed_members(table, reveal(before), reveal(after), nullptr);
+    const auto is_same = [&](const Json* one, const Json& other) {
+        return one != nullptr && (*one == other || reveal(*one) == reveal(other));
+    };
     const auto has_member = [&](const Json& record, const std::string& name, const Json& value) {
-        if (const Json* same = record.find(name)) return *same == value;
+        if (record.is_null()) return false;
+        if (const Json* same = record.find(name)) return is_same(same, value);
         // Each write drops the members that the contract has removed.
-        if (&record == &after && !after.is_null() && registers::is_cleared(value) &&
-            std::ranges::count(table.removed, name) > 0)
+        if (&record == &after && std::ranges::count(table.removed, name) > 0 &&
+            registers::is_cleared(reveal(value)))
             return true;
-        return std::ranges::any_of(table.stored_names(table.current_name(name)),
-                                   [&](const std::string& other) {
-                                       return record.find(other) && *record.find(other) == value;
-                                   });
+        return std::ranges::any_of(
+            table.stored_names(table.current_name(name)),
+            [&](const std::string& other) { return is_same(record.find(other), value); });
     };
     std::set<std::string> names;
     for (const auto& [one, other] : {std::pair{&before, &after}, std::pair{&after, &before}})
         if (const auto* members = one->members())
             for (const auto& [name, value] : *members)
-                if (!has_member(*other, name, value)) names.insert(name);
+                if (!names.contains(name) && !has_member(*other, name, value)) names.insert(name);
     return {names.begin(), names.end()};
 }
 

@@ -32,7 +32,9 @@ void add_private_values(PrivateReader& reader, const ledger::RecordKey& key,
                         const RecordVersion& version, const chain::ValidBlock& tip);
 /// A private value gets a new digest whenever it is written.  Only its readers can tell whether it
 /// has changed.  A member that has only got another name has not.
-base::Json::Array changed_members(const registers::Table& table, const RecordVersion* older,
-                                  const RecordVersion& newer, const PrivateReader* reader);
+base::Json::Array changed_members(const registers::Table& table, const base::Json& before,
+                                  const base::Json& after, const PrivateReader* reader);
+/// Returns null for a deletion, or if there is no version.
+base::Json parse_version(const RecordVersion* version);
 
 }  // namespace api

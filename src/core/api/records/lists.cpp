@@ -34,6 +34,8 @@ RecordRequest parse_record_request(ListParameters& parameters, const NodeRequest
     parsed.with_sign_offs = parameters.take_flag("sign_offs");
     parsed.with_emptied = parameters.take_flag("emptied");
     parsed.with_earlier = parameters.take_flag("earlier");
+    parsed.is_compact = parameters.take_flag("compact");
+    query.with_following = parameters.take_flag("following");
     parsed.sort = parameters.take("sort");
     query.limit = parameters.take_number("limit", 0, kPageRecordsMax).value_or(kPageRows);
     query.after = parameters.take("after").value_or("");
@@ -137,7 +139,9 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     if (page->total) list.set("total", *page->total);
     if (page->outdated) list.set("outdated", *page->outdated);
     if (!page->next.empty()) list.set("next", page->next);
-    if (reader) list.set("private", reader->take_items());
+    if (auto& keys = page->following; !keys.empty())
+        list.set("following", Json::Array(keys.begin(), keys.end()));
+    if (reader) reader->take_items().write(list, request.is_compact);
     return list_response(std::move(list), at, view);
 }
 
@@ -192,7 +196,8 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
     for (std::size_t i = 0; i < versions.size() && std::ssize(items) < limit; ++i) {
         const auto* older = i + 1 < versions.size() ? &versions[i + 1] : nullptr;
         items.push_back(version_document(versions[i], block.state));
-        items.back().set("changed", changed_members(table, older, versions[i], reader));
+        items.back().set("changed", changed_members(table, parse_version(older),
+                                                    parse_version(&versions[i]), reader));
         if (const Json* value = items.back().find("value"); value != nullptr && with_emptied)
             registers::CellStates::of_version(table, *value,
                                               queries.read_erased_names(key, versions[i].position))
@@ -206,7 +211,7 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
     auto list = Json::object({{"versions", items}});
     if (versions.size() > items.size())
         list.set("next", std::to_string(versions[items.size() - 1].position));
-    if (reader) list.set("private", reader->take_items());
+    if (reader) reader->take_items().write(list);
     return history_response(std::move(list), queries, view);
 }
 

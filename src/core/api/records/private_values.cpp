@@ -2,6 +2,8 @@
 #include "api/records/private_values.hpp"
 
 #include <algorithm>
+#include <map>
+#include <set>
 #include <utility>
 
 #include "api/handler_checks.hpp"
@@ -65,27 +67,15 @@ std::vector<private_data::Item> values_of_token(const engine::View& view,
     return values;
 }
 
-/// Finds the value of a digest that a transaction of this block has left in a record, or has given
-/// as its reason.
-std::optional<ledger::ValueId> find_value_id(const chain::ValidBlock& tip,
-                                             const ledger::RecordKey& key, std::string_view digest,
-                                             base::Height height,
-                                             const std::optional<base::EntryId>& transaction) {
-    auto id = tip.digests.find_id(key, digest, height);
-    if (id || !transaction) return id;
-    // A later transaction in the same block may have replaced the value.
-    id = tip.digests.find_id(key, digest, {height.value - 1});
-    return id.value_or(ledger::value_id(*transaction, digest));
-}
-
 /// The text of the record is empty if it does not exist.
 Response answer_private_record(PrivateReader& reader, const ledger::Record& record,
                                const chain::ValidBlock& tip, base::Height height) {
     if (record.text.empty())
         return not_found("There is no such record in " + record.key.collection + '.');
     reader.add(record, tip, height);
-    return private_response(Json::object(
-        {{"private", reader.take_items()}, {"value", *base::parse_json(record.text)}}));
+    auto answer = Json::object({{"value", *base::parse_json(record.text)}});
+    reader.take_items().write(answer);
+    return private_response(answer);
 }
 
 Response query_private_record(const Caller& caller, const ledger::RecordKey& key,
@@ -107,11 +97,10 @@ Response query_private_record(const Caller& caller, const ledger::RecordKey& key
 
 Response answer_disclosures(const PrivateReader& reader, const std::string& collection,
                             const Json::Array& values) {
-    constexpr std::size_t kAnswerBytes = 4 << 20;
     if (auto refusal = reader.refuse()) return std::move(*refusal);
-    Json::Array items;
-    for (std::size_t bytes = 0; items.size() < values.size() && bytes < kAnswerBytes;) {
-        const Json& value = values[items.size()];
+    std::vector<WantedValue> wanted;
+    wanted.reserve(values.size());
+    for (const Json& value : values) {
         const bool is_object =
             base::has_members(value, {"digest", "height", "key"}, {"transaction"});
         const auto* digest = is_object ? value.find("digest")->string() : nullptr;
@@ -123,11 +112,14 @@ Response answer_disclosures(const PrivateReader& reader, const std::string& coll
             return bad_request(
                 "Each of `values` must have `digest`, `height` and `key`, and may have the id of a "
                 "`transaction`.");
-        items.push_back(reader.disclose({collection, *key}, *digest, {*height},
-                                        transaction ? std::optional{*transaction} : std::nullopt));
-        bytes += 2 * base::loose::text_or_empty(items.back(), "disclosure").size();
+        wanted.push_back({{collection, *key},
+                          *digest,
+                          {*height},
+                          transaction ? std::optional{*transaction} : std::nullopt});
     }
-    return private_response(Json::object({{"items", std::move(items)}}));
+    auto answer = Json::object();
+    answer.set("items", reader.disclose(wanted));
+    return private_response(answer);
 }
 
 /// A `read` right depends on the history of a record, which only the read model has.
@@ -188,125 +180,170 @@ bool PrivateReader::opens(const ledger::RecordKey& key, const ledger::PrivateVal
     return partial_ ? partial_->may_show(key, value) : rights_.role_opens(value);
 }
 
+const private_data::OpenedValue* PrivateReader::LastRecord::find_opened(std::string_view digest,
+                                                                        base::Height height) const {
+    const auto* value = opened.find(digest);
+    return value != nullptr && value->since <= height ? value : nullptr;
+}
+
+const ledger::RecordPeriods& PrivateReader::LastRecord::read_periods() {
+    return periods ? *periods : periods.emplace(tip->digests, key);
+}
+
+std::optional<ledger::ValueId> PrivateReader::LastRecord::find_id(
+    std::string_view digest, base::Height height, const std::optional<base::EntryId>& transaction) {
+    auto id = read_periods().find_id(digest, height);
+    if (id || !transaction) return id;
+    // A later transaction in the same block may have replaced the value.
+    id = read_periods().find_id(digest, {height.value - 1});
+    return id.value_or(ledger::value_id(*transaction, digest));
+}
+
+PrivateReader::LastRecord& PrivateReader::open_record(const ledger::RecordKey& key,
+                                                      const chain::ValidBlock& tip) const {
+    if (last_.tip != &tip || last_.key != key)
+        last_ = {key, &tip,
+                 memory_ != nullptr && key.collection == collection_
+                     ? memory_->find_opened(key, *view_.tip)
+                     : private_data::OpenedRecord{}};
+    return last_;
+}
+
 void PrivateReader::add(const ledger::Record& record, const chain::ValidBlock& tip,
                         base::Height height) {
-    for (const auto digest : contract::find_digests(record.text))
-        add_item(record.key, digest, tip.digests.find_id(record.key, digest, height));
-    note_added(record.key, record.text);
+    add_text(record.key, record.text, tip, height, std::nullopt);
 }
 
 registers::Row PrivateReader::read_row(const ledger::RecordKey& key, const Json& stored,
                                        const registers::CellStates& states,
                                        const chain::ValidBlock& tip, base::Height height) {
     add({key, base::write_json(stored)}, tip, height);
-    const auto items = std::exchange(items_, {});  // another record can have a copy of a digest
+    const auto items = take_items();  // another record can have a copy of a digest
     const auto open = [&items](const std::string& digest) {
-        const auto found = items.find(digest);
-        return found != items.end() ? registers::read_private_cell(found->second)
-                                    : std::unexpected{registers::Cause::withheld};
+        const auto* item = items.find(digest);
+        return item != nullptr ? registers::read_private_cell(PrivateItem{*item}.to_json())
+                               : std::unexpected{registers::Cause::withheld};
     };
     return registers::Row{stored, states, open};
 }
 
 void PrivateReader::add_version(const ledger::RecordKey& key, const RecordVersion& version,
                                 const chain::ValidBlock& tip) {
-    const auto transaction = base::id_from_hex<base::EntryId>(version.transaction);
-    if (!transaction) return;
-    for (const auto digest : contract::find_digests(*version.text))
-        if (find_added(digest) == nullptr)  // versions share most of their values
-            add_item(key, digest, find_value_id(tip, key, digest, version.height, *transaction));
-    note_added(key, *version.text);
+    if (const auto transaction = base::id_from_hex<base::EntryId>(version.transaction))
+        add_text(key, *version.text, tip, version.height, *transaction);
 }
 
 void PrivateReader::add_reasons(const ledger::RecordKey& key, const RecordVersion& version,
                                 const chain::ValidBlock& tip) {
-    auto reasons = version;
-    reasons.text = '{' + base::quote_json(kReasonColumn) + ':' + version.actions + '}';
-    add_version(key, reasons, tip);
+    if (const auto transaction = base::id_from_hex<base::EntryId>(version.transaction))
+        add_text(key, '{' + base::quote_json(kReasonColumn) + ':' + version.actions + '}', tip,
+                 version.height, *transaction);
 }
 
-void PrivateReader::note_added(const ledger::RecordKey& key, std::string_view text) const {
+void PrivateReader::add_text(const ledger::RecordKey& key, std::string_view text,
+                             const chain::ValidBlock& tip, base::Height height,
+                             const std::optional<base::EntryId>& transaction) {
+    bool shows_all = true;
+    for (const auto digest : contract::find_digests(text)) {
+        if (transaction && items_.has_value(digest))
+            continue;  // versions share most of their values
+        auto item = read_item(open_record(key, tip), digest, height, transaction);
+        shows_all = shows_all && item.has_value();
+        if (item.has_value() || base::base64url_decode(digest))
+            items_.add(std::string{digest}, std::move(item));
+    }
     if (reads_)
-        reads_->add_record(
-            key, text, [this](std::string_view digest) { return find_added(digest) != nullptr; });
+        reads_->add_record(key, text, [&](std::string_view digest) {
+            return shows_all || items_.has_value(digest);
+        });
 }
 
-Json PrivateReader::disclose(const ledger::RecordKey& key, const std::string& digest,
-                             base::Height height,
-                             const std::optional<base::EntryId>& transaction) const {
-    auto item = describe_value(key, digest, height, transaction);
-    if (!reads_ || item.find("value") == nullptr) return item;
-    const auto& tip = *view_.tip;
-    const auto id = find_value_id(tip, key, digest, height, transaction).value();
-    if (tip.digests.find_id(key, digest) == id) {
-        reads_->add_record(key, tip.state.get(key).value_or(""),
-                           [&](std::string_view one) { return one == digest; });
-    } else if (tip.digests.find_id(key, digest, height)) {
+Json::Array PrivateReader::disclose(std::span<const WantedValue> values) const {
+    constexpr std::size_t kAnswerBytes = 4 << 20;
+    Json::Array items;
+    std::map<ledger::RecordKey, std::set<std::string_view>> present;  // the digests that it shows
+    for (std::size_t bytes = 0; const auto& value : values) {
+        if (bytes >= kAnswerBytes) break;
+        auto& record = open_record(value.key, *view_.tip);
+        auto item = read_item(record, value.digest, value.height, value.transaction);
+        if (reads_ && item.has_value() && !note_if_earlier(record, value))
+            present[value.key].insert(value.digest);
+        bytes += 2 * item.disclosure.size();
+        items.push_back(std::move(item).to_json());
+    }
+    for (const auto& shown : present)
+        reads_->add_record(shown.first, view_.tip->state.get(shown.first).value_or(""),
+                           [&](std::string_view digest) { return shown.second.contains(digest); });
+    return items;
+}
+
+bool PrivateReader::note_if_earlier(LastRecord& record, const WantedValue& value) const {
+    const auto& [key, digest, height, transaction] = value;
+    if (record.find_opened(digest, height) != nullptr) return false;
+    const auto period = record.read_periods().find(digest, height);
+    if (period && !period->end) return false;
+    const auto id = period ? period->id : record.find_id(digest, height, transaction).value();
+    if (record.read_periods().find_id(digest, view_.tip->height()) == id) return false;
+    if (period) {
         reads_->add({key.collection, {kEarlierColumn}}, key.key);
     } else {
         // The transaction has led to the value, so the caller can have named any record.
-        const auto value = tip.digests.find(id).value();
-        for (const auto& [collection, count] : value.collections)
+        const auto known = view_.tip->digests.find(id).value();
+        for (const auto& [collection, count] : known.collections)
             reads_->add({collection, {kEarlierColumn}});
     }
-    return item;
+    return true;
 }
 
 Json PrivateReader::describe_value(const ledger::RecordKey& key, const std::string& digest,
                                    base::Height height,
                                    const std::optional<base::EntryId>& transaction) const {
-    return describe(key, find_value_id(*view_.tip, key, digest, height, transaction));
+    return read_item(open_record(key, *view_.tip), digest, height, transaction).to_json();
 }
 
-void PrivateReader::add_item(const ledger::RecordKey& key, std::string_view digest,
-                             const std::optional<ledger::ValueId>& id) {
-    if (!base::base64url_decode(digest)) return;
-    auto item = describe(key, id);
-    // Another record of the collection may have a copy of the digest.
-    const auto [known, is_new] = items_.try_emplace(std::string{digest});
-    if (is_new || item.find("value")) known->second = std::move(item);
+PrivateItems PrivateReader::take_items() { return std::exchange(items_, {}); }
+
+PrivateItem PrivateReader::read_item(LastRecord& record, std::string_view digest,
+                                     base::Height height,
+                                     const std::optional<base::EntryId>& transaction) const {
+    const auto* opened = record.find_opened(digest, height);
+    if (opened == nullptr)
+        return read_stored(record.key, record.find_id(digest, height, transaction));
+    if (!role_opens_memory_) {
+        const auto value = opened->describe(collection_);
+        if (!opens(record.key, value)) return withhold(value);
+        role_opens_memory_ = !partial_;
+    }
+    return {opened->disclosure};
 }
 
-const Json* PrivateReader::find_added(std::string_view digest) const {
-    const auto found = items_.find(digest);
-    return found == items_.end() ? nullptr : found->second.find("value");
+PrivateItem PrivateReader::withhold(const ledger::PrivateValue& value) const {
+    const bool has_moved = value.organisations.empty() && rights_.reads_common();
+    return {.details = Json::object({{"missing", has_moved ? "deleted" : "not_for_you"}})};
 }
 
-Json PrivateReader::take_items() {
-    Json::Object items;
-    for (auto& [digest, item] : std::exchange(items_, {}))
-        items.push_back({digest, std::move(item)});
-    return Json::object_of(std::move(items)).value();
-}
-
-Json PrivateReader::reveal(const Json& record) const {
-    return contract::reveal(record, [&](const std::string& digest) {
-        const auto* value = find_added(digest);
-        return value ? std::optional{*value} : std::nullopt;
-    });
-}
-
-Json PrivateReader::describe(const ledger::RecordKey& key,
-                             const std::optional<ledger::ValueId>& id) const {
+PrivateItem PrivateReader::read_stored(const ledger::RecordKey& key,
+                                       const std::optional<ledger::ValueId>& id) const {
     const auto value = id ? view_.tip->digests.find(*id) : std::nullopt;
-    if (!value) return Json::object({{"by", "the contract"}, {"missing", "not_delivered"}});
-    const bool is_allowed = opens(key, *value);
-    auto item = Json::object({{"missing", "deleted"}});
-    const bool is_removed = value->is_removed_at(view_.tip->header().iat);
-    std::optional<private_data::Item> stored;
-    if (is_allowed)
-        stored = is_removed ? find_stored(view_, *id, value->transaction)
-                            : view_.private_values->values.find_value(*id);
-    if (const auto text = stored ? view_.private_values->values.read(*stored) : std::nullopt)
-        item = Json::object(
-            {{"disclosure", *text}, {"value", contract::parse_disclosure(*text)->value}});
-    else if (!is_removed && is_allowed)
-        item = Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
-                             {"missing", "not_delivered"}});
-    else if (!is_allowed && (!value->organisations.empty() || !rights_.reads_common()))
-        item.set("missing", "not_for_you");
+    if (!value)
+        return {.details = Json::object({{"by", "the contract"}, {"missing", "not_delivered"}})};
+    const auto& values = view_.private_values->values;
+    PrivateItem item;
+    if (!opens(key, *value)) {
+        item = withhold(*value);
+    } else if (value->is_removed_at(view_.tip->header().iat)) {
+        if (const auto stored = find_stored(view_, *id, value->transaction))
+            item.disclosure = values.read(*stored).value_or("");
+        if (!item.has_value()) item.details.set("missing", "deleted");
+    } else {
+        item.disclosure = values.read_disclosure(*id).value_or("");
+        if (!item.has_value())
+            item.details =
+                Json::object({{"by", ledger::find_wallet(view_.tip->state, value->sender)->name},
+                              {"missing", "not_delivered"}});
+    }
     if (const auto& readers = value->organisations; !readers.empty())
-        item.set("organisations", Json::Array(readers.begin(), readers.end()));
+        item.details.set("organisations", Json::Array(readers.begin(), readers.end()));
     return item;
 }
 
@@ -331,20 +368,29 @@ Outcome get_private_record(const NodeRequest& request) {
 
 Outcome find_disclosures(const NodeRequest& request) {
     constexpr std::size_t kValuesMax = 1'000;
-    const auto body = base::parse_json(request.http.body).value_or(Json{});
-    const bool has_form = base::has_members(body, {"collection", "values"});
-    const auto* collection = has_form ? body.find("collection")->string() : nullptr;
-    const auto* values = has_form ? body.find("values")->array() : nullptr;
+    const auto body =
+        std::make_shared<const Json>(base::parse_json(request.http.body).value_or(Json{}));
+    const bool has_form = base::has_members(*body, {"collection", "values"});
+    const auto* collection = has_form ? body->find("collection")->string() : nullptr;
+    const auto* values = has_form ? body->find("values")->array() : nullptr;
     if (collection == nullptr || values == nullptr || values->size() > kValuesMax)
         return bad_request(
             "The body must have `collection`, and a list of at most 1,000 `values`.");
-    const PrivateReader reader{request.view, request.http.caller, *collection};
-    if (!needs_read_rights(reader, *collection, request))
+    const auto& caller = request.http.caller;
+    const bool is_partial =
+        needs_read_rights({request.view, caller, *collection}, *collection, request);
+    const bool has_many = values->size() >= kManyDisclosures;
+    const auto answer = [=, owner = body](Queries* queries, const engine::View& view) {
+        PrivateReader reader{view, caller, *collection, is_partial ? queries : nullptr};
+        if (queries != nullptr && has_many) reader.use_memory_of(*queries);
         return answer_disclosures(reader, *collection, *values);
-    return Query{[caller = request.http.caller, name = *collection,
-                  wanted = *values](Queries& queries, const engine::View& view) {
-        return answer_disclosures({view, caller, name, &queries}, name, wanted);
-    }};
+    };
+    if (!is_partial && !has_many) return answer(nullptr, request.view);
+    Query query{
+        [answer](Queries& queries, const engine::View& view) { return answer(&queries, view); },
+        !is_partial};
+    if (!is_partial) query.slow_answer = std::bind_front(answer, nullptr);
+    return query;
 }
 
 Outcome get_disclosures(const NodeRequest& request) {

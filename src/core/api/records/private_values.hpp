@@ -2,20 +2,34 @@
 // The only part of the API that shows private values.
 #pragma once
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 
 #include "api/endpoints.hpp"
+#include "api/records/private_items.hpp"
 #include "api/rights/partial_reader.hpp"
 #include "api/rights/read_rights.hpp"
+#include "ledger/private_values/record_periods.hpp"
 #include "registers/row.hpp"
 
 namespace api {
 
 /// Returns an error if the node shows private values to nobody at present.
 std::optional<Response> refuse_without_private_values(const engine::View& view);
+
+/// A digest that the record had after this block, or that this transaction of the block has
+/// brought.
+struct WantedValue {
+    ledger::RecordKey key;
+    std::string digest;
+    base::Height height;
+    std::optional<base::EntryId> transaction;
+};
+
+/// A request for this many disclosures is worth the wait for the memory of the read model.
+inline constexpr std::size_t kManyDisclosures = 32;
 
 /// Collects the private values of records of one collection, for one caller.  What it adds or
 /// discloses goes into the log of reads.
@@ -28,6 +42,9 @@ class PrivateReader {
     PrivateReader(const engine::View& view, const registers::PublishedView& published,
                   Queries& queries, std::shared_ptr<ReadNotes> reads);
     PrivateReader(PrivateReader&&) = delete;
+
+    /// Takes the values that the read model has in memory from there.  No answer changes by that.
+    void use_memory_of(Queries& queries) { memory_ = &queries; }
 
     /// Returns an error unless both the node and the caller may read values.  Only then may the
     /// other functions be used.
@@ -55,37 +72,57 @@ class PrivateReader {
     /// Adds the reasons that were given for a version.
     void add_reasons(const ledger::RecordKey& key, const RecordVersion& version,
                      const chain::ValidBlock& tip);
-    /// Returns the item for a digest that the record had after this block, or that this transaction
-    /// of the block has brought.  The caller must note in `reads` what it shows of the value.
+    /// Returns the item for a value.  The caller must note in `reads` what it shows of it.
     [[nodiscard]] base::Json describe_value(const ledger::RecordKey& key, const std::string& digest,
                                             base::Height height,
                                             const std::optional<base::EntryId>& transaction) const;
-    /// The same for an item that the answer has.
-    [[nodiscard]] base::Json disclose(const ledger::RecordKey& key, const std::string& digest,
-                                      base::Height height,
-                                      const std::optional<base::EntryId>& transaction) const;
+    /// Returns the items for an answer, or the first ones if they are large.
+    [[nodiscard]] base::Json::Array disclose(std::span<const WantedValue> values) const;
     /// Null if the node reads for itself.
     [[nodiscard]] ReadNotes* reads() const { return reads_.get(); }
-    /// The member `private` of a response.  The reader then has no values.
-    [[nodiscard]] base::Json take_items();
-    /// Replaces the digests of a record by the values that were added.
-    [[nodiscard]] base::Json reveal(const base::Json& record) const;
+    [[nodiscard]] const PrivateItems& items() const { return items_; }
+    /// The reader then has no values.
+    [[nodiscard]] PrivateItems take_items();
 
   private:
-    [[nodiscard]] const base::Json* find_added(std::string_view digest) const;
+    /// What was read about the last record, whose next value usually follows.
+    struct LastRecord {
+        ledger::RecordKey key;
+        const chain::ValidBlock* tip = nullptr;
+        private_data::OpenedRecord opened;
+        std::optional<ledger::RecordPeriods> periods = {};
+
+        /// Returns null unless the memory has the value that the record had after this block.
+        [[nodiscard]] const private_data::OpenedValue* find_opened(std::string_view digest,
+                                                                   base::Height height) const;
+        const ledger::RecordPeriods& read_periods();
+        /// See WantedValue.  The value can also be the reason of the transaction.
+        std::optional<ledger::ValueId> find_id(std::string_view digest, base::Height height,
+                                               const std::optional<base::EntryId>& transaction);
+    };
+
+    LastRecord& open_record(const ledger::RecordKey& key, const chain::ValidBlock& tip) const;
     [[nodiscard]] bool opens(const ledger::RecordKey& key, const ledger::PrivateValue& value) const;
-    void note_added(const ledger::RecordKey& key, std::string_view text) const;
-    void add_item(const ledger::RecordKey& key, std::string_view digest,
-                  const std::optional<ledger::ValueId>& id);
-    [[nodiscard]] base::Json describe(const ledger::RecordKey& key,
-                                      const std::optional<ledger::ValueId>& id) const;
+    void add_text(const ledger::RecordKey& key, std::string_view text, const chain::ValidBlock& tip,
+                  base::Height height, const std::optional<base::EntryId>& transaction);
+    [[nodiscard]] PrivateItem read_item(LastRecord& record, std::string_view digest,
+                                        base::Height height,
+                                        const std::optional<base::EntryId>& transaction) const;
+    [[nodiscard]] PrivateItem read_stored(const ledger::RecordKey& key,
+                                          const std::optional<ledger::ValueId>& id) const;
+    [[nodiscard]] PrivateItem withhold(const ledger::PrivateValue& value) const;
+    /// Returns false if it is a present value of the record.
+    bool note_if_earlier(LastRecord& record, const WantedValue& value) const;
 
     const engine::View& view_;
     std::shared_ptr<ReadNotes> reads_;
     std::string collection_;
     ReadRights rights_;
-    mutable std::optional<PartialReader> partial_;          // it remembers the last records
-    std::map<std::string, base::Json, std::less<>> items_;  // by digest
+    mutable std::optional<PartialReader> partial_;  // it remembers the last records
+    Queries* memory_ = nullptr;
+    mutable LastRecord last_;
+    mutable bool role_opens_memory_ = false;  // a role opens all its values, or none
+    PrivateItems items_;
 };
 
 // Handlers of endpoints with Access::reader.  They check the roles.

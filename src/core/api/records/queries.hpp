@@ -14,6 +14,7 @@
 #include "api/problems.hpp"
 #include "api/request.hpp"
 #include "engine/view.hpp"
+#include "private_data/opened_values.hpp"
 #include "registers/cell_history.hpp"
 
 namespace api {
@@ -90,6 +91,7 @@ struct RecordQuery {
     bool with_undecided = false;  // it keeps the records about which a filter cannot decide
     std::string caller = {};      // only the same one can continue after a private value
     Links links = {};
+    bool with_following = false;
 };
 
 struct RecordPage {
@@ -108,6 +110,8 @@ struct RecordPage {
     std::optional<std::int64_t> outdated = {};
     std::int64_t undecided = 0;        // records about which a filter cannot decide
     bool continues_at_offset = false;  // because the node cannot open the position in `after`
+    /// With `with_following` and in the order of a derived column: the keys of all later pages.
+    std::vector<std::string> following = {};
 };
 
 // totals_query.hpp defines these.
@@ -256,6 +260,10 @@ class Queries {
     /// Returns those of the version at this position.
     virtual registers::ErasedNames read_erased_names(const ledger::RecordKey& key,
                                                      std::int64_t position) = 0;
+    /// Returns those present values of a record that are in memory, unless the record is another
+    /// one after `tip`.  Only a PrivateReader may call it, because it knows nothing of rights.
+    virtual private_data::OpenedRecord find_opened(const ledger::RecordKey& key,
+                                                   const chain::ValidBlock& tip) = 0;
     /// The rows have only keys.  The page can be empty although more follow.
     virtual RecordPage list_mentions(const MentionQuery& query) = 0;
     /// Newest first.
@@ -279,6 +287,8 @@ struct Query {
     /// The response of a node without a read model, if it is not `read_model_off`.
     std::optional<Response> without_read_model = {};
     bool is_long = false;  // it reads all matches, so other queries must not wait for it
+    /// If it is set, the read model only saves time, and a node without its file answers with this.
+    std::function<Response(const engine::View&)> slow_answer = {};
 };
 
 }  // namespace api

@@ -70,8 +70,10 @@ struct LinkedReaders {
     const PrivateReader* operator()(const std::string& collection) {
         if (collection == excluded) return nullptr;
         auto& reader = readers[collection];
-        if (!reader)
+        if (!reader) {
             reader = std::make_shared<PrivateReader>(node, caller, collection, &queries, person);
+            reader->use_memory_of(queries);
+        }
         return reader->refuse() ? nullptr : reader.get();
     }
 };
@@ -148,6 +150,7 @@ Outcome query_collection(
             if (!is_private) return read(queries, view, nullptr);
             PrivateReader reader{view, caller, name, &queries, person};
             if (auto refusal = reader.refuse()) return *refusal;
+            reader.use_memory_of(queries);
             return read(queries, view, &reader);
         });
 }

@@ -28,6 +28,7 @@ struct RecordRequest {
     bool with_sign_offs = false;
     bool with_earlier = false;
     bool with_emptied = false;
+    bool is_compact = false;
     bool reads_linked = false;                  // even if the request is not for private values
     std::optional<base::WalletId> person = {};  // whose view of the records the caller wants
 };

@@ -110,7 +110,7 @@ Json PartialReader::open_tested(const ledger::RecordKey& key, const std::string&
     if (value && rights_.node_may_read(*value))
         text = view_.private_values->values.read_disclosure(id.value());
     origins.note_value(column, text ? &value.value() : nullptr);
-    return text ? contract::parse_disclosure(*text)->value : Json{};
+    return text ? contract::parse_disclosed_value(*text).value() : Json{};
 }
 
 }  // namespace api

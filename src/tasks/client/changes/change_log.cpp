@@ -4,7 +4,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <utility>
 
@@ -23,7 +22,6 @@ using base::Json;
 namespace {
 
 constexpr std::int64_t kChangesPerRequest = 1'000;
-constexpr std::array kSidesOfChange{"before", "after"};
 
 std::string write_change_log_query(const ChangeLogSelection& selection) {
     const auto limit = std::min(selection.limit.value_or(kChangesPerRequest), kChangesPerRequest);
@@ -42,15 +40,17 @@ std::string write_change_log_query(const ChangeLogSelection& selection) {
 
 class ChangeLogPages {
   public:
-    ChangeLogPages(const Node& node, bool keeps_digests)
-        : node_{node}, keeps_digests_{keeps_digests} {
+    ChangeLogPages(const Node& node, const ChangeLogSelection& selection)
+        : node_{node},
+          newer_{selection.needs_unchanged ? "&compact=true" : "&compact=true&only_changed=true"},
+          keeps_digests_{selection.keeps_digests} {
         for (auto& collection : request_collections(node))
             collections_[collection.name] = collection;
     }
 
     RowsAnswer request(const std::string& query) {
         RowsAnswer answer{
-            states_.ask([&](const std::string& more) { return request_either(query + more); })};
+            newer_.ask([&](const std::string& more) { return request_either(query + more); })};
         const Json& page = answer.document;
         summary.zone = read_zone(page);
         if (answer.values.has_undelivered()) summary.notes.insert(kUndeliveredValuesNote);
@@ -67,18 +67,19 @@ class ChangeLogPages {
     }
 
     Json reveal(const RowsAnswer& page, const Json& item) {
-        auto change = item;
-        change.erase("cells");
-        if (keeps_digests_) return change;
-        for (const char* side : kSidesOfChange) change.erase(side);
-        change = page.values.reveal(change);
         const auto& collection = collections_[text_of(item, "collection")];
-        for (const char* side : kSidesOfChange)
-            if (const Json* stored = item.find(side)) {
-                const Json& states = base::loose::part_or_null(item, {"cells", side});
-                change.set(side, page.read_cells(collection, states, *stored).to_record());
-            }
-        return change;
+        const auto open = [&](const std::string& name, const Json& value) {
+            if (keeps_digests_) return value;
+            if (name != "before" && name != "after") return page.values.reveal(value);
+            const Json& states =
+                base::loose::member_or_null(base::loose::member_or_null(item, "cells"), name);
+            return page.read_cells(collection, states, value).to_record();
+        };
+        Json::Object change;
+        change.reserve(members_of(item).size());
+        for (const auto& [name, value] : members_of(item))
+            if (name != "cells") change.push_back({name, open(name, value)});
+        return Json::object_of(std::move(change)).value();
     }
 
     ChangeLogSummary summary;
@@ -100,7 +101,7 @@ class ChangeLogPages {
     }
 
     const Node& node_;
-    CellStatesParameter states_;
+    NewerParameters newer_;
     bool keeps_digests_;
     bool has_tried_ = false;  // to sign in
     bool is_signed_in_ = false;
@@ -111,8 +112,8 @@ class ChangeLogPages {
 
 ChangeLogSummary read_change_log(
     const Node& node, const ChangeLogSelection& selection,
-    const std::function<void(const Json& change, lang::UtcOffset zone)>& visit) {
-    ChangeLogPages pages{node, selection.keeps_digests};
+    const std::function<void(Json change, lang::UtcOffset zone)>& visit) {
+    ChangeLogPages pages{node, selection};
     auto left = selection.limit.value_or(INT64_MAX);
     for_each_page([&](const std::string& after) {
         auto page = pages.request(write_change_log_query(selection) + after);

@@ -25,6 +25,7 @@ struct ChangeLogSelection {
     std::string action;
     std::optional<std::int64_t> limit;  // for all pages together
     bool keeps_digests = false;
+    bool needs_unchanged = true;  // otherwise `before` and `after` may lack such members
 };
 
 struct ChangeLogSummary {
@@ -37,7 +38,7 @@ struct ChangeLogSummary {
 /// and continues without them if the node refuses that.  Throws as the requests of client::Node do.
 ChangeLogSummary read_change_log(
     const Node& node, const ChangeLogSelection& selection,
-    const std::function<void(const base::Json& change, lang::UtcOffset zone)>& visit);
+    const std::function<void(base::Json change, lang::UtcOffset zone)>& visit);
 
 /// Returns `created`, `changed`, `deleted` or `erased`.
 const char* name_kind_of_change(const base::Json& change);

@@ -19,6 +19,8 @@ using base::Json;
 namespace {
 
 constexpr std::int64_t kRecordsPerRequest = 1'000;
+constexpr std::size_t kKeysPerRequest = 200;
+constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
 
 /// Notices that a node repeats itself, so that its list would never end.
 class PagingProgress {
@@ -54,7 +56,9 @@ class PagingProgress {
 RowsAnswer::RowsAnswer(Json answer)
     : document{std::move(answer)},
       values{document.find("private") != nullptr ? PrivateValues::from_answer(document)
-                                                 : PrivateValues{}} {}
+                                                 : PrivateValues{}} {
+    if (document.find("disclosures") != nullptr) document.erase("disclosures");
+}
 
 registers::Row RowsAnswer::read_cells(const ListedCollection& collection, const Json& item,
                                       const Json& stored) const {
@@ -76,9 +80,11 @@ Rows::Rows(ListedCollection collection, Request request, Visit visit, std::int64
       visit_{std::move(visit)},
       limit_{limit} {}
 
-ListedRecord Rows::read_record(const RowsAnswer& page, const Json& item) const {
+ListedRecord Rows::read_record(const RowsAnswer& page, Json& item) const {
     const Json& stored = member_of(item, "value");
-    ListedRecord record{text_of(item, "key"), stored, page.read_cells(collection_, item, stored),
+    ListedRecord record{text_of(item, "key"),
+                        {},
+                        page.read_cells(collection_, item, stored),
                         number_of(item, "height")};
     record.cells.add_derived(loose::member_or_null(item, "derived"));
     for (const auto& [name, member] : loose::members_or_none(stored))
@@ -89,12 +95,13 @@ ListedRecord Rows::read_record(const RowsAnswer& page, const Json& item) const {
     if (auto* versions = record.earlier.array())
         for (Json& version : *versions)
             version = page.read_version(collection_, std::move(version));
+    record.stored = std::move(*item.find_mutable("value"));
     return record;
 }
 
 Json Rows::read_page(const std::string& query) {
     auto page = request_(query);
-    for (const Json& item : list_of(page.document, "records"))
+    for (Json& item : mutable_list_of(page.document, "records"))
         if (!is_full() && visited_.insert(text_of(item, "key")).second)
             visit_(read_record(page, item));
     return std::move(page.document);
@@ -113,8 +120,10 @@ Rows::Pass Rows::read_pages(const std::string& query) {
     std::int64_t total = 0;
     std::int64_t undecided = 0;
     const auto size = std::min(visited_.empty() ? limit_ : INT64_MAX, kRecordsPerRequest);
+    const auto sized_query = "&limit=" + std::to_string(size) + query;
+    std::vector<std::string> following;
     for_each_page([&](const std::string& after) {
-        auto page = read_page("&limit=" + std::to_string(size) + query + after);
+        auto page = read_page(sized_query + after);
         // The pages of an earlier height have no total, and each counts only its own records.
         if (page.find("total") != nullptr) {
             heights.insert(number_of(page, "height"));
@@ -122,9 +131,31 @@ Rows::Pass Rows::read_pages(const std::string& query) {
             undecided = 0;
         }
         undecided += loose::number_or(page, "undecided", 0);
-        return is_full() ? Json{} : std::move(page);
+        if (!api::query_value(query, "key")) following = loose::list_texts(page, "following");
+        return is_full() || !following.empty() ? Json{} : std::move(page);
     });
+    for (const auto& keys : write_key_queries(following))
+        if (!keys.empty() && !is_full())
+            for_each_page([&](const std::string& after) {
+                auto page = read_page(std::string{sized_query}.append(keys).append(after));
+                heights.insert(number_of(page, "height"));
+                return page;
+            });
     return {heights.size() <= 1 && std::ssize(visited_) >= total, undecided};
+}
+
+std::vector<std::string> write_key_queries(const std::vector<std::string>& keys) {
+    std::vector<std::string> queries(1);
+    std::size_t count = 0;
+    for (const auto& key : keys) {
+        if (count == kKeysPerRequest || queries.back().size() > kKeyBytesPerRequest) {
+            queries.emplace_back();
+            count = 0;
+        }
+        queries.back() += "&key=" + base::percent_encode(key);
+        ++count;
+    }
+    return queries;
 }
 
 void for_each_page(const std::function<Json(const std::string&)>& request) {

@@ -55,10 +55,11 @@ class Rows {
     /// It visits at most `limit` records.
     Rows(ListedCollection collection, Request request, Visit visit, std::int64_t limit = INT64_MAX);
 
-    /// Returns the answer of the node.
+    /// Returns the answer of the node, without the values of its records.
     base::Json read_page(const std::string& query);
     /// Reads all pages.  `is_sorted` says that a change can move a record to a page that was read
-    /// already.  Such a record comes last.
+    /// already.  Such a record comes last.  If a page has `following`, it asks for these keys, so
+    /// the node computes the order only once.
     void read_all(const std::string& query, bool is_sorted);
     /// Counts the records that `read_all` has left out, because a condition cannot decide on them.
     [[nodiscard]] std::int64_t undecided() const { return undecided_; }
@@ -69,7 +70,7 @@ class Rows {
         std::int64_t undecided = 0;
     };
     Pass read_pages(const std::string& query);
-    [[nodiscard]] ListedRecord read_record(const RowsAnswer& page, const base::Json& item) const;
+    [[nodiscard]] ListedRecord read_record(const RowsAnswer& page, base::Json& item) const;
     [[nodiscard]] bool is_full() const { return std::ssize(visited_) >= limit_; }
 
     ListedCollection collection_;
@@ -79,6 +80,9 @@ class Rows {
     std::unordered_set<std::string> visited_;  // the keys
     std::int64_t undecided_ = 0;
 };
+
+/// Returns the parameters `key` for each request.  Without keys, there is one request.
+std::vector<std::string> write_key_queries(const std::vector<std::string>& keys);
 
 /// Calls `request` with "" and then with "&after=NEXT", as long as it returns a page with `next`.
 void for_each_page(const std::function<base::Json(const std::string& after)>& request);

@@ -52,6 +52,7 @@ const Json* find_known_value(const Json& row, const std::string& column) {
 
 std::vector<std::string> write_export_cells(const Json& row) {
     std::vector<std::string> cells;
+    cells.reserve(row.array()->size());
     for (const Json& cell : *row.array()) cells.push_back(cell.is_null() ? "" : write_cell(cell));
     return cells;
 }
@@ -337,6 +338,7 @@ ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const
     for (std::size_t i = 0; i < rows_.size(); ++i) {
         const auto row = rows_.read(i);
         Json::Array cells;
+        cells.reserve(columns.size());
         for (const auto& column : columns)
             cells.push_back(registers::write_cell(
                 registers::read_marked_cell(base::loose::member_or_null(row, column)),

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <cstddef>
+#include <span>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -33,9 +34,11 @@ Json make_log_cell(const Json& record, const std::string& member) {
     return make_log_cell(has_own_members(record) ? loose::member_or_null(record, member) : record);
 }
 
+constexpr std::ptrdiff_t kTitleColumn = 2;
+constexpr std::size_t kColumnsFromMember = 10;  // `old` and `new` follow it
+
 /// Takes the cells of all columns.
 Json make_log_row(Json::Array cells, const LogWording& wording) {
-    constexpr std::ptrdiff_t kTitleColumn = 2;
     if (!wording.has_titles()) cells.erase(cells.begin() + kTitleColumn);
     return cells;
 }
@@ -50,32 +53,47 @@ Json make_log_header(lang::UtcOffset zone, const LogWording& wording) {
     return make_log_row(std::move(cells), wording);
 }
 
-/// Returns at least one row.
-Json::Array make_log_rows(const Json& change, lang::UtcOffset zone, LogWording& wording) {
+/// Adds at least one row.  All rows of a change differ only in three cells.
+void add_log_rows(const Json& change, lang::UtcOffset zone, LogWording& wording,
+                  const ExportLimit& limit, ScratchRows& rows) {
     auto entry = wording.describe(change);
     if (entry.members.empty()) entry.members.emplace_back();
     const auto time = registers::write_local_time({client::number_of(change, "iat")}, zone);
     const auto reasons = fmt::format("{}", fmt::join(entry.reasons, "; "));
-    Json::Array rows;
-    rows.reserve(entry.members.size());
-    for (const auto& [name, before, after] : entry.members)
-        rows.push_back(make_log_row({time, entry.collection, entry.title,
-                                     client::text_of(change, "key"), entry.kind, name, before,
-                                     after, entry.person, entry.organisation, entry.actions,
-                                     reasons, entry.approvals, client::number_of(change, "height"),
-                                     client::text_of(change, "transaction")},
-                                    wording));
-    return rows;
+    auto row = make_log_row({time,
+                             entry.collection,
+                             entry.title,
+                             client::text_of(change, "key"),
+                             entry.kind,
+                             {},
+                             {},
+                             {},
+                             entry.person,
+                             entry.organisation,
+                             entry.actions,
+                             reasons,
+                             entry.approvals,
+                             client::number_of(change, "height"),
+                             client::text_of(change, "transaction")},
+                            wording);
+    const auto cells = std::span{*row.array()}.last(kColumnsFromMember);
+    for (auto& [name, before, after] : entry.members) {
+        cells[0] = std::move(name);
+        cells[1] = std::move(before);
+        cells[2] = std::move(after);
+        rows.add(row);
+        limit.check((rows.size() - 1) * row.array()->size(), rows.count_bytes());
+    }
 }
 
 }  // namespace
 
-Json ColumnJoiner::join(const Json& change) {
+Json ColumnJoiner::join(Json change) {
     const auto name = client::text_of(change, "collection");
     if (contract::is_protocol_collection(name)) return change;
     if (!tables_.contains(name))
         tables_[name] = registers::Table::parse(client::request_collection_entry(node_, name));
-    return tables_.at(name).join_change(change);
+    return tables_.at(name).join_change(std::move(change));
 }
 
 bool has_own_members(const Json& value) {
@@ -99,8 +117,9 @@ LogEntry LogWording::describe(const Json& change) {
     return entry;
 }
 
-LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelection& selection,
+LogSheet read_log_sheet(const client::Node& node, client::ChangeLogSelection selection,
                         LogWording& wording, const ExportLimit& limit) {
+    selection.needs_unchanged = wording.has_titles();
     LogSheet log{{"changes", ScratchRows{Json::Array(1)}}};
     auto& rows = log.sheet.rows;
     ColumnJoiner columns{node};
@@ -108,17 +127,13 @@ LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelecti
     const auto add_waiting = [&](lang::UtcOffset zone) {
         wording.prepare(waiting);
         for (const auto& change : std::exchange(waiting, {}))
-            for (const auto& row : make_log_rows(change, zone, wording)) {
-                rows.add(row);
-                limit.check((rows.size() - 1) * row.array()->size(), rows.count_bytes());
-            }
+            add_log_rows(change, zone, wording, limit, rows);
     };
-    log.summary =
-        client::read_change_log(node, selection, [&](const Json& change, lang::UtcOffset zone) {
-            ++log.changes;
-            waiting.push_back(columns.join(change));
-            if (waiting.size() == kChangesPreparedTogether) add_waiting(zone);
-        });
+    log.summary = client::read_change_log(node, selection, [&](Json change, lang::UtcOffset zone) {
+        ++log.changes;
+        waiting.push_back(columns.join(std::move(change)));
+        if (waiting.size() == kChangesPreparedTogether) add_waiting(zone);
+    });
     add_waiting(log.summary.zone);
     rows.replace(0, make_log_header(log.summary.zone, wording));
     return log;

@@ -20,7 +20,7 @@ namespace tables {
 class ColumnJoiner {
   public:
     explicit ColumnJoiner(client::Node node) : node_{std::move(node)} {}
-    base::Json join(const base::Json& change);
+    base::Json join(base::Json change);
 
   private:
     client::Node node_;
@@ -68,7 +68,7 @@ struct LogSheet {
 };
 
 /// Throws as `read_change_log` and the limit do.
-LogSheet read_log_sheet(const client::Node& node, const client::ChangeLogSelection& selection,
+LogSheet read_log_sheet(const client::Node& node, client::ChangeLogSelection selection,
                         LogWording& wording, const ExportLimit& limit = {});
 
 }  // namespace tables
