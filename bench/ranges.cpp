@@ -46,7 +46,8 @@ void fill(const std::string& path, std::int64_t size) {
                  "INSERT INTO records SELECT ? + i, 1, printf('C%07d', i) FROM n",
                  {size, kRecordsPerCollection});
     database.run(
-        R"(INSERT INTO versions SELECT NULL, id, 0, NULL, printf('{"id":"%s",)"
+        "INSERT INTO stored_versions (id, record, position, actions, value) "
+        R"(SELECT NULL, id, 0, NULL, printf('{"id":"%s",)"
         R"("instrument":"A%d","revision":1,"state":"issued","valid_until":"%s"}', key, id % 1000, )"
         "date(id * 7919 % ? * 86400, 'unixepoch')) FROM records NOT INDEXED",
         {kDays});

@@ -77,7 +77,8 @@ void fill(const Files& files, std::int64_t size) {
     RecordIndex index{database};
     index.describe(1, base::parse_json(kDescription).value());
     database.run("INSERT INTO records SELECT ? + i, 1, id FROM made", {kRecordsPerCollection});
-    database.run("INSERT INTO versions SELECT NULL, ? + i, 0, NULL, json_object('day', day, 'fee', "
+    database.run("INSERT INTO stored_versions (id, record, position, actions, value) SELECT NULL, "
+                 "? + i, 0, NULL, json_object('day', day, 'fee', "
                  "printf('%d.%02d', fee / 100, fee % 100), 'hours', hours, 'id', id, 'kind', kind, "
                  "'note', note, 'person', person, 'revision', 1) FROM made",
                  {kRecordsPerCollection});

@@ -102,4 +102,26 @@ api::RecordPage read_mentions(Database& database, std::int64_t collection,
     return page;
 }
 
+std::optional<VersionPatch> make_version_patch(Database& database, std::int64_t record,
+                                               const std::string& text) {
+    constexpr std::size_t kPatchedBytesMin = 256;
+    if (text.size() < kPatchedBytesMin) return std::nullopt;
+    auto whole =
+        database.query("SELECT id, value FROM stored_versions WHERE id = (SELECT coalesce(base, "
+                       "id) FROM stored_versions WHERE record = ? ORDER BY position DESC)",
+                       {record});
+    if (!whole.next()) return std::nullopt;
+    const auto before = base::parse_json(whole.view(1)).value_or(base::Json{});
+    const auto after = base::parse_json(text).value_or(base::Json{});
+    auto changed = base::Json::object();
+    for (const auto& [name, value] : base::loose::members_or_none(after))
+        if (base::loose::member_or_null(before, name) != value) changed.set(name, value);
+    VersionPatch patch{whole.integer(0), base::write_json(changed)};
+    if (before.members() == nullptr || 2 * patch.text.size() > text.size() ||
+        database.find_integer("SELECT json_patch(?, ?) = ?", {whole.view(1), patch.text, text}) !=
+            1)
+        return std::nullopt;
+    return patch;
+}
+
 }  // namespace read_model

@@ -29,7 +29,8 @@ struct Outdated : testing::Test, RecordsFixture {
         return Json::object({{"collections", Json::object({{"fees", entry}})}});
     }
     void add_contract(const Json& contract) {
-        database.run("INSERT INTO versions VALUES (NULL, ?, ?, NULL, ?)",
+        database.run("INSERT INTO stored_versions (id, record, position, actions, value) VALUES "
+                     "(NULL, ?, ?, NULL, ?)",
                      {kContractRecord, ++position, base::write_json(contract)});
     }
     void change(const std::string& key, const std::optional<std::string>& text = "{}") {
@@ -78,7 +79,8 @@ TEST_F(Outdated, are_the_records_that_are_older_than_a_new_or_changed_formula) {
 TEST_F(Outdated, stay_so_after_an_erasure_or_a_withdrawn_sign_off) {
     const auto write = [this](const std::string& key, const char* actions) {
         change(key);
-        database.run("UPDATE versions SET actions = ? WHERE position = ?", {actions, position});
+        database.run("UPDATE stored_versions SET actions = ? WHERE position = ?",
+                     {actions, position});
     };
     add_contract(describe({}));
     for (const char* key : {"a", "b", "c", "d"}) change(key);
@@ -105,7 +107,7 @@ TEST_F(Outdated, follow_a_file_that_is_behind_a_restart_and_an_undone_write) {
     describe({{"net", "x"}});
     change("a");
     EXPECT_EQ(list(), "b");
-    database.run("DELETE FROM versions WHERE position = ?", {position});
+    database.run("DELETE FROM stored_versions WHERE position = ?", {position});
     writer->note(ids.at("a"));
     EXPECT_EQ(list(), "ab");
 }

@@ -28,8 +28,9 @@ struct RecordsFixture {
     void put(const std::string& key, const std::optional<std::string>& text) {
         const auto id = ids.try_emplace(key, kRecordsPerCollection + std::ssize(ids)).first->second;
         database.run("INSERT OR IGNORE INTO records VALUES (?, 1, ?)", {id, key});
-        database.run("INSERT INTO versions (id, record, position, value) VALUES (NULL, ?, ?, ?)",
-                     {id, ++position, text ? SqlValue{*text} : SqlValue{}});
+        database.run(
+            "INSERT INTO stored_versions (id, record, position, value) VALUES (NULL, ?, ?, ?)",
+            {id, ++position, text ? SqlValue{*text} : SqlValue{}});
         erased_cells.add({id, position, std::nullopt, text, std::nullopt});
         index.update(id, key, std::exchange(texts[key], text), text);
     }

@@ -11,7 +11,7 @@ namespace read_model {
 
 /// A file with an older version is made again.  Raise it when the schema changes.  A change of
 /// words or sort keys needs only another `terms_version`.
-inline constexpr std::int64_t kSchemaVersion = 9;
+inline constexpr std::int64_t kSchemaVersion = 10;
 inline constexpr std::int64_t kPositionsPerBlock = 1'000'000;
 inline constexpr std::int64_t kRecordsPerCollection = std::int64_t{1} << 40;
 /// Rows of `members` for one collection: two for its key, and the first 32 names in its records.
@@ -85,14 +85,21 @@ CREATE TABLE looks (                 -- apart from `records`, whose pages a sear
     PRIMARY KEY (look, record)
 ) WITHOUT ROWID;
 
-CREATE TABLE versions (              -- the newest version of a record is the current one
+CREATE TABLE stored_versions (       -- the newest version of a record is the current one
     id       INTEGER PRIMARY KEY,
     record   INTEGER NOT NULL,
     position INTEGER NOT NULL,       -- of its transaction; index 999,999: there is none
     actions  TEXT,                   -- JSON: [{"name":…,"reason":…},…], which have written it
-    value    TEXT                    -- JSON; null: the record was deleted
+    value    TEXT,                   -- JSON; null: the record was deleted
+    base     INTEGER                 -- if it is set, `value` is a patch for that version (RFC 7396)
 );
-CREATE INDEX versions_by_record ON versions (record, position);
+CREATE INDEX versions_by_record ON stored_versions (record, position);
+
+CREATE VIEW versions AS              -- with whole values; `|| ''` makes them plain texts
+    SELECT id, record, position, actions, CASE WHEN base IS NULL THEN value ELSE
+        json_patch((SELECT value FROM stored_versions WHERE id = own.base), value) || ''
+        END AS value
+    FROM stored_versions AS own;
 
 CREATE TABLE erased_cells (          -- has a row for each version with a cell that is erased
     record   INTEGER NOT NULL,

@@ -13,6 +13,7 @@
 #include "ledger/limits.hpp"
 #include "ledger/trails/entry.hpp"
 #include "ledger/trails/head.hpp"
+#include "read_model/histories.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
 #include "text/normal_form.hpp"
@@ -80,7 +81,7 @@ base::Height Writer::advance(const chain::ValidBlock& tip) {
     check_beginning(tip, fork);
     follow_contracts(tip.state);
     undo_above(fork);
-    next_version_ = *database_.find_integer("SELECT max(id) FROM versions") + 1;
+    next_version_ = *database_.find_integer("SELECT max(id) FROM stored_versions") + 1;
     const auto height = fork.next() < api::first_with_receipts(tip) ? copy_first_state(tip)
                                                                     : add_blocks_above(fork, tip);
     index_.write();
@@ -194,7 +195,8 @@ void Writer::undo_above(base::Height height) {
         "SELECT first_version FROM blocks WHERE height > ? ORDER BY height", {height.value});
     if (!first) return;
     constexpr std::int64_t kUndoneVersionsMax = 200'000;  // their records are kept in memory
-    if (database_.find_integer("SELECT max(id) - ? FROM versions", {*first}) > kUndoneVersionsMax)
+    if (database_.find_integer("SELECT max(id) - ? FROM stored_versions", {*first}) >
+        kUndoneVersionsMax)
         throw DamagedFile{"too many of its blocks are not in the chain"};
     std::vector<std::int64_t> records;
     for (auto row = database_.query("SELECT record, key, value FROM latest WHERE record IN "
@@ -205,7 +207,7 @@ void Writer::undo_above(base::Height height) {
         outdated_.note(row.integer(0));
         index_.update(row.integer(0), row.text(1), row.optional_text(2), std::nullopt);
     }
-    database_.run("DELETE FROM versions WHERE id >= ?", {*first});
+    database_.run("DELETE FROM stored_versions WHERE id >= ?", {*first});
     for (const auto record : records)
         if (auto row = database_.query("SELECT key, value FROM latest WHERE record = ?", {record});
             row.next())
@@ -282,12 +284,15 @@ void Writer::add_changes(std::int64_t position, const ledger::RecordDiff& change
                  .key = key.key,
                  .version = next_version_,
                  .owner_before = before ? SqlValue{ledger::find_owner(*before)} : SqlValue{}});
+        const auto patch =
+            before && text ? make_version_patch(database_, record, *text) : std::nullopt;
         erased_cells_.add({record, position, before, text, actions});
         index_.update(record, key.key, std::move(before), text);
         outdated_.note(record);
-        database_.run(
-            "INSERT INTO versions VALUES (?, ?, ?, ?, ?)",
-            {next_version_++, record, position, text_or_null(actions), text_or_null(text)});
+        database_.run("INSERT INTO stored_versions VALUES (?, ?, ?, ?, ?, ?)",
+                      {next_version_++, record, position, text_or_null(actions),
+                       patch ? SqlValue{patch->text} : text_or_null(text),
+                       patch ? SqlValue{patch->base} : SqlValue{}});
     }
 }
 

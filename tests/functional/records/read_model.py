@@ -123,7 +123,7 @@ assert not node.event("read_model"), "a kill must not damage the file"
 
 file.unlink()
 assert read_all_rows() == rows
-sql("UPDATE versions SET value = replace(value, 'Ledgers', 'Forgery')")
+sql("UPDATE stored_versions SET value = replace(value, 'Ledgers', 'Forgery')")
 assert read_all_rows() == rows
 node.kill()
 (node.home / "read_model.db-wal").unlink()

@@ -31,7 +31,8 @@ RecordIds list_changed_after(const Collection& collection, base::Height height) 
     RecordIds ids;
     const auto first = collection.first_record();
     auto row = collection.database.query(
-        "SELECT DISTINCT record FROM versions NOT INDEXED WHERE record >= ? AND record < ? AND id "
+        "SELECT DISTINCT record FROM stored_versions NOT INDEXED WHERE record >= ? AND record < ? "
+        "AND id "
         ">= "
         "(SELECT first_version FROM blocks WHERE height = ?) ORDER BY record",
         {first, first + kRecordsPerCollection, height.next().value});
