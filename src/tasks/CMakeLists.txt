@@ -13,7 +13,7 @@ jot_module(plain_api
     USES base jose text csv contract ledger lang registers api store wallet http os client tables
     TESTS_USE test_node)
 jot_module(statement_files
-    USES base jose archive sheets contract ledger chain lang registers statements api wallet client tables
+    USES base jose archive sheets contract ledger chain lang registers statements api os wallet client tables
     TESTS_USE test_node http)
 jot_module(design
     USES base text sheets contract lang api client tables registers templates

@@ -229,7 +229,7 @@ void ZipWriter::finish() {
 }
 
 void ZipWriter::append(std::string_view bytes) {
-    if (output_.size() + bytes.size() > kZipBytesMax) throw Error{"it would have more than 2 GiB"};
+    if (output_.size() + bytes.size() > bytes_max_) throw Error{"it would have more than 2 GiB"};
     output_.write(output_.size(), bytes);
 }
 

@@ -83,7 +83,9 @@ class PartInput : public Input {
 /// above, and for a part of 4 GiB.
 class ZipWriter {
   public:
-    explicit ZipWriter(Output& output) : output_{output}, start_{output.size()} {}
+    /// With a higher limit than the default, only a PartReader can read the output.
+    explicit ZipWriter(Output& output, std::uint64_t bytes_max = kZipBytesMax)
+        : output_{output}, bytes_max_{bytes_max}, start_{output.size()} {}
 
     /// A stored part gets all that is appended to the output, also by another ZipWriter.
     void begin_part(std::string name, Packing packing);
@@ -98,6 +100,7 @@ class ZipWriter {
     void pack_pending(bool is_last);
 
     Output& output_;
+    std::uint64_t bytes_max_;
     std::uint64_t start_;
     std::string directory_;
     std::size_t count_ = 0;

@@ -85,10 +85,11 @@ std::map<std::string, archive::Part> TrailCopier::copy(const statements::Subject
 
 statements::Trail TrailCopier::copy_lines(const std::string& name, bool is_draft,
                                           const LineFilter& shows) {
-    archive::ZipWriter draft{draft_};
+    archive::ZipWriter draft{draft_, UINT64_MAX};
     auto& zip = is_draft ? draft : zip_;
     const auto head = proven_.heads.at(name);
-    zip.begin_part(statements::name_trail_part(name), archive::Packing::deflated);
+    zip.begin_part(statements::name_trail_part(name),
+                   is_draft ? archive::Packing::stored : archive::Packing::deflated);
     node_.read_trail(name, head.count, [&](std::int64_t number, const Line& line) {
         zip.write(line.write(shows(number, line)));
     });
@@ -113,16 +114,14 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
                                            const DisclosureChoice& choice) {
     const bool discloses = choice.has_all || !choice.members.empty();
     ForeignEntries foreign{scope};
-    const bool needs_draft = discloses || foreign.may_choose();
     std::set<std::string> keys;
-    bool has_erasures = false;
-    const auto trail = copy_lines(name, needs_draft, [&](std::int64_t number, const Line& line) {
-        if (!needs_draft) return choose_entry(name, scope, Entry::parse(number, line), false, keys);
-        if (foreign.may_choose()) foreign.add(Entry::parse(number, line));
-        has_erasures = has_erasures || Label::parse(line.label).is_erasure;
-        return true;
-    });
-    if (!needs_draft) return trail.part;
+    if (!discloses && !foreign.may_choose())
+        return copy_lines(name, false,
+                          [&](std::int64_t number, const Line& line) {
+                              return choose_entry(name, scope, Entry::parse(number, line), false,
+                                                  keys);
+                          })
+            .part;
 
     tables::ScratchBytes scratch;
     statements::Replay replay{scope, {&scratch}};
@@ -135,13 +134,21 @@ archive::Part TrailCopier::copy_collection(const std::string& name, const Scope&
     };
     statements::Clearings clearings{scope.description};
     std::set<std::string> clearable;  // keys
-    trail.read_entries([&](const Entry& entry) {
+    bool has_erasures = false;
+    const auto choose = [&](const Entry& entry) {
+        has_erasures = has_erasures || entry.label.is_erasure;
         const bool is_needed = foreign.is_chosen(entry.number);
         shown.push_back(choose_entry(name, scope, entry, is_needed, keys));
         if (!discloses) return;
         if (clearings.may_clear(entry)) clearable.insert(entry.key);
         if (is_needed || scope.must_show(entry.label)) replay.apply(entry).visit_new_secrets(want);
+    };
+    const auto trail = copy_lines(name, true, [&](std::int64_t number, const Line& line) {
+        const auto entry = Entry::parse(number, line);
+        foreign.may_choose() ? foreign.add(entry) : choose(entry);
+        return true;
     });
+    if (foreign.may_choose()) trail.read_entries(choose);
     const auto rows = std::move(replay).finish();
     for (const auto* table : {&rows.own, &rows.named})
         table->for_each([&](const std::string& /*key*/, const statements::Record& record) {
