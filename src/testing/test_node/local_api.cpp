@@ -14,6 +14,7 @@
 #include <utility>
 
 #include "api/records/transaction_wait.hpp"
+#include "base/loose_json.hpp"
 #include "http/detached_connection.hpp"
 #include "http/http_server.hpp"
 #include "http/http_tls.hpp"
@@ -90,6 +91,11 @@ void LocalApi::publish(std::shared_ptr<const engine::View> next) {
 /// then change the times and the heights of blocks.
 api::Response LocalApi::answer(const api::Request& request) {
     constexpr int kAttemptsMax = 60;
+    if (request.route.policy().subject == api::Subject::dry_run) {
+        const auto body = base::parse_json(request.body).value_or(base::Json{});
+        tried_actions_ +=
+            std::ssize(base::loose::items_or_none(base::loose::member_or_null(body, "actions")));
+    }
     for (int attempt = 1;; ++attempt) {
         auto response = answer_once(request);
         if (response.status != 503 || !response.body.contains("read model") ||

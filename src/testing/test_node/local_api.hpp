@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstdint>
 #include <future>
 #include <memory>
 #include <optional>
@@ -33,6 +34,10 @@ class LocalApi {
     api::Response answer(const api::Request& request);
     [[nodiscard]] client::Clock& clock() { return host_; }
     [[nodiscard]] std::shared_ptr<const engine::View> view() const { return view_.get(); }
+    /// Counts the actions that the engine has executed, and those of dry runs.
+    [[nodiscard]] std::int64_t count_executions() const {
+        return host_.count_contract_calls() + tried_actions_;
+    }
 
   private:
     void publish(std::shared_ptr<const engine::View> next);
@@ -47,6 +52,7 @@ class LocalApi {
     std::shared_ptr<node::AcceptanceFile> acceptances_;
     base::Latest<engine::View> view_;
     base::Latest<api::NodeInfo> info_;
+    std::int64_t tried_actions_ = 0;
     // These two need the first view of the host.
     std::optional<read_model::ReadModel> lists_;
     std::optional<node::Dispatcher> dispatcher_;

@@ -36,6 +36,9 @@ class LoneHost final : public client::Clock, private engine::Host {
     /// Executes the commands in the queue, and makes all blocks that need no later time.
     void run();
     [[nodiscard]] bool owes_answer() const { return !tickets_.empty(); }
+    [[nodiscard]] std::int64_t count_contract_calls() const {
+        return driver_.engine().count_contract_calls();
+    }
     [[nodiscard]] bool is_idle() const { return is_idle_; }
     [[nodiscard]] std::shared_ptr<const jose::DataKeys> data_keys() const { return data_keys_; }
 

@@ -16,6 +16,7 @@
 #include "client/sign_in.hpp"
 #include "http/http_client.hpp"
 #include "node/serving/table_jobs.hpp"
+#include "private_data/snapshot.hpp"
 #include "test_node/local_api.hpp"
 #include "testnet/testnet.hpp"
 #include "tests/keys/test_keys.hpp"
@@ -200,6 +201,21 @@ api::Response TestNode::send(api::Request request) const {
     request.client = kClientAddress;
     request.tls = true;
     return parts_->server.answer(request);
+}
+
+Work TestNode::count_work(const std::function<void()>& task) const {
+    const auto count = [this] {
+        user("founder").node.get("/v1/collections");  // each query updates the private index
+        const auto view = parts_->server.view();
+        const auto& store = view->private_values->values.work();
+        return Work{view->tip->digests.count_searches() + store.searches.count(),
+                    store.decryptions.count(), parts_->server.count_executions()};
+    };
+    const auto before = count();
+    task();
+    const auto after = count();
+    return {after.searches - before.searches, after.decryptions - before.decryptions,
+            after.executions - before.executions};
 }
 
 void TestNode::lose(Loss what, std::string_view method, std::string_view path) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -14,6 +15,13 @@ namespace test_node {
 
 /// What a broken connection loses.  The client cannot tell the two apart.
 enum class Loss : std::uint8_t { request, answer };
+
+/// The expensive steps of a node.
+struct Work {
+    std::int64_t searches = 0;  // in the indexes of digests and of private values
+    std::int64_t decryptions = 0;
+    std::int64_t executions = 0;  // of actions
+};
 
 /// The only node of a closed network with protocol version 3, inside the process of a test.
 ///
@@ -40,6 +48,9 @@ class TestNode {
 
     /// Sends a request from another machine, with no credential but the one in its own headers.
     api::Response send(api::Request request) const;
+
+    /// Returns the work of the node during the task, and until its lists are up to date.
+    Work count_work(const std::function<void()>& task) const;
 
     /// Makes the next request to the endpoint of this path throw http::ConnectionError.  Each call
     /// affects one request, and the test fails if there is none.

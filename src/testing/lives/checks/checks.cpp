@@ -23,6 +23,7 @@ void check_export(const Model& model, const Table& table) {
 void check_node(const World& world) {
     const auto& [model, story, product] = world;
     if (model.histories.empty()) return;
+    check_value_memory(world);
     const auto list = read_list(product, model.declared, model.today);
     check_table(model, list);
     check_derived(model, list);

@@ -55,6 +55,10 @@ void check_workbook_choices(const Model& model, const Statement& statement);
 
 void check_cell_states(const World& world);
 
+// value_memory.cpp: a node answers the same from its memory and from its disk.
+
+void check_value_memory(const World& world);
+
 // derived.cpp: that also holds for derived columns, which have no result if an input is gone.
 
 void check_derived(const Model& model, const Table& table);

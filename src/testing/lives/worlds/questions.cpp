@@ -76,7 +76,7 @@ Strings list_selections(const Subject& subject, const std::string& collection) {
 }
 
 Strings list_orders(const Subject& subject, const std::string& collection) {
-    Strings queries{"earlier=true&emptied=true&sign_offs=true", "key=T2"};
+    Strings queries{"earlier=true&emptied=true&sign_offs=true", "compact=true", "key=T2"};
     for (const auto& [key, versions] : subject.world.model.histories)
         queries.back() += "&key=" + key;
     queries.push_back(queries.back() + "&earlier=true");
@@ -86,6 +86,7 @@ Strings list_orders(const Subject& subject, const std::string& collection) {
         if (probe.collection != collection) continue;
         queries.push_back("sort=" + probe.column);
         queries.push_back("limit=1&offset=1&sort=-" + probe.column);
+        if (probe.is_number) queries.push_back("limit=1&following=true&sort=" + probe.column);
         if (!probe.guesses.empty())
             queries.push_back(fmt::format("at={}&ge.{}={}", heights.front(), probe.column,
                                           base::percent_encode(probe.guesses.front())));
@@ -263,9 +264,9 @@ Questions ask_designer(const Subject& subject, const Endpoint& endpoint) {
 }
 
 Questions ask_changes(const Subject& subject, const Endpoint& endpoint) {
-    return ask_with(
-        subject, endpoint,
-        {"collection=items&collection=tools&limit=1000", "collection=items&after=start"});
+    return ask_with(subject, endpoint,
+                    {"collection=items&collection=tools&limit=1000", "collection=items&after=start",
+                     "collection=items&compact=true&only_changed=true"});
 }
 
 Questions ask_events(const Subject& subject, const Endpoint& endpoint) {
