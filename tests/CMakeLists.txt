@@ -103,6 +103,7 @@ math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
 set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
     sim_scenarios_version_1 sim_short sim_attacks sim_attacks_version_1 random_lives random_lives_second two_worlds
     PROPERTIES LABELS simulation TIMEOUT ${seconds})
+set_tests_properties(random_lives random_lives_second two_worlds PROPERTIES LABELS lives)
 
 # Programs that the scripts below start.
 add_executable(jotchain_seeding_peer support/programs/seeding_peer.cpp)

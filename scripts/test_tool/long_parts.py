@@ -55,6 +55,7 @@ PARTS: dict[str, Part] = {
     "shares": run_shares,
     "more-cases": test_label("more_cases"),
     "simulations": test_label("simulation"),
+    "lives": test_label("lives"),
     "old-packages": build_releases,
     "systems": test_label("long"),
     "fuzzing": fuzz_and_analyze,
