@@ -6,6 +6,9 @@ The correction imports the file again, with one changed cell in each row.  The e
 Python library, and the download is a CSV file of the plain API.  The other steps are commands, and an import includes
 opening the wallet.  Writes count until they are final.  The processor time is that of the node and the command.
 
+Then the register gets a second version, for two more downloads: one is sorted by a derived column, and one is by a
+reader whose right opens two columns of an eighth of the rows.
+
 With two numbers of rows, the program also runs with the second, and the last column has the ratio."""
 import argparse
 import contextlib
@@ -17,7 +20,8 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 
-STEPS = ("correction", "edit", "list", "totals", "export", "download", "changes", "statement", "idle")
+STEPS = ("correction", "edit", "list", "totals", "export", "download", "changes", "statement", "sorted", "partial",
+         "idle")
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("program", help="a release build of jotchain; it must be the first argument")
 parser.add_argument("--before", help="an older jotchain")
@@ -80,7 +84,9 @@ def measure(name: str, program: str | None, rows: int) -> Figures:
         "export": lambda: system.export_rows(folder / "export.csv"),
         "download": lambda: system.download_rows(folder / "download.csv"),
         "changes": lambda: system.export_changes(folder / "changes.csv"),
-        "statement": lambda: system.make_statement(folder / "statement.zip")}
+        "statement": lambda: system.make_statement(folder / "statement.zip"),
+        "sorted": lambda: system.download_rows(folder / "sorted.csv", "&sort=-twice"),
+        "partial": lambda: system.download_rows(folder / "partial.csv", roles=["coach"])}
     figures: Figures = {}
     for step in "import", *(step for step in OPTIONS.steps if step in steps):
         with profile(system, folder / f"{step}.perf"):
@@ -99,7 +105,7 @@ def measure(name: str, program: str | None, rows: int) -> Figures:
     if heap := system.measure_heap():
         figures["heap at the end, MiB"] = heap / 2**20
     system.stop()
-    for written in {folder / "export.csv", folder / "download.csv"}.intersection(folder.iterdir()):
+    for written in {folder / f"{name}.csv" for name in ("export", "download", "sorted")}.intersection(folder.iterdir()):
         street = "Dyke" if "correction" in OPTIONS.steps else "Quay"
         assert written.read_text().count(f",{street} ") == rows
     return figures

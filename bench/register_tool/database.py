@@ -1,6 +1,7 @@
 """The register in PostgreSQL with its default settings.  A trigger copies each version of a row to a history table."""
 import pathlib
 import re
+from collections.abc import Sequence
 
 from postgres import Server
 
@@ -49,7 +50,7 @@ class Database:
     def export_rows(self, file: pathlib.Path) -> Cost:
         return self.time_statements(rf"\copy (SELECT * FROM members ORDER BY id) TO '{file}' (FORMAT csv, HEADER)")
 
-    def download_rows(self, file: pathlib.Path) -> None:
+    def download_rows(self, file: pathlib.Path, query: str = "", roles: Sequence[str] = ()) -> None:
         """PostgreSQL has no HTTP API."""
 
     def export_changes(self, file: pathlib.Path) -> Cost:

@@ -5,7 +5,7 @@ import pathlib
 import signal
 import time
 import urllib.request
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import harness
@@ -93,9 +93,22 @@ class Ledger:
     def export_rows(self, file: pathlib.Path) -> Cost:
         return self.time_command("export", "members", "--out", file)
 
-    def download_rows(self, file: pathlib.Path) -> Cost:
-        request = urllib.request.Request(f"{self.node.api}/v1/tables/members?format=csv",
-                                         headers={"Authorization": f"Bearer {add_account(self.node).key}"})
+    def extend_register(self) -> None:
+        """Adds the derived column `twice`, and lets a coach read two columns of the members in Kiel."""
+        source = self.node.home.parent / "members.jot"
+        if "twice" in (text := source.read_text()):
+            return
+        additions = 'derived twice = fee * 2; read name, phone by coach if town == "Kiel"; create,'
+        source.write_text(text.replace("version 1", "version 2").replace("    create,", additions))
+        self.node.cli("contract", "register", source)
+        self.node.cli("organisation", "grant", "club", "--give", "coach")
+
+    def download_rows(self, file: pathlib.Path, query: str = "", roles: Sequence[str] = ()) -> Cost:
+        if query or roles:
+            self.extend_register()
+        account = add_account(self.node, file.stem, roles)
+        request = urllib.request.Request(f"{self.node.api}/v1/tables/members?format=csv{query}",
+                                         headers={"Authorization": f"Bearer {account.key}"})
         self.wait_until_idle()
         return self.time_call(lambda: file.write_bytes(urllib.request.urlopen(request).read()))
 
