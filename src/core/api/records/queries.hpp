@@ -287,7 +287,7 @@ struct Query {
     /// The response of a node without a read model, if it is not `read_model_off`.
     std::optional<Response> without_read_model = {};
     bool is_long = false;  // it reads all matches, so other queries must not wait for it
-    /// If it is set, the read model only saves time, and a node without its file answers with this.
+    /// If it is set, the read model only saves time.  Whenever that cannot answer, this does.
     std::function<Response(const engine::View&)> slow_answer = {};
 };
 
