@@ -147,6 +147,8 @@ TEST(PlainApi, names_the_field_of_a_wrong_value) {
     office.expect(400, "PATCH", kFirst, "{}", {.idempotency_key = std::string(256, 'k')});
     for (const char* query : {"?format=xml", "?where.nmae=A", "?page=2", "?format=csv&limit=1"})
         office.expect(400, "GET", kPeople + std::string{query});
+    for (const char* query : {"?compact=true&emptied=true", "?following=true&format=csv"})
+        office.expect(200, "GET", kPeople + std::string{query});
     for (const char* path : {"wallets", "club_index", "%ff", "people/%ff"})
         office.expect(404, "GET", "/v1/tables/" + std::string{path});
     office.expect(404, "POST", "/v1/actions/set_roles", "{}");

@@ -146,7 +146,10 @@ api::Response answer_tables(const Call& call) {
 
 api::Response answer_list(const Call& call) {
     const auto table = find_table(call.state, call.request.route.values.at("table"));
-    const auto query = api::omit_query_parameter(call.request.query, "format");
+    std::string query = call.request.query;
+    // The others choose the form of the node's own list, which the caller does not see.
+    for (const char* name : {"format", "compact", "emptied", "following"})
+        query = api::omit_query_parameter(query, name);
     if (wants_csv(call.request)) return answer_csv(call, table, query);
     Json::Array records;
     const auto page = open_rows(call, table, [&](const client::ListedRecord& record) {

@@ -8,6 +8,7 @@
 #include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
 #include "api/records/documents.hpp"
+#include "api/records/list_parameters.hpp"
 #include "api/respond.hpp"
 #include "chain/next_block.hpp"
 #include "contract/disclosure.hpp"
@@ -239,6 +240,10 @@ base::RuleResult<void> check_receiving_node(const Json& action, const contract::
 
 Response answer_dry_run(const Request& request, const engine::View& view, base::Time now,
                         const RandomBytes& random_bytes, ledger::ValidationCache& cache) {
+    // Without `brief`, the query is ignored, as programs for earlier releases expect.
+    ListParameters parameters{query_value(request.query, "brief") ? request.query : ""};
+    const bool is_brief = parameters.take_flag("brief");
+    if (auto refusal = parameters.refuse()) return std::move(*refusal);
     const auto json = base::parse_json(request.body);
     if (!json) return refused(json.fault());
     if (!is_dry_run_body(*json))
@@ -256,8 +261,7 @@ Response answer_dry_run(const Request& request, const engine::View& view, base::
     const auto wallet = find_named_wallet(view.tip->state, *json->find("wallet")->string());
     if (!wallet) return refused(wallet.error());
     DryRun run{view, now, *wallet, random_bytes, cache};
-    return is_each ? run.run_each(actions, query_value(request.query, "brief") == "true")
-                   : run.run_together(actions);
+    return is_each ? run.run_each(actions, is_brief) : run.run_together(actions);
 }
 
 base::RuleResult<ledger::Wallet> find_named_wallet(const ledger::State& state,
