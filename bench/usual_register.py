@@ -12,6 +12,7 @@ reader whose right opens two columns of an eighth of the rows.
 With two numbers of rows, the program also runs with the second, and the last column has the ratio."""
 import argparse
 import contextlib
+import itertools
 import os
 import pathlib
 import signal
@@ -27,6 +28,7 @@ parser.add_argument("program", help="a release build of jotchain; it must be the
 parser.add_argument("--before", help="an older jotchain")
 parser.add_argument("--rows", type=int, nargs="+", default=[10_000], help="at least 400")
 parser.add_argument("--steps", nargs="*", choices=STEPS, default=STEPS, help="after the import (default: all)")
+parser.add_argument("--rounds", type=int, default=1, help="of the two programs in turn; the lowest figure counts")
 parser.add_argument("--no-postgres", action="store_true")
 parser.add_argument("--keep", type=pathlib.Path, metavar="FOLDER", help="new folder for all data, which then stay")
 parser.add_argument("--perf", action="store_true", help="write a profile of each step to that folder")
@@ -113,8 +115,12 @@ def measure(name: str, program: str | None, rows: int) -> Figures:
 
 def main() -> None:
     rows, *more_rows = OPTIONS.rows
-    figures = measure("program", OPTIONS.program, rows)
-    others = {"before": measure("before", OPTIONS.before, rows)} if OPTIONS.before else {}
+    programs = {"program": OPTIONS.program} | ({"before": OPTIONS.before} if OPTIONS.before else {})
+    others: dict[str, Figures] = {name: {} for name in programs}
+    for number, name in itertools.product(range(OPTIONS.rounds), programs):
+        for step, figure in measure(f"{name}_{number + 1}", programs[name], rows).items():
+            others[name][step] = min(figure, others[name].get(step, figure))
+    figures = others.pop("program")
     if not OPTIONS.no_postgres:
         others["PostgreSQL"] = measure("PostgreSQL", None, rows)
     others |= {f"{count:,} rows": measure("program", OPTIONS.program, count) for count in more_rows}
