@@ -4,6 +4,7 @@ import ctypes
 import pathlib
 import signal
 import time
+import urllib.error
 import urllib.request
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -103,14 +104,21 @@ class Ledger:
         self.node.cli("contract", "register", source)
         self.node.cli("organisation", "grant", "club", "--give", "coach")
 
-    def download_rows(self, file: pathlib.Path, query: str = "", roles: Sequence[str] = ()) -> Cost:
+    def download_rows(self, file: pathlib.Path, query: str = "", roles: Sequence[str] = ()) -> Cost | None:
+        """Returns None if the file takes longer than a request of the plain API may."""
         if query or roles:
             self.extend_register()
         account = add_account(self.node, file.stem, roles)
         request = urllib.request.Request(f"{self.node.api}/v1/tables/members?format=csv{query}",
                                          headers={"Authorization": f"Bearer {account.key}"})
         self.wait_until_idle()
-        return self.time_call(lambda: file.write_bytes(urllib.request.urlopen(request).read()))
+        try:
+            return self.time_call(lambda: file.write_bytes(urllib.request.urlopen(request).read()))
+        except urllib.error.HTTPError as error:
+            if b"has not ended within" not in error.read():
+                raise
+            print(f"  {file.stem}: over the time limit of a request")
+            return None
 
     def export_changes(self, file: pathlib.Path) -> Cost:
         return self.time_command("change-log", "members", "--out", file)
