@@ -50,7 +50,7 @@ OpenedRecord decode_opened(std::string_view bytes, std::size_t expected, const a
 
 }  // namespace
 
-bool OpenedValue::is_usual(const ledger::PrivateValue& value) {
+bool OpenedValue::can_keep(const ledger::PrivateValue& value) {
     return value.organisations.empty() && !value.removed && value.collections.size() == 1 &&
            value.collections.begin()->second == 1;
 }

@@ -2,7 +2,7 @@
 // The present private values of a collection, in memory.
 //
 // Reading a value from the disk takes three searches and a decryption.  The read model does that
-// once for its words, and keeps the result here.  Only the usual value is kept: it belongs to one
+// once for its search index, and keeps the result here.  A value is kept only if it belongs to one
 // record, and is not restricted to organisations.  So its rights follow from its collection, and
 // only a change of its record can end it.
 #pragma once
@@ -23,7 +23,7 @@ struct OpenedValue {
     base::EntryId transaction;
     base::Height since;  // the record has had it after this block and all later ones
 
-    [[nodiscard]] static bool is_usual(const ledger::PrivateValue& value);
+    [[nodiscard]] static bool can_keep(const ledger::PrivateValue& value);
     /// Returns what the ledger knows about it, apart from its sender.
     [[nodiscard]] ledger::PrivateValue describe(const std::string& collection) const;
 };
@@ -40,7 +40,7 @@ class OpenedRecord {
     std::vector<OpenedValue> values_;
 };
 
-/// A digest is longer than most values, so it keeps only their places in the text of the record.
+/// A digest is longer than most values, so this class keeps only its place in the record.
 class OpenedValues {
   public:
     /// Keeps nothing if it would then need more than `bytes_max`.  Requires: it lacks the key.

@@ -7,7 +7,7 @@
 
 namespace private_data {
 
-/// Returns nullopt unless the text follows from the result.  Other clients can choose other salts,
+/// Returns nullopt if unpacking would not restore the text.  Other clients can choose other salts,
 /// or add white space.
 std::optional<std::string> pack_disclosure(std::string_view text);
 std::string unpack_disclosure(std::string_view packed);

@@ -8,8 +8,8 @@
 namespace private_data {
 
 /// Says how many stored items a node looks at in each second.  After any change, it is fast until a
-/// whole sweep has followed.  Then only the time can make an item due, and its periods are hours or
-/// days.  So an idle node takes up to half an hour for a sweep.
+/// whole sweep has followed.  After that, an item needs work only when a waiting period of hours
+/// or days ends.  So an idle node takes up to half an hour for a sweep.
 class SweepPace {
   public:
     static constexpr std::size_t kFastItems = 2'000;

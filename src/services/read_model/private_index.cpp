@@ -57,10 +57,10 @@ struct PrivateLoader {
             if (terms.height > fork || terms.lacks_values) outdated.push_back(number);
             ++number;
         }
-        auto row = database.query("SELECT record FROM stored_versions NOT INDEXED WHERE record >= "
-                                  "? AND record < ? AND id >= "
-                                  "(SELECT first_version FROM blocks WHERE height = ?)",
-                                  {first, first + std::ssize(loaded), fork.next().value});
+        auto row = database.query(
+            "SELECT record FROM stored_versions NOT INDEXED WHERE record >= ? AND record < ? "
+            "AND id >= (SELECT first_version FROM blocks WHERE height = ?)",
+            {first, first + std::ssize(loaded), fork.next().value});
         while (row.next()) outdated.push_back(static_cast<std::uint32_t>(row.integer(0) - first));
         std::ranges::sort(outdated);
         outdated.erase(std::ranges::unique(outdated).begin(), outdated.end());
@@ -178,7 +178,7 @@ struct PrivateLoader {
         (readers.empty() ? terms.has_common : terms.has_own) = true;
         if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_front(id);
         auto value = contract::parse_disclosed_value(*stored).value();
-        if (private_data::OpenedValue::is_usual(found))
+        if (private_data::OpenedValue::can_keep(found))
             record.kept.push_back({digest, std::move(*stored), found.transaction, period->first});
         return std::pair{std::move(found), std::move(value)};
     }

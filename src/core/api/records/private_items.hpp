@@ -42,7 +42,7 @@ class PrivateItems {
     void write(base::Json& answer, bool is_compact = false) &&;
 
   private:
-    // In this order, both sides find the next value of a record in the cache of the processor.
+    // The values of a record stay together, which saves cache misses in the node and the client.
     std::deque<std::pair<std::string, PrivateItem>> items_;  // as they were added
     std::unordered_map<std::string_view, PrivateItem*> by_digest_;
 };

@@ -32,9 +32,7 @@ RecordIds list_changed_after(const Collection& collection, base::Height height) 
     const auto first = collection.first_record();
     auto row = collection.database.query(
         "SELECT DISTINCT record FROM stored_versions NOT INDEXED WHERE record >= ? AND record < ? "
-        "AND id "
-        ">= "
-        "(SELECT first_version FROM blocks WHERE height = ?) ORDER BY record",
+        "AND id >= (SELECT first_version FROM blocks WHERE height = ?) ORDER BY record",
         {first, first + kRecordsPerCollection, height.next().value});
     while (row.next()) ids.push_back(row.integer(0));
     return ids;
