@@ -36,7 +36,8 @@ def compile_alone(*folders: str) -> Part:
     def run_part(run: Run, _: int) -> None:
         run.install("--tests")
         build = run.configure("dev", "-DJOT_BENCH=ON")
-        run.check("each file alone", "cmake", "--build", build, "--target", *(f"{folder}all" for folder in folders))
+        run.check("each file alone", "cmake", "--build", build, "--target", *(f"{folder}all" for folder in folders),
+                  "--", "-k", 0)
     return run_part
 
 
