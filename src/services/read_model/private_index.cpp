@@ -29,6 +29,7 @@ struct LoadedRecord {
     private_data::OpenedRecord before;
     std::optional<ledger::RecordPeriods> periods = {};  // from its first digest on
     std::vector<private_data::OpenedValue> kept = {};
+    std::vector<ColumnWords> columns = {};
 };
 
 /// Reads the terms of the records of one collection.
@@ -103,11 +104,7 @@ struct PrivateLoader {
         if (state && !record.kept.empty())
             records.values.put(record.key.key, state->get(record.key).value_or(""),
                                private_data::OpenedRecord{std::move(record.kept)}, value_bytes_max);
-        for (std::size_t at = 0; at < terms.text.size(); ++at)
-            if (terms.text[at] == ' ')
-                terms.beginnings |= bits_of_beginning(std::string_view{terms.text}.substr(at + 1));
-        terms.text += ' ';
-        terms.word_bytes = static_cast<std::uint32_t>(terms.text.size());
+        terms.end_words(record.columns);
         for (const auto& [member, properties] : members) {
             const auto* value = revealed.find(member);
             if (value == nullptr || !properties.is_private) continue;
@@ -133,13 +130,12 @@ struct PrivateLoader {
             revealed.set(member, open_all(record, value, terms, words, note));
             if (words.empty()) continue;
             terms.text += words;
-            terms.columns.push_back({static_cast<std::uint32_t>(*column),
-                                     static_cast<std::uint32_t>(terms.text.size())});
+            record.columns.push_back({static_cast<std::uint32_t>(*column),
+                                      static_cast<std::uint32_t>(terms.text.size())});
         }
         auto& shared = known_facts[origins.facts()];
         if (!shared) shared = std::make_shared<const api::RecordFacts>(origins.facts());
         terms.facts = shared;
-        terms.columns.shrink_to_fit();
         return revealed;
     }
 
@@ -175,7 +171,8 @@ struct PrivateLoader {
         auto stored = is_known ? old->disclosure : view.private_values->values.read_disclosure(id);
         terms.lacks_values |= !stored;
         if (!stored) return std::nullopt;
-        (readers.empty() ? terms.has_common : terms.has_own) = true;
+        terms.has_common |= readers.empty();
+        terms.has_own |= !readers.empty();
         if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_front(id);
         auto value = contract::parse_disclosed_value(*stored).value();
         if (private_data::OpenedValue::can_keep(found))
@@ -195,6 +192,20 @@ std::uint64_t bits_of_beginning(std::string_view word) {
                            : first | std::uint64_t{1} << (32 + (7 * byte(0) + byte(1)) % 32);
 }
 
+ColumnWords PrivateTerms::column(std::size_t index) const {
+    return ledger::stored_value<ColumnWords>(
+        std::string_view{text}.substr(word_bytes + (index * sizeof(ColumnWords))));
+}
+
+void PrivateTerms::end_words(const std::vector<ColumnWords>& columns) {
+    for (std::size_t at = 0; at < text.size(); ++at)
+        if (text[at] == ' ') beginnings |= bits_of_beginning(std::string_view{text}.substr(at + 1));
+    text += ' ';
+    word_bytes = static_cast<std::uint32_t>(text.size());
+    column_count = static_cast<std::uint16_t>(columns.size());
+    for (const auto& one : columns) text += ledger::stored_bytes(one);
+}
+
 void PrivateTerms::add_sort_key(std::string_view member, std::string_view key) {
     for (const auto part : {member, key})
         text.append(ledger::stored_bytes(static_cast<PartSize>(part.size()))).append(part);
@@ -202,7 +213,7 @@ void PrivateTerms::add_sort_key(std::string_view member, std::string_view key) {
 
 std::optional<std::string_view> PrivateTerms::find_sort_key(
     std::string_view member, const std::function<bool(std::string_view)>& accepts) const {
-    auto rest = std::string_view{text}.substr(word_bytes);
+    auto rest = std::string_view{text}.substr(word_bytes + (column_count * sizeof(ColumnWords)));
     const auto take = [&rest] {
         const auto part = rest.substr(sizeof(PartSize), ledger::stored_value<PartSize>(rest));
         rest.remove_prefix(sizeof(PartSize) + part.size());

@@ -25,21 +25,22 @@ struct ColumnWords {
     std::uint32_t end = 0;
 };
 
-/// What the private values of one record contribute.
+/// What the private values of one record contribute.  A node has one for each record, so its size
+/// decides most of the heap.
 struct PrivateTerms {
     base::Height height{-1};       // of its last change
     std::uint64_t beginnings = 0;  // the bits of all words; a search skips most records by them
     std::uint32_t word_bytes = 0;
-    bool exists = false;
-    bool lacks_values = false;
-    bool has_common = false;  // a value that is not restricted to organisations
-    bool has_own = false;     // a value that is
+    std::uint16_t column_count = 0;  // 0 without `facts`
+    bool exists : 1 = false;
+    bool lacks_values : 1 = false;
+    bool has_common : 1 = false;  // a value that is not restricted to organisations
+    bool has_own : 1 = false;     // a value that is
     /// The restricted values that a contract has moved here.  Other roles open them.
     std::forward_list<ledger::ValueId> moved;
-    std::string text;  // the words, and then the sort keys
-    // Only a collection that `read` rights open or test has these two.
+    std::string text;  // the words, their columns, and then the sort keys
+    /// Only a collection that `read` rights open or test has them.
     std::shared_ptr<const api::RecordFacts> facts;
-    std::vector<ColumnWords> columns;
 
     /// Returns null unless `facts` are about these columns.  The index follows a new contract only
     /// once the collection has had a private value.
@@ -49,7 +50,10 @@ struct PrivateTerms {
     }
     /// Each word is between spaces.
     [[nodiscard]] std::string_view words() const { return {text.data(), word_bytes}; }
-    /// Requires: the words are complete.
+    [[nodiscard]] ColumnWords column(std::size_t index) const;
+    /// Requires: `text` has only words.
+    void end_words(const std::vector<ColumnWords>& columns);
+    /// Requires: the words have ended.
     void add_sort_key(std::string_view member, std::string_view key);
     /// Returns the first key of the member that `accepts`, if there is one.  The keys of the items
     /// of a list follow that of the list.

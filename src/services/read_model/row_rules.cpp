@@ -122,7 +122,8 @@ bool RowRules::shows(std::int64_t record, const PrivateTerms& terms, const std::
 bool RowRules::shows_text(std::int64_t record, const PrivateTerms& terms, std::string_view text) {
     const auto& decision = decide(record, terms);
     if (decision.shows_all || decision.facts == nullptr) return decision.shows_all;
-    for (std::size_t first = 0; const auto& [column, end] : terms.columns) {
+    for (std::size_t first = 0, index = 0; index < terms.column_count; ++index) {
+        const auto [column, end] = terms.column(index);
         const auto words = terms.words().substr(first, end + 1 - first);  // with the next space
         if (decision.shown[column] && words.contains(text)) return true;
         first = end;
