@@ -53,7 +53,7 @@ void fill(const std::string& path, std::int64_t size) {
         {kDays});
     database.run("INSERT INTO sort_keys SELECT (SELECT id FROM members WHERE name = ''), "
                  "CAST(key AS BLOB), id, NULL FROM records");
-    index.add_sorting(1, "valid_until");
+    index.add_sorting(1, {"valid_until"});
     database.execute("COMMIT; PRAGMA wal_checkpoint(TRUNCATE)");
 }
 

@@ -85,7 +85,7 @@ void fill(const Files& files, std::int64_t size) {
     database.run("INSERT INTO sort_keys SELECT (SELECT id FROM members WHERE name = ''), "
                  "CAST(key AS BLOB), id, NULL FROM records");
     for (const char* member : {kCollatedKey, "kind", "person", "day", "fee", "hours"})
-        index.add_sorting(1, member);
+        index.add_sorting(1, {member});
     database.execute("COMMIT; PRAGMA wal_checkpoint(TRUNCATE)");
 }
 

@@ -23,9 +23,9 @@ void Follower::follow(ViewPtr view) {
     view_.swap(view);
 }
 
-void Follower::add_sorting(SortKeysMissing member) {
+void Follower::add_sorting(SortKeysMissing missing) {
     const std::scoped_lock lock{mutex_};
-    sortings_.insert(std::move(member));
+    sortings_.insert(std::move(missing));
     add_task();
 }
 
@@ -128,7 +128,7 @@ void Follower::work(const std::stop_token& stop) {
         if (!damage_.empty()) return;
         info_.height = height;
     }
-    for (const auto& [collection, member] : sortings) writer_->add_sorting(collection, member);
+    for (const auto& [collection, members] : sortings) writer_->add_sorting(collection, members);
 
     lock.lock();
     done_ = ticket;

@@ -29,7 +29,7 @@ class Follower {
     Follower(std::string path, ViewPtr view, Warn warn);
 
     void follow(ViewPtr view);
-    void add_sorting(SortKeysMissing member);
+    void add_sorting(SortKeysMissing missing);
     /// Requires: the caller has an OpenFile.
     void report_damage(std::string reason);
 

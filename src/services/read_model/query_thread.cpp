@@ -116,8 +116,8 @@ std::optional<api::Response> QueryThread::try_query(const api::Query& query, bas
         } catch (const DamagedFile& error) {
             follower_.report_damage(error.what());
         }
-    } catch (const SortKeysMissing& member) {
-        follower_.add_sorting(member);
+    } catch (const SortKeysMissing& missing) {
+        follower_.add_sorting(missing);
     } catch (const TimeExceeded&) {
         return api::problem(400, "Bad Request",
                             "This request needs too much time. Search for longer words, use "

@@ -101,7 +101,7 @@ struct Lists : testing::Test {
             Reader reader{database, *tip, tip->height(), index};
             use(reader);
         } catch (const SortKeysMissing& missing) {
-            writer->add_sorting(missing.collection, missing.member);
+            writer->add_sorting(missing.collection, missing.members);
             read(use);
         }
     }

@@ -36,6 +36,15 @@ std::string find_record_words(const std::string& key, base::Json record,
     return words + text::list_fragments(words);
 }
 
+/// A condition on `value` would make SQLite apply each patch twice.
+void visit_current_records(Database& database, std::int64_t collection, const auto& visit) {
+    auto row = database.query(
+        "SELECT record, key, value FROM latest WHERE record >= ? AND record < ? ORDER BY record",
+        {collection * kRecordsPerCollection, (collection + 1) * kRecordsPerCollection});
+    while (row.next())
+        if (!row.view(2).empty()) visit(row.integer(0), row.text(1), row.text(2));
+}
+
 }  // namespace
 
 Members read_members(Database& database, std::int64_t collection) {
@@ -111,29 +120,32 @@ void RecordIndex::write_words(std::int64_t record, const std::string& before,
         database_.run("INSERT INTO search (rowid, words) VALUES (?, ?)", {record, after});
 }
 
-Rows RecordIndex::read_current_records(std::int64_t collection) {
-    return database_.query(
-        "SELECT record, key, value FROM latest WHERE record >= ? AND record < ? AND value IS NOT "
-        "NULL ORDER BY record",
-        {collection * kRecordsPerCollection, (collection + 1) * kRecordsPerCollection});
-}
-
-void RecordIndex::add_sorting(std::int64_t collection, const std::string& name) {
+void RecordIndex::add_sorting(std::int64_t id, const std::set<std::string>& names) {
     constexpr std::size_t kKeysInMemoryMax = 100'000;
-    auto& [id, members, description] = find_collection(collection);
-    if (is_items(name) && !members.empty()) add_member(find_collection(id), name);
-    if (!members.contains(name) || members[name].is_sorted) return;
-    auto& member = members[name];
-    for (auto row = read_current_records(id); row.next();) {
-        const auto record = is_key(name) ? base::Json{} : parse_members(row.view(2), description);
-        for (auto& sort_key : sort_keys_of(name, row.text(1), record, description))
-            sort_keys_.add(member.id, std::move(sort_key), row.integer(0),
-                           has_record_keys(description, name) ? row.text(1) : "");
-        if (sort_keys_.count_noted() >= kKeysInMemoryMax) sort_keys_.write();
+    auto& collection = find_collection(id);
+    auto& members = collection.members;
+    const auto& description = collection.description;
+    std::vector<std::string> added;
+    for (const auto& name : names) {
+        if (is_items(name) && !members.empty()) add_member(collection, name);
+        if (members.contains(name) && !members[name].is_sorted) added.push_back(name);
     }
-    sort_keys_.begin_counting(member.id);
-    database_.run("UPDATE members SET is_sorted = 1 WHERE id = ?", {member.id});
-    member.is_sorted = true;
+    if (added.empty()) return;
+    const bool has_only_keys = std::ranges::all_of(added, is_key);
+    visit_current_records(
+        database_, id, [&](std::int64_t number, const std::string& key, const std::string& text) {
+            const auto record = has_only_keys ? base::Json{} : parse_members(text, description);
+            for (const auto& name : added)
+                for (auto& sort_key : sort_keys_of(name, key, record, description))
+                    sort_keys_.add(members[name].id, std::move(sort_key), number,
+                                   has_record_keys(description, name) ? key : "");
+            if (sort_keys_.count_noted() >= kKeysInMemoryMax) sort_keys_.write();
+        });
+    for (const auto& name : added) {
+        sort_keys_.begin_counting(members[name].id);
+        database_.run("UPDATE members SET is_sorted = 1 WHERE id = ?", {members[name].id});
+        members[name].is_sorted = true;
+    }
 }
 
 void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
@@ -151,10 +163,11 @@ void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
     }
     collection.members = read_members(database_, id);
     add_first_members(collection);
-    for (auto row = read_current_records(id); row.next();)
-        write_words(row.integer(0),
-                    find_record_words(row.text(1), parse_members(row.view(2), before), before),
-                    find_terms(collection, row.text(1), row.text(2)).words);
+    visit_current_records(
+        database_, id, [&](std::int64_t number, const std::string& key, const std::string& text) {
+            write_words(number, find_record_words(key, parse_members(text, before), before),
+                        find_terms(collection, key, text).words);
+        });
 }
 
 RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::string& key,

@@ -34,8 +34,8 @@ class RecordIndex {
                 std::optional<std::string> after);
     /// Writes the noted changes.  Call this before each commit.
     void write();
-    /// Keeps sort keys for this member from now on.  Requires: no changes are noted.
-    void add_sorting(std::int64_t collection, const std::string& name);
+    /// Keeps sort keys for these members from now on.  Requires: no changes are noted.
+    void add_sorting(std::int64_t id, const std::set<std::string>& names);
     /// Stores the entry of the collection in its contract.  If that changes the current form or the
     /// order of records, reads them all again.  Requires: no changes are noted.
     void describe(std::int64_t id, const base::Json& entry);
@@ -59,7 +59,6 @@ class RecordIndex {
     void write_words(std::int64_t record, const std::string& before, const std::string& after);
     Terms find_terms(Collection& collection, const std::string& key, const std::string& text);
     Collection& find_collection(std::int64_t id);
-    Rows read_current_records(std::int64_t collection);
     void add_member(Collection& collection, const std::string& name);
     void add_first_members(Collection& collection);
     void note_member(Collection& collection, const std::string& name, bool is_private);

@@ -42,7 +42,8 @@ struct RecordsFixture {
             try {
                 return read();
             } catch (const SortKeysMissing& missing) {
-                index.add_sorting(missing.collection, missing.member);
+                index.add_sorting(missing.collection, missing.members);
+                ++sorting_passes;
             }
         }
     }
@@ -50,6 +51,7 @@ struct RecordsFixture {
     Database database{":memory:", Database::Mode::write};
     RecordIndex index{database};
     ErasedCellWriter erased_cells{database};
+    int sorting_passes = 0;
     std::map<std::string, std::int64_t> ids;
     std::map<std::string, std::optional<std::string>> texts;
     std::int64_t position = 0;

@@ -300,9 +300,14 @@ std::string Collection::resolve_sort(const std::string& sort) const {
     return sort == "key" && !members.contains(sort) ? kCollatedKey : sort;
 }
 
+void Collection::require_sort_keys(const std::set<std::string>& names) const {
+    for (const auto& name : names)
+        if (!members.contains(name) || !members.at(name).is_sorted)
+            throw SortKeysMissing{id, names};
+}
+
 std::int64_t Collection::sorted_member(const std::string& member) const {
-    if (!members.contains(member) || !members.at(member).is_sorted)
-        throw SortKeysMissing{id, member};
+    require_sort_keys({member});
     return members.at(member).id;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <functional>
 #include <memory>
+#include <set>
 
 #include "api/records/queries.hpp"
 #include "read_model/filters.hpp"
@@ -17,7 +18,7 @@ namespace read_model {
 /// A query has needed sort keys that the file does not have yet.
 struct SortKeysMissing {
     std::int64_t collection = 0;
-    std::string member;
+    std::set<std::string> members;
     auto operator<=>(const SortKeysMissing&) const = default;
 };
 
@@ -71,6 +72,8 @@ struct Collection {
     [[nodiscard]] bool is_private(const std::string& member) const;
     /// Returns the member that `sort` names.  `key` is the key, unless records have such a member.
     [[nodiscard]] std::string resolve_sort(const std::string& sort) const;
+    /// Throws SortKeysMissing for all of them, so that one pass over the records makes their keys.
+    void require_sort_keys(const std::set<std::string>& names) const;
     /// Returns the id of an existing member, or of its items.  Throws SortKeysMissing.
     [[nodiscard]] std::int64_t sorted_member(const std::string& member) const;
     /// Returns the current form of a record that exists.

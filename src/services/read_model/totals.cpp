@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <utility>
 
 #include "read_model/linked/derived_cells.hpp"
@@ -77,9 +78,13 @@ class TotalsReader {
                 collection.list_missing(query.group->member), [this](std::int64_t record) {
                     return !selected_ || std::ranges::binary_search(*selected_, record);
                 }));
-        for (const auto& member : members) {
-            if (!collection.members.contains(member) || derived_.contains(member)) continue;
-            if (!reads_records_) member_ids_[member] = collection.sorted_member(member);
+        std::set<std::string> stored;
+        for (const auto& member : members)
+            if (collection.members.contains(member) && !derived_.contains(member))
+                stored.insert(member);
+        if (!reads_records_) collection.require_sort_keys(stored);
+        for (const auto& member : stored) {
+            member_ids_[member] = collection.members.at(member).id;
             if (collection.members.at(member).is_private)
                 private_columns_.try_emplace(member, collection, member);
         }

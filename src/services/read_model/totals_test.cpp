@@ -66,6 +66,19 @@ struct TotalledFees : testing::Test, RecordsFixture {
     std::string_view refusal;
 };
 
+TEST_F(TotalledFees, get_the_sort_keys_of_all_their_members_in_one_pass) {
+    put("a", R"({"amount":"1.500","kind":"late","rank":2})");
+    put("deleted", R"({"amount":"4.000","kind":"early","rank":3})");
+    put("deleted", std::nullopt);
+    api::TotalsQuery query{.of = {"amount", "rank"}};
+    query.group = api::Grouping::parse("kind");
+    const auto totals = total(query).value();
+    EXPECT_EQ(totals.groups.size(), 1);
+    EXPECT_EQ(totals.all.members.at(0).sum, Json{"1.500"});
+    EXPECT_EQ(totals.all.members.at(1).sum, Json{2});
+    EXPECT_EQ(sorting_passes, 1);
+}
+
 TEST_F(TotalledFees, round_the_halves_of_a_mean_away_from_zero) {
     EXPECT_EQ(add_up("amount", {R"("0.001")", R"("0.002")"}).mean, Json{"0.002"});
     EXPECT_EQ(add_up("amount", {R"("-0.001")", R"("-0.002")"}).mean, Json{"-0.002"});

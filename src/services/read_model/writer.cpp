@@ -167,9 +167,9 @@ base::Height Writer::add_blocks_above(base::Height height, const chain::ValidBlo
     return height;
 }
 
-void Writer::add_sorting(std::int64_t collection, const std::string& member) {
+void Writer::add_sorting(std::int64_t collection, const std::set<std::string>& members) {
     database_.run("BEGIN IMMEDIATE");
-    index_.add_sorting(collection, member);
+    index_.add_sorting(collection, members);
     database_.run("COMMIT");
 }
 

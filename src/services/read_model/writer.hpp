@@ -24,7 +24,7 @@ class Writer {
     /// Writes one commit of limited size.  Returns the height of the newest block in the file, or
     /// -1.  Throws DamagedFile if the file must begin with another block.
     base::Height advance(const chain::ValidBlock& tip);
-    void add_sorting(std::int64_t collection, const std::string& member);
+    void add_sorting(std::int64_t collection, const std::set<std::string>& members);
     /// Empties a large write-ahead log, unless a reader needs it.  SQLite itself keeps its size.
     void shrink_log();
     [[nodiscard]] bool was_deleted() const { return database_.has_moved(); }
