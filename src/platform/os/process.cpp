@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <csignal>
 #include <utility>
@@ -54,7 +55,7 @@ Child start_captured(const std::string& program, std::vector<std::string> argume
 }
 
 int start_confined(std::vector<std::string> arguments, std::vector<std::string> environment,
-                   const std::string& folder, const std::array<File, 3>& streams,
+                   const std::string& folder, std::span<const File> files,
                    std::string_view problem) {
     const auto argv = list_pointers(arguments);
     const auto variables = list_pointers(environment);
@@ -65,9 +66,9 @@ int start_confined(std::vector<std::string> arguments, std::vector<std::string> 
     const auto user = ::geteuid();
     const auto group = ::getegid();
     bool is_ready = true;
-    for (int number = 0; const auto& stream : streams)
-        is_ready = is_ready && ::dup2(stream.descriptor(), number++) >= 0;
-    ::closefrom(STDERR_FILENO + 1);
+    for (int number = 0; const auto& file : files)  // one can have its number already
+        is_ready = is_ready && ::fcntl(::dup2(file.descriptor(), number++), F_SETFD, 0) == 0;
+    ::closefrom(static_cast<int>(files.size()));
     // A change of the user clears the signal for the death of the parent, so that comes later.
     if (is_ready && ::setsid() >= 0 && ::chdir(folder.c_str()) == 0 &&
         ::setresgid(group, group, group) == 0 && ::setresuid(user, user, user) == 0 &&

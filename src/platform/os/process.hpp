@@ -2,9 +2,9 @@
 // Starts child processes.  The first of the `arguments` is the name that the program sees as its
 // own.  An `environment` has texts of the form NAME=VALUE.
 #pragma once
-#include <array>
 #include <chrono>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -30,10 +30,10 @@ Child start_captured(const std::string& program, std::vector<std::string> argume
 
 /// Starts the program whose path is the first argument, and returns its id.  It has only the
 /// effective user of this process, has no terminal, cannot gain privileges, and is killed when the
-/// calling thread ends.  `streams` become its stdin, stdout and stderr, and it gets no other files.
+/// calling thread ends.  It gets only `files`, of which the first are its stdin, stdout and stderr.
 /// If it cannot run, it fails with `problem` on stderr.  Throws std::system_error.
 int start_confined(std::vector<std::string> arguments, std::vector<std::string> environment,
-                   const std::string& folder, const std::array<File, 3>& streams,
+                   const std::string& folder, std::span<const File> files,
                    std::string_view problem);
 
 /// Starts a program from PATH that shares neither files nor a terminal with this process, and may

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <gtest/gtest.h>
 #include <sys/wait.h>
+#include <array>
 
 #include "os/whole_file.hpp"
 #include "tests/support/temporary_folder.hpp"

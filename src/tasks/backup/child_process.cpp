@@ -48,7 +48,7 @@ std::string remove_stack_frames(const std::string& messages) {
 }  // namespace
 
 ChildProcess::ChildProcess(Call call) : call_{std::move(call)} {
-    std::array<os::File, 3> theirs;
+    std::array<os::File, 4> theirs;
     // Unlike a pipe, a socket can be written without the risk of SIGPIPE.
     for (std::size_t number = 0; auto* ours : {&input_, &output_, &errors_}) {
         std::array<int, 2> ends{};
@@ -57,9 +57,13 @@ ChildProcess::ChildProcess(Call call) : call_{std::move(call)} {
         ours->emplace(ends[0]);
         theirs.at(number++) = os::File{ends[1]};
     }
+    // Linux closes the files of a dying process before it kills the child.  restic would take that
+    // for the end of its input, and store a part of a backup.  So the child holds both ends.
+    theirs.back() = std::move(*input_);
     call_.arguments.insert(call_.arguments.begin(), call_.program);
     process_ = os::start_confined(call_.arguments, call_.environment, call_.folder, theirs,
                                   "The owner of the data directory cannot run it.");
+    input_ = std::move(theirs.back());
 }
 
 ChildProcess::~ChildProcess() {
@@ -77,6 +81,7 @@ void ChildProcess::write(std::string_view bytes) {
 }
 
 std::string ChildProcess::read(std::size_t count) {
+    if (input_) ::shutdown(input_->descriptor(), SHUT_WR);
     input_.reset();
     deadline_ = SteadyClock::now() + call_.patience;
     std::string_view nothing;
