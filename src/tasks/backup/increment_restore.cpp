@@ -108,8 +108,18 @@ UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& back
         const std::shared_ptr<ChildProcess> restic = repository.begin_restore({snapshot.id});
         return [restic](std::size_t count) { return restic->read(count); };
     };
-    UnpackedBackup result{
-        unpack_stream(open(chosen), "the backup at " + repository.place().location, output)};
+    UnpackedBackup result{{}, chosen.is_damaged};
+    try {
+        result.manifest =
+            unpack_stream(open(chosen), "the backup at " + repository.place().location, output);
+    } catch (const CutOffError&) {
+        if (chosen.id == backups.front().id) throw;
+        auto others = backups;
+        std::erase_if(others, [&chosen](const Snapshot& one) { return one.id == chosen.id; });
+        output.clear();
+        return unpack_backup(repository, others, choose_snapshot(others, chosen.sheet, day), day,
+                             output);
+    }
     const auto all = repository.list_increments();
     result.lost_until = apply_increments({find_continuation(all, backups, chosen, day), open,
                                           [&repository] { static_cast<void>(repository.list()); }},

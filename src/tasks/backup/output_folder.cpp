@@ -25,9 +25,14 @@ OutputFolder::OutputFolder(fs::path path)
 
 OutputFolder::~OutputFolder() {
     if (is_kept_) return;
+    clear();
+    std::error_code ignored;
+    if (was_created_) fs::remove(path_, ignored);
+}
+
+void OutputFolder::clear() {
     std::error_code ignored;
     for (; !written_.empty(); written_.pop_back()) fs::remove(written_.back(), ignored);
-    if (was_created_) fs::remove(path_, ignored);
 }
 
 BackupFile OutputFolder::write(const std::string& name, const Fill& fill) {

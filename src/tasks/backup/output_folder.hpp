@@ -28,6 +28,8 @@ class OutputFolder final : public Output {
     [[nodiscard]] std::string folder() const override { return path_; }
     /// Returns when the names of all files are on the disk.
     void sync() const;
+    /// Deletes all that was written.
+    void clear();
     void keep() { is_kept_ = true; }
 
   private:

@@ -197,7 +197,9 @@ BackupManifest restore_and_discard(const Repository& repository, const Snapshots
                                    const Snapshot& snapshot) try {
     const ScratchFolder folder;
     RestoredHome restored{folder.path()};
-    auto [manifest, lost] = unpack_backup(repository, all, snapshot, {}, restored.output());
+    auto [manifest, is_damaged, lost] =
+        unpack_backup(repository, all, snapshot, {}, restored.output());
+    if (is_damaged) throw RefusedError{api::describe_backup_problem(BackupProblem::damaged)};
     if (lost) throw RefusedError{describe_lost_increments(*lost) + " Run `jotchain backups run`."};
     restored.complete(manifest, manifest.contains("wallet.jwe"));
     return manifest;
@@ -318,7 +320,6 @@ BackupManifest try_restore(const std::string& home) {
     const Repository repository{own, place, key.password};
     const auto all = repository.list();
     const auto newest = choose_snapshot(all, name_sheet(key.password), {});
-    if (newest.is_damaged) throw RefusedError{api::describe_backup_problem(BackupProblem::damaged)};
     try {
         return restore_and_discard(repository, all, newest);
     } catch (const DamageError& error) {

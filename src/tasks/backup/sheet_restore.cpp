@@ -58,11 +58,11 @@ Restored restore_from_place(Place place, const std::string& home, std::string_vi
     place.writer = make_writer_name();
     place.since = client::now();
     RestoredHome restored{own};
-    const auto [manifest, lost] =
+    const auto [manifest, is_damaged, lost] =
         unpack_backup(repository, snapshots, chosen, day, restored.output());
     return complete_restore(
         restored, "the backup at " + place.location, code,
-        {manifest, nullptr, place, chosen.is_damaged, lost ? describe_lost_increments(*lost) : ""},
+        {manifest, nullptr, place, is_damaged, lost ? describe_lost_increments(*lost) : ""},
         day.empty());
 }
 

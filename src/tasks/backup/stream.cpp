@@ -19,8 +19,9 @@ class FrameReader {
   public:
     FrameReader(const Source& source, const std::string& name) : source_{source}, name_{name} {}
 
+    template <class Error = client::RefusedError>
     [[noreturn]] void refuse(const std::string& problem) const {
-        throw client::RefusedError{name_ + problem + ". Nothing was restored. Use another backup."};
+        throw Error{name_ + problem + ". Nothing was restored. Use another backup."};
     }
 
     [[nodiscard]] std::string read(std::size_t bytes_max) const {
@@ -39,7 +40,7 @@ class FrameReader {
   private:
     [[nodiscard]] std::string take(std::size_t count) const {
         auto bytes = source_(count);
-        if (bytes.size() != count) refuse(" is cut off");
+        if (bytes.size() != count) refuse<CutOffError>(" is cut off");
         return bytes;
     }
 

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "backup/output.hpp"
+#include "client/errors.hpp"
 
 namespace backup {
 
@@ -21,6 +22,12 @@ class StreamOutput final : public Output {
     void write_frame(std::string_view bytes) const;
 
     Sink sink_;
+};
+
+/// A stream has ended too early, although its source has not failed.
+class CutOffError : public client::RefusedError {
+  public:
+    using RefusedError::RefusedError;
 };
 
 /// Writes the files of a stream to `output`, and returns the manifest, which lists exactly them.

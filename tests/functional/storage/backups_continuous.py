@@ -6,6 +6,7 @@ import subprocess
 
 from harness import ENV, FOLDER, JOTCHAIN, TESTS, read_files, wait_for
 from lone_server import LoneServer
+from restic_keys import run_restic
 
 server = LoneServer("office", TESTS.parent / "scripts/bad_days/owned_writes.jot", "writer,reads_notes")
 server.speed_up_restic()
@@ -27,6 +28,14 @@ def wait_for_copies(transaction: str, state: str) -> None:
 
 def submit_text(key: str) -> dict[str, str]:
     return server.sign_in().submit({"action": "write_note", "id": key, "text": "a secret"})
+
+
+def restore(home: str) -> tuple[int, str]:
+    """Returns the height and the warnings."""
+    result = subprocess.run([JOTCHAIN, "restore", server.place, "--home", FOLDER / home, "--old-node-is-gone", "--json",
+                             "--code-file", server.code], env=ENV, capture_output=True, text=True)
+    assert result.returncode == 0, result
+    return json.loads(result.stdout)["height"], result.stderr
 
 
 assert "Only this node" in submit_text("unprotected")["warning"]
@@ -71,7 +80,17 @@ node.kill()
 
 pack = max(read_files(server.place / "data").keys() - daily_packs.keys(), key=os.path.getsize)
 pack.chmod(0o600)
-pack.write_bytes(bytes(16) + pack.read_bytes()[16:])
-restore = subprocess.run([JOTCHAIN, "restore", server.place, "--home", FOLDER / "new", "--old-node-is-gone", "--json",
-                          "--code-file", server.code], env=ENV, capture_output=True, text=True)
-assert "missing or damaged" in restore.stderr and json.loads(restore.stdout)["height"] < sent, restore
+intact = pack.read_bytes()
+pack.write_bytes(bytes(16) + intact[16:])
+height, warnings = restore("damaged")
+assert "missing or damaged" in warnings and height < sent, warnings
+pack.write_bytes(intact)
+
+# Release 0.5.0 could store the beginning of a daily backup that was killed.
+password = json.loads((node.home / "backup.key").read_text())["password"]
+daily, = json.loads(run_restic(server.place, password, "snapshots", "--json", "--tag", "jotchain"))
+stream = run_restic(server.place, password, "dump", daily["id"], "/jotchain.backup")
+run_restic(server.place, password, "backup", "--stdin", "--stdin-filename", "jotchain.backup", "--tag",
+           ",".join(daily["tags"]).replace("number=1,", "number=2,"), stdin=stream[:-100])
+height, warnings = restore("interrupted")
+assert "missing or damaged" not in warnings and height >= sent, warnings
