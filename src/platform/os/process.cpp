@@ -66,7 +66,8 @@ int start_confined(std::vector<std::string> arguments, std::vector<std::string> 
     const auto user = ::geteuid();
     const auto group = ::getegid();
     bool is_ready = true;
-    for (int number = 0; const auto& file : files)  // one can have its number already
+    // `dup2` does not clear FD_CLOEXEC if a file already has the wanted number.
+    for (int number = 0; const auto& file : files)
         is_ready = is_ready && ::fcntl(::dup2(file.descriptor(), number++), F_SETFD, 0) == 0;
     ::closefrom(static_cast<int>(files.size()));
     // A change of the user clears the signal for the death of the parent, so that comes later.

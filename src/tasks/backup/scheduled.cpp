@@ -193,13 +193,17 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
     return result;
 }
 
+void refuse_if_damaged(bool is_damaged) {
+    if (is_damaged) throw RefusedError{api::describe_backup_problem(BackupProblem::damaged)};
+}
+
 BackupManifest restore_and_discard(const Repository& repository, const Snapshots& all,
                                    const Snapshot& snapshot) try {
     const ScratchFolder folder;
     RestoredHome restored{folder.path()};
     auto [manifest, is_damaged, lost] =
         unpack_backup(repository, all, snapshot, {}, restored.output());
-    if (is_damaged) throw RefusedError{api::describe_backup_problem(BackupProblem::damaged)};
+    refuse_if_damaged(is_damaged);  // it can be an earlier backup than `snapshot`
     if (lost) throw RefusedError{describe_lost_increments(*lost) + " Run `jotchain backups run`."};
     restored.complete(manifest, manifest.contains("wallet.jwe"));
     return manifest;
@@ -320,6 +324,7 @@ BackupManifest try_restore(const std::string& home) {
     const Repository repository{own, place, key.password};
     const auto all = repository.list();
     const auto newest = choose_snapshot(all, name_sheet(key.password), {});
+    refuse_if_damaged(newest.is_damaged);
     try {
         return restore_and_discard(repository, all, newest);
     } catch (const DamageError& error) {
