@@ -5,12 +5,13 @@
 #include <set>
 
 #include "contract/formats.hpp"
+#include "registers/types/instant.hpp"
 
 namespace registers {
 
 std::optional<Moment> Moment::parse(std::string_view text) {
     if (const auto day = contract::parse_date(text)) return Moment{*day, true};
-    if (const auto second = contract::parse_instant(text)) return Moment{*second, false};
+    if (const auto second = parse_queried_time(std::string{text})) return Moment{*second, false};
     return std::nullopt;
 }
 

@@ -16,7 +16,7 @@ namespace registers {
 /// A whole day, or one second.
 class Moment {
   public:
-    /// Takes `2027-03-31` or `2027-03-31T12:00:00Z`.
+    /// Takes `2027-03-31`, or a time as in RFC 3339.
     static std::optional<Moment> parse(std::string_view text);
 
     /// The first and the last second.  Only those of a day depend on the time zone.

@@ -15,7 +15,8 @@ TEST(Moment, is_a_day_of_the_time_zone_or_a_second_in_utc) {
     const auto second = Moment::parse("2027-03-31T12:00:05Z").value();
     EXPECT_EQ(second.first({120}), second.last({-480}));
     EXPECT_EQ(write_local_time(second.last({}), {330}), "2027-03-31 17:30:05");
-    for (const char* text : {"", "17", "2027-02-29", "31.3.2027", "2027-03-31T12:00:05+02:00"})
+    EXPECT_EQ(Moment::parse("2027-03-31T14:00:05.25+02:00").value().first({}), second.first({}));
+    for (const char* text : {"", "17", "2027-02-29", "31.3.2027", "2027-03-31T12:00:05"})
         EXPECT_FALSE(Moment::parse(text)) << text;
     EXPECT_EQ(write_local_time({base::kJsonIntegerMax}, {840}), "9999-12-31 23:59:59");
 }

@@ -115,10 +115,12 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
            (lacks_quotes ? ", in quotes." : ".");
 }
 
-/// Inside a list or an object, JSON already has the types, but a decimal can lack its zeros.
-bool pad_decimal(const registers::SchemaPart& part, Json& value) {
+/// Inside a list or an object, JSON already has the types, but a decimal can lack its zeros,
+/// and a time can have an offset or a fraction.
+bool respell_part(const registers::SchemaPart& part, Json& value) {
     if (const auto type = registers::read_member_type(part.schema);
-        type.is(registers::kDecimalType) && (value.string() || value.integer()))
+        (type.is(registers::kDecimalType) || type.is(registers::kInstantType)) &&
+        (value.string() || value.integer()))
         value = type.kind->read(value.string() ? *value.string() : base::write_json(value), type);
     return true;
 }
@@ -246,7 +248,7 @@ std::expected<Json, std::string> ArgumentField::convert(std::string_view text) c
     try {
         if ((type.is(registers::kListType) && text.starts_with('[')) ||
             (type.is(registers::kObjectType) && text.starts_with('{')))
-            value = registers::rewrite_value({schema}, parse_user_json(text, path), pad_decimal);
+            value = registers::rewrite_value({schema}, parse_user_json(text, path), respell_part);
     } catch (const RefusedError& why) {
         return std::unexpected{std::string{why.what()} + '.'};
     }

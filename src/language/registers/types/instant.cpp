@@ -1,7 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // A cell of a workbook has no time zone, so an exported time stays a text in UTC.
+#include "registers/types/instant.hpp"
+
+#include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "registers/types/value_type.hpp"
 
@@ -11,10 +16,28 @@ using base::Json;
 
 namespace {
 
-bool is_instant(const std::string& text) { return contract::parse_instant(text).has_value(); }
+// The positions in 2027-03-01T09:30:00.5+01:00.
+constexpr std::size_t kTimeSeparatorAt = 10;
+constexpr std::size_t kTimeSecondAt = 17;
+constexpr std::size_t kTimeFractionAt = 19;
+
+/// Takes `Z` or an offset such as `+01:00`, and returns the seconds that it is ahead of UTC.
+std::optional<std::int64_t> parse_time_offset(const std::string& text) {
+    if (text == "Z" || text == "z") return 0;
+    if (!text.starts_with('+') && !text.starts_with('-')) return std::nullopt;
+    const auto seconds = contract::parse_instant("1970-01-01T" + text.substr(1) + ":00Z");
+    return seconds && text.starts_with('-') ? std::optional{-*seconds} : seconds;
+}
+
+Json read_instant(const std::string& text, const MemberType& /*type*/) {
+    const auto seconds = parse_rfc3339(text);
+    return seconds ? contract::write_instant(*seconds).value() : text;
+}
 
 std::optional<std::string> make_instant_sort_key(const std::string& text) {
-    return is_instant(text) ? std::optional{'5' + text} : std::nullopt;
+    if (contract::parse_instant(text)) return '5' + text;  // as each stored value is
+    const auto seconds = parse_queried_time(text);
+    return seconds ? std::optional{'5' + contract::write_instant(*seconds).value()} : std::nullopt;
 }
 
 SqlType make_timestamp_type(const MemberType& type) {
@@ -25,15 +48,38 @@ SqlType make_timestamp_type(const MemberType& type) {
 
 }  // namespace
 
+std::optional<std::int64_t> parse_rfc3339(std::string text) {
+    if (text.size() <= kTimeFractionAt) return std::nullopt;
+    auto offset_at = kTimeFractionAt;
+    if (text[kTimeFractionAt] == '.') {
+        offset_at = std::min(text.find_first_not_of("0123456789", offset_at + 1), text.size());
+        if (offset_at == kTimeFractionAt + 1) return std::nullopt;
+    }
+    const auto offset = parse_time_offset(text.substr(offset_at));
+    text.resize(kTimeFractionAt);
+    if (char& separator = text[kTimeSeparatorAt]; separator == 't' || separator == ' ')
+        separator = 'T';
+    if (text.ends_with("60")) text = text.substr(0, kTimeSecondAt) + "59";
+    const auto local = contract::parse_instant(text + 'Z');
+    if (!local || !offset || !contract::write_instant(*local - *offset)) return std::nullopt;
+    return *local - *offset;
+}
+
+std::optional<std::int64_t> parse_queried_time(std::string text) {
+    if (const auto at = text.find(' ', kTimeFractionAt); at != std::string::npos) text[at] = '+';
+    return parse_rfc3339(std::move(text));
+}
+
 constinit const ValueType kInstantType{
     .json_type = "string",
     .format = contract::Format::Kind::instant,
     .describe = [](const Json&) -> std::string { return "a time as YYYY-MM-DDTHH:MM:SSZ"; },
     .write_source = [](const Json&) -> std::string { return "time"; },
     .make_example = [](const Json&) -> Json { return "2027-03-01T09:30:00Z"; },
-    .is_comparable = is_instant,
+    .read = read_instant,
+    .is_comparable = [](const std::string& text) { return parse_queried_time(text).has_value(); },
     .noun = "a time",
-    .advice = "Write it in UTC, such as 2027-01-25T09:30:00Z.",
+    .advice = "Write it with its zone, such as 2027-01-25T09:30:00Z or 2027-01-25T10:30:00+01:00.",
     .make_sort_key = make_instant_sort_key,
     .make_sql_type = make_timestamp_type,
     .library_alias = "TimeText"};

@@ -72,6 +72,25 @@ TEST(ValueType, orders_decimals_among_whole_numbers) {
     EXPECT_EQ(key("2.000"), make_number_sort_key(2));
 }
 
+TEST(ValueType, reads_and_compares_times_as_in_rfc_3339) {
+    const std::string stored = "2016-12-31T23:59:59Z";
+    for (const char* text :
+         {"2016-12-31T23:59:59.000Z", "2016-12-31t23:59:59.999999999999z", "2016-12-31T23:59:60Z",
+          "2017-01-01T00:59:59+01:00", "2016-12-31 20:29:59.5-03:30", "2016-12-31T23:59:59-00:00",
+          "2017-01-01T23:58:59+23:59"}) {
+        EXPECT_EQ(kInstantType.read(text, {}), Json{stored}) << text;
+        EXPECT_EQ(kInstantType.make_sort_key(text), kInstantType.make_sort_key(stored)) << text;
+    }
+    for (const char* text :
+         {"", "2027-03-01", "2027-03-01T09:30:00", "2027-03-01T09:30:00.5", "2027-03-01T09:30:00.Z",
+          "2027-03-01T09:30Z", "2027-03-01T09:30:61Z", "2027-02-29T09:30:00Z",
+          "2027-03-01T09:30:00+24:00", "2027-03-01T09:30:00+", "2027-03-01T09:30:00+01:00Z",
+          "0001-01-01T00:00:00+00:01", "9999-12-31T23:59:59-00:01"}) {
+        EXPECT_EQ(kInstantType.read(text, {}), Json{text});
+        EXPECT_FALSE(kInstantType.is_comparable(text)) << text;
+    }
+}
+
 TEST(Schema, is_walked_through_lists_and_can_change_the_parts_of_a_value) {
     const auto schema = base::parse_json(R"({"required":["lines"],"properties":{"lines":{"items":
         {"required":["count"],"properties":{"count":{"type":"integer"},"note":7}}}}})")
