@@ -46,13 +46,6 @@ Response answer_without_row(const Request& request) {
     return response;
 }
 
-Response ask_for_account_key() {
-    return unauthorized(
-        "This request needs an API key. Send it as a bearer token in the header "
-        "Authorization, or, outside a browser, as the password of Basic authentication. "
-        "The node never takes it from a URL.");
-}
-
 /// An API key lasts, and lies in the settings of other programs.  So it opens less than a login.
 bool needs_person(Access access, const Request& request) {
     return access != Access::outsiders && access != Access::anyone && !request.is_safe() &&
@@ -68,6 +61,8 @@ std::optional<Response> refuse_access(Access access, const Request& request) {
         case Access::anyone: return std::nullopt;
         case Access::reader:
             if (request.caller.has_api_key) return std::nullopt;
+            if (!request.caller.wallet && request.audience() == Audience::programs)
+                return unauthorized(kAccountKeyAdvice);
             return refuse_without_scope(request.caller, "private");
         case Access::signed_in:
             if (request.caller.has_api_key || request.caller.wallet) return std::nullopt;
@@ -99,7 +94,7 @@ std::optional<Response> refuse_outsider(const Request& request, const engine::Vi
     if (!is_outsider(request, view)) return std::nullopt;
     const auto* endpoint = request.route.endpoint;
     if (endpoint == nullptr) return answer_without_row(request);
-    if (endpoint->policy.audience == Audience::programs) return ask_for_account_key();
+    if (endpoint->policy.audience == Audience::programs) return unauthorized(kAccountKeyAdvice);
     // The other kinds of access refuse such a caller with a sentence of their own.
     if (endpoint->access != Access::anyone) return std::nullopt;
     return members_only();

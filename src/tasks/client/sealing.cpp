@@ -36,8 +36,12 @@ void check_proposed_actions(const Json& action) {
 
 }  // namespace
 
+std::string add_fields_hint(const std::string& action, const std::string& mistake) {
+    return mistake + " `jotchain actions " + action + "` shows the fields.";
+}
+
 void refuse_arguments(const std::string& action, const std::string& mistake) {
-    throw RefusedError{mistake + " `jotchain actions " + action + "` shows the fields."};
+    throw RefusedError{add_fields_hint(action, mistake)};
 }
 
 Json seal_action(const Node& node, const ArgumentFields& fields, Json action,

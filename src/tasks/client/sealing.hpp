@@ -10,6 +10,9 @@
 
 namespace client {
 
+/// Adds the command that shows the fields of the action.
+std::string add_fields_hint(const std::string& action, const std::string& mistake);
+
 /// Throws RefusedError with a mistake that ArgumentFields has found, and says where to find help.
 [[noreturn]] void refuse_arguments(const std::string& action, const std::string& mistake);
 

@@ -69,6 +69,7 @@ struct Answer {
 struct Headers {
     std::string if_match = {};
     std::string idempotency_key = {};
+    std::string content_type = "application/json";
 };
 
 class Office {
@@ -90,7 +91,7 @@ class Office {
         api::Request request{"", "", "", body, "", "127.0.0.1"};
         request.set_target(method, target);
         request.authorization = "Bearer " + key;
-        request.content_type = "application/json";
+        request.content_type = headers.content_type;
         request.if_match = headers.if_match;
         request.idempotency_key = headers.idempotency_key;
         Answer answer{node.send(std::move(request))};
@@ -181,7 +182,7 @@ TEST(PlainApi, keeps_a_column_required_while_its_type_changes) {
     const Office office;
     add_person_and_convert(office, "name");
     office.expect(422, "PATCH", kFirst, R"({"name_2":null})");
-    office.expect(409, "PATCH", kFirst, R"({"name":null})");
+    EXPECT_EQ(office.expect(422, "PATCH", kFirst, R"({"name":null})")["field"], "name");
     EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"name":null,"name_2":7})")["name_2"], "7");
 }
 
@@ -326,6 +327,95 @@ TEST(PlainApi, writes_numbered_and_nested_records) {
     office.expect(204, "DELETE", place);
     const auto paths = office.expect(200, "GET", "/v1/tables/openapi.json")["paths"];
     EXPECT_TRUE(paths.contains("/v1/actions/erase_order") && !paths.contains("/sign_order"));
+}
+
+TEST(PlainApi, merges_the_objects_of_a_merge_patch) {
+    Office office{kShopSource, "reads_orders"};
+    const Headers merge{.content_type = "application/merge-patch+json; charset=utf-8"};
+    const std::string order = "/v1/tables/orders/A-001";
+    const std::string body = R"({"price":2,"size":{"width":1,"height":2},"tags":["a"],
+                                 "address":{"town":"Kiel","street":"Quay"}})";
+    office.expect(415, "POST", "/v1/tables/orders", body, merge);
+    office.expect(201, "POST", "/v1/tables/orders", body);
+    office.expect(415, "PATCH", order, "[]", {.content_type = "application/json-patch+json"});
+    const std::string patch = R"({"size":{"height":null},"address":{"town":"Oulu"},"tags":["b"]})";
+    const auto now = office.expect(200, "PATCH", order, patch, merge);
+    EXPECT_EQ(now["size"] + now["address"] + now["tags"],
+              R"({"width":1}{"street":"Quay","town":"Oulu"}["b"])");
+    office.key = office.add_account("Form", {"clerk"});
+    EXPECT_EQ(office.expect(422, "PATCH", order, patch, merge)["field"], "address");
+}
+
+TEST(PlainApi, takes_the_tag_that_a_compressing_proxy_has_changed) {
+    const Office office;
+    office.expect(201, "POST", kPeople, kPerson);
+    for (const char* tag : {R"("11-gzip")", R"("1-1")", R"("-gzip")"})
+        office.expect(412, "PATCH", kFirst, "{}", {tag});
+    for (const char* tag : {R"("1-gzip")", R"(W/"2-br")", R"("1-zstd", "3-zstd")"}) {
+        office.expect(200, "PATCH", kFirst, "{}", {tag});
+        office.expect(412, "DELETE", kFirst, "", {tag});
+    }
+}
+
+constexpr const char* kVisits = "/v1/tables/visits";
+constexpr const char* kVisitSource = R"(contract clinic version 1;
+collection visits keep history {
+    key id: string(1..9);
+    came?: time;
+    left?: private time;
+    calls?: [time](0..2);
+    derived due = came + 1 days;
+    notes?: private string(1..8000);
+    letter?: private { body: string(1..8000) };
+    create, update, erase by clerk;
+}
+)";
+
+TEST(PlainApi, takes_times_as_in_rfc_3339_in_writes_and_filters) {
+    const Office office{kVisitSource, "reads_visits"};
+    const auto made = office.expect(201, "POST", kVisits, R"({"id":"V1",
+        "came":"2027-03-01T09:30:00.000Z", "left":"2027-03-01T10:30:00.999999+01:00",
+        "calls":["2027-03-01T04:30:00-05:00"]})");
+    EXPECT_EQ(made["came"], "2027-03-01T09:30:00Z");
+    EXPECT_EQ(made["left"], made["came"]);
+    EXPECT_EQ(made["calls"], R"(["2027-03-01T09:30:00Z"])");
+    const auto list = [&](int status, const std::string& query) {
+        return office.expect(status, "GET", kVisits + ('?' + query));
+    };
+    for (const char* query :
+         {"where.came=2027-03-01T09:30:00.000Z", "where.left=2027-03-01T10:30:00.999999%2B01:00",
+          "ge.came=2027-03-01T10:30:00+01:00", "lt.left=2027-03-01T04:30:01-05:00",
+          "where.due=2027-03-02T10:30:00%2B01:00", R"(in.left=["2027-03-01T09:30:00.000Z"])"})
+        EXPECT_EQ(list(200, query)["total"], "1") << query;
+    for (const char* query :
+         {"gt.came=2027-03-01T04:30:00-05:00", "ne.left=2027-03-01T09:30:00.5Z"})
+        EXPECT_EQ(list(200, query)["total"], "0") << query;
+    list(400, "ge.came=2027-03-01T09:30:00");
+    const std::string local = R"({"id":"V2","came":"2027-03-01T09:30:00"})";
+    EXPECT_EQ(office.expect(422, "POST", kVisits, local)["field"], "came");
+}
+
+TEST(PlainApi, names_the_field_of_a_private_value_with_too_many_bytes) {
+    const Office office{kVisitSource, "reads_visits"};
+    const auto write_letters = [](int count) {
+        std::string text;
+        for (int i = 0; i < count; ++i) text += "ж";
+        return text;
+    };
+    const auto refuse = [&](const char* method, const std::string& path, const Json& body) {
+        const auto answer = office.expect(422, method, path, base::write_json(body));
+        EXPECT_TRUE(answer["detail"].contains("12,000 bytes")) << answer["detail"];
+        return answer["field"];
+    };
+    const auto record = Json::object({{"id", "V1"}, {"notes", write_letters(7'000)}});
+    EXPECT_EQ(refuse("POST", kVisits, record), "notes");
+    EXPECT_EQ(refuse("POST", "/v1/actions/create_visit", Json::object({{"record", record}})),
+              "record");
+    office.expect(201, "POST", kVisits, R"({"id":"V1","notes":")" + write_letters(5'999) + "\"}");
+    EXPECT_EQ(refuse("PATCH", "/v1/tables/visits/V1", record), "notes");
+    const auto letter = Json::object({{"body", write_letters(7'000)}});
+    EXPECT_EQ(refuse("PATCH", "/v1/tables/visits/V1", Json::object({{"letter", letter}})),
+              "letter");
 }
 
 TEST(PlainApi, writes_to_new_readers_only_if_the_caller_agrees) {

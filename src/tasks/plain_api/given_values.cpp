@@ -81,10 +81,21 @@ Json read_members(const Json& schema, const Json& given) {
     return values;
 }
 
+void check_private_size(const std::string& name, const Json& schema, const Json& value) {
+    if (base::write_json(value).size() < contract::kDisclosureBytesMax / 2) return;
+    std::vector<contract::Disclosure> trial;
+    const auto make_salt = [](std::size_t bytes) { return std::string(bytes, '0'); };
+    if (!contract::seal(schema, value, make_salt, trial))
+        refuse_field(name, name + " is too long. A private value has at most 12,000 bytes as JSON "
+                                  "in UTF-8, where a letter can need several bytes.");
+}
+
 void check_normalised(const Json& schema, const Json& given, const Json& normal) {
-    for (const auto& [name, value] : loose::members_or_none(normal))
-        if (value != loose::member_or_null(given, name))
-            read_value(name, registers::find_member_schema(schema, name), value);
+    for (const auto& [name, value] : loose::members_or_none(normal)) {
+        const Json& member = registers::find_member_schema(schema, name);
+        if (value != loose::member_or_null(given, name)) read_value(name, member, value);
+        check_private_size(name, member, value);
+    }
 }
 
 }  // namespace plain_api

@@ -9,6 +9,7 @@
 #include "client/client.hpp"
 #include "client/normal_texts.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/file_schema.hpp"
 #include "plain_api/flat_record.hpp"
 #include "plain_api/given_values.hpp"
 #include "plain_api/refusal.hpp"
@@ -44,6 +45,7 @@ Json begin_action(const RecordWrite& write) {
         if (!reason.is_null()) refuse_field(kReasonMember, "This change takes no _reason.");
     } else if (!reason.is_null() && !(reason.string() && text::clean(*reason.string()).empty())) {
         action.set(kReasonArgument, read_value(kReasonMember, schema, reason));
+        check_private_size(kReasonMember, schema, reason);
     } else if (registers::requires_member(write.fields.schema().document(), kReasonArgument)) {
         refuse_field(kReasonMember, "This change needs a reason. Add _reason to the body.");
     }
@@ -84,6 +86,22 @@ Json select_writable(const RecordWrite& write, const Json& present) {
     return columns;
 }
 
+/// A file is an object too, but it is one value.
+bool is_mergeable(const Json& schema, const Json& patch) {
+    return patch.members() != nullptr && !contract::read_file_limits(schema);
+}
+
+/// Applies a patch as in RFC 7396, but leaves null where that removes a member.
+Json merge_patch(const Json& schema, const Json& old, const Json& patch) {
+    if (!is_mergeable(schema, patch) || old.members() == nullptr) return patch;
+    const auto plain = contract::plain_schema(schema).value_or(schema);
+    auto merged = old;
+    for (const auto& [name, value] : *patch.members())
+        merged.set(name, merge_patch(registers::find_member_schema(plain, name),
+                                     loose::member_or_null(old, name), value));
+    return merged;
+}
+
 /// Collects the changes of one update, column by column.
 class ColumnChanges {
   public:
@@ -94,14 +112,16 @@ class ColumnChanges {
         const Json& old = loose::member_or_null(flat_, name);
         const bool was_missing = find_missing_cause(write_.body, name).has_value();
         if (was_missing && (given.is_null() || given == old)) return;
+        const Json& schema = registers::find_member_schema(schema_, name);
+        const bool merges = write_.merges_objects && is_mergeable(schema, given);
         const auto cause = find_missing_cause(flat_, name);
-        if (cause && registers::is_only_unread(*cause) && (given.is_null() || !old.is_null()))
+        if (cause && registers::is_only_unread(*cause) &&
+            (given.is_null() || !old.is_null() || merges))
             refuse_field(name, name + " has a value that you cannot read, which this change would "
                                       "remove. Leave the column out.");
         if (given == old && !has_unconverted_value(name)) return;
-        const Json& schema = registers::find_member_schema(schema_, name);
         if (given.is_null()) return clear(name, schema);
-        auto value = read_value(name, schema, given);
+        auto value = read_value(name, schema, merges ? merge_patch(schema, old, given) : given);
         if (value == old) return;
         if (is_key_column(write_.table, name))
             refuse_field(name, name + " belongs to the key, which cannot change.");
@@ -113,7 +133,7 @@ class ColumnChanges {
         values_.set(name, std::move(value));
     }
 
-    Json finish() {
+    Json finish() try {
         const auto given = make_normal_action(write_, values_);
         auto action = tables::complete_update(update_, stored_, given);
         auto record = client::member_of(action, kRecordArgument);
@@ -121,6 +141,8 @@ class ColumnChanges {
             if (record.find(name) == nullptr) record.set(name, value);
         action.set(kRecordArgument, std::move(record));
         return action;
+    } catch (const tables::RemovalError& error) {
+        refuse_field(error.field, error.field + " cannot be empty.");
     }
 
   private:

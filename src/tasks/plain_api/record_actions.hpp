@@ -14,6 +14,7 @@ struct RecordWrite {
     const Table& table;
     const client::ArgumentFields& fields;  // of the action
     const base::Json& body;
+    bool merges_objects = false;  // as in RFC 7396; otherwise an object replaces its column
 };
 
 // These throw Refusal.  None of them compares the revision.

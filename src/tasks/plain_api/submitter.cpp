@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <exception>
 #include <utility>
 #include <vector>
 
@@ -43,7 +44,7 @@ Submitter::Submitter(const Call& call, const Json& body) : call_{call} {
     attempts_ = call.attempts.read(*keyed_, call.node.clock().now());
 }
 
-Json Submitter::submit(const std::function<Draft()>& make) {
+Json Submitter::submit(const std::function<Draft()>& make) try {
     bool may_make_again = true;
     for (;;) {
         std::optional<Json> failure;
@@ -70,6 +71,13 @@ Json Submitter::submit(const std::function<Draft()>& make) {
             refuse_failure(*failure);
         call_.node.clock().sleep_for(kRetryPause);  // until a block has the other change
     }
+} catch (const Refusal& refusal) {
+    const auto status = refusal.response.status;
+    if (could_apply_twice() && (status == 429 || status >= 500)) report_unknown_outcome();
+    throw;
+} catch (const std::exception&) {
+    if (could_apply_twice()) report_unknown_outcome();
+    throw;
 }
 
 std::optional<Json> Submitter::wait_for_attempts() try {
@@ -156,9 +164,10 @@ void Submitter::report_unknown_outcome() const {
     const auto& id = attempts_.back().id;
     const auto advice = keyed_ ? "Repeat the request with the same Idempotency-Key."
                                : "Request /v1/transactions/" + id + " before you repeat it.";
-    auto response =
-        api::problem(api::kOutcomeUnknown, "The write is not final, but may still apply. " + advice,
-                     Json::object({{"transaction", id}}));
+    auto type = api::kOutcomeUnknown;
+    if (could_apply_twice()) type.status = 409;
+    auto response = api::problem(type, "The write is not final, but may still apply. " + advice,
+                                 Json::object({{"transaction", id}}));
     if (keyed_) response.headers.emplace_back("Retry-After", "1");
     throw Refusal{std::move(response)};
 }

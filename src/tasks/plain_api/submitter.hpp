@@ -53,6 +53,8 @@ class Submitter {
     [[nodiscard]] std::optional<base::Json> wait_until_final(const std::string& name) const;
     [[nodiscard]] std::int64_t request_next_seq() const;
     void save_attempts();
+    /// If so, the request must not get 429 or 5xx, after which tools repeat it unasked.
+    [[nodiscard]] bool could_apply_twice() const { return !keyed_ && !attempts_.empty(); }
     [[noreturn]] void report_unknown_outcome() const;
 
     const Call& call_;

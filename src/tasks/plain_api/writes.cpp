@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <exception>
 #include <functional>
 #include <optional>
 #include <ranges>
@@ -11,6 +12,7 @@
 #include <string_view>
 #include <utility>
 
+#include "api/access/same_origin.hpp"
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
 #include "base/loose_json.hpp"
@@ -75,12 +77,20 @@ void check_readers(const Call& call, const client::ArgumentFields& fields) {
                     fmt::join(opened, ", "), kAcceptsReaders))};
 }
 
-/// A proxy that compresses makes a tag weak, and a shell removes its quotes.  Both still match.
+/// A proxy that compresses makes a tag weak, as nginx does, or adds the coding, as Caddy does.
+std::string_view undo_compression_marks(std::string_view tag) {
+    if (tag.starts_with("W/")) tag.remove_prefix(2);
+    for (const std::string_view suffix : {"-br", "-deflate", "-gzip", "-zstd"})
+        if (tag.ends_with(suffix)) tag.remove_suffix(suffix.size());
+    return tag;
+}
+
+/// A tag also matches if a shell has removed its quotes.
 bool lists_revision(std::string header, const std::string& revision) {
     std::erase_if(header, [](char c) { return c == ' ' || c == '\t' || c == '"'; });
     return std::ranges::any_of(std::views::split(header, ','), [&](const auto& part) {
         const std::string_view tag{part.begin(), part.end()};
-        return tag == "*" || tag.substr(tag.starts_with("W/") ? 2 : 0) == revision;
+        return tag == "*" || undo_compression_marks(tag) == revision;
     });
 }
 
@@ -131,7 +141,7 @@ FinalWrite submit_write(const Call& call, const Json& body, const std::function<
 /// The write has applied, so the answer is a success even if the record cannot be read any more.
 api::Response present_written(const Call& call, const Table& table, const std::string& key) try {
     return present_record(read_row(call, table, key).flat);
-} catch (const Refusal&) {
+} catch (const std::exception&) {
     return present_record(Json::object({{kKeyMember, key}}));
 }
 
@@ -161,8 +171,10 @@ api::Response update_record(const Call& call) {
     const auto table = find_table(call.state, path.at("table"));
     const auto written = submit_write(call, body, [&] {
         auto fields = find_action(call.state, table, "update");
-        auto action = make_update({call.node, table, fields, use_current_names(table, body)},
-                                  read_expected_row(call, table, body));
+        const bool merges = api::has_content_type(call.request, api::kMergePatchType);
+        auto action =
+            make_update({call.node, table, fields, use_current_names(table, body), merges},
+                        read_expected_row(call, table, body));
         return Draft{std::move(fields), std::move(action), true};
     });
     return written.add_headers(present_written(call, table, path.at("key")));

@@ -89,8 +89,10 @@ std::expected<api::Caller, Response> Logins::identify(std::string_view bearer, c
     end_browser_sessions(call.context.now);
     const auto token = tokens_.verify(bearer, call.context, call.tip);
     if (token) return api::Caller{false, token->wallet, token->grant.scopes, token->id};
-    auto refusal = api::problem(401, "Unauthorized",
-                                token.error() + " Run `jotchain login` to get a new token.");
+    const char* advice = call.http.audience() == api::Audience::programs
+                             ? api::kAccountKeyAdvice
+                             : "Run `jotchain login` to get a new token.";
+    auto refusal = api::problem(401, "Unauthorized", token.error() + ' ' + advice);
     refusal.headers.emplace_back("WWW-Authenticate", R"(Bearer error="invalid_token")");
     return std::unexpected{std::move(refusal)};
 }

@@ -45,9 +45,9 @@ std::map<std::string, File> read_page_files() {
 }
 
 /// Whether If-None-Match is `*` or a list that contains the tag, which may be marked as weak (RFC
-/// 9110, section 13.1.2).
+/// 9110, section 13.1.2).  A proxy that compresses can add a suffix before its last quote.
 bool matches(std::string_view if_none_match, std::string_view etag) {
-    return if_none_match == "*" || if_none_match.contains(etag);
+    return if_none_match == "*" || if_none_match.contains(etag.substr(0, etag.size() - 1));
 }
 
 }  // namespace

@@ -39,6 +39,7 @@ TEST(Page, is_not_sent_again_to_a_client_that_has_it) {
     EXPECT_EQ(page("main.js", etag).status, 304);
     EXPECT_EQ(page("main.js", "\"other\", W/" + etag).status, 304);
     EXPECT_EQ(page("main.js", "\"other\"").status, 200);
+    EXPECT_EQ(page("main.js", etag.substr(0, etag.size() - 1) + "-gzip\"").status, 304);
     EXPECT_EQ(page("main.css", etag).status, 200);
 }
 

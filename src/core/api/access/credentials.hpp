@@ -10,6 +10,11 @@ namespace api {
 
 /// Each API key of a service account begins with this.
 inline constexpr std::string_view kAccountKeyPrefix = "jotkey_";
+/// For a caller of the plain API that has no valid credential.
+inline constexpr const char* kAccountKeyAdvice =
+    "This request needs an API key, which begins with jotkey_. A manager can create one for a "
+    "service account. Send it as a bearer token in the header Authorization, or, outside a "
+    "browser, as the password of Basic authentication. The node never takes it from a URL.";
 
 /// Returns the credential in `Authorization: Bearer`, or an API key that is the password of Basic
 /// authentication (RFC 7617).  Ignores other passwords and schemes, which a reverse proxy may use

@@ -80,12 +80,18 @@ std::optional<Response> refuse_foreign_page(const Request& request,
     return std::nullopt;
 }
 
-std::optional<Response> refuse_other_type(const Request& request, std::string_view type) {
+bool has_content_type(const Request& request, std::string_view type) {
     std::string_view given{request.content_type};
     given = given.substr(0, given.find(';'));
     while (given.ends_with(' ')) given.remove_suffix(1);
-    if (equal_ignoring_case(given, type)) return std::nullopt;
-    if (type == "application/jwt" && equal_ignoring_case(given, "application/sd-jwt"))
+    return equal_ignoring_case(given, type);
+}
+
+std::optional<Response> refuse_other_type(const Request& request, std::string_view type) {
+    if (has_content_type(request, type)) return std::nullopt;
+    if (request.method == "PATCH" && has_content_type(request, kMergePatchType))
+        return std::nullopt;
+    if (type == "application/jwt" && has_content_type(request, "application/sd-jwt"))
         return std::nullopt;
     return problem(415, "Unsupported Media Type",
                    "Send this request with Content-Type: " + std::string{type});

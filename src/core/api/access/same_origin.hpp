@@ -26,6 +26,12 @@ std::optional<Response> refuse_foreign_page(const Request& request,
                                             const std::vector<std::string>& origins = {},
                                             const std::vector<std::string>& cors_origins = {});
 
+/// A PATCH can have this type instead of that of its endpoint (RFC 7396).
+inline constexpr std::string_view kMergePatchType = "application/merge-patch+json";
+
+/// Ignores the case, and parameters such as `charset`.
+bool has_content_type(const Request& request, std::string_view type);
+
 /// Returns 415 unless the request has this `Content-Type`.  A page of another site can send forms
 /// and plain text without asking, but none of the types of this API.
 std::optional<Response> refuse_other_type(const Request& request, std::string_view type);

@@ -28,11 +28,6 @@ bool is_private_value(const ArgumentField& field) {
     return field.is_private && !takes_files(field);
 }
 
-[[noreturn]] void refuse_removal(const std::string& action, const std::string& path) {
-    refuse_arguments(action,
-                     path + " cannot be removed by an update. Give it a value, or leave it out.");
-}
-
 /// While the type of a column changes, its value can be in the old member.  So emptying the column
 /// includes that member, and a required column keeps it until the new one has a value.
 std::set<std::string> list_blank_fields(const PartialUpdate& update, const Json& current,
@@ -50,7 +45,7 @@ std::set<std::string> list_blank_fields(const PartialUpdate& update, const Json&
             blank.insert(old->path);
         if (next->about.needs_value && blank.contains(old->path) && !is_given(*next) &&
             registers::has_gap(current.find(column)))
-            refuse_removal(update.fields.action(), member);
+            throw RemovalError{update.fields.action(), member};
     }
     return blank;
 }
@@ -70,6 +65,11 @@ std::string identify_typed_party(const ArgumentField& field, const std::string& 
 }
 
 }  // namespace
+
+RemovalError::RemovalError(const std::string& action, const std::string& path)
+    : RefusedError{add_fields_hint(
+          action, path + " cannot be removed by an update. Give it a value, or leave it out.")},
+      field{path} {}
 
 Json read_named_action(const Node& node, const std::string& name,
                        const std::vector<std::string>& arguments, bool is_verbatim,
@@ -93,7 +93,7 @@ Json read_named_action(const Node& node, const std::string& name,
         const auto* field = fields.find(path);
         if (field && update && text.empty() && !field->is_required) {
             if ((is_private_value(*field) && field->steps.size() != 2) || field->about.needs_value)
-                refuse_removal(name, path);
+                throw RemovalError{name, path};
             update->blank.insert(field->path);
             continue;
         }

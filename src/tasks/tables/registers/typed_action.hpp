@@ -8,6 +8,7 @@
 
 #include "base/json.hpp"
 #include "client/argument_fields.hpp"
+#include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/node.hpp"
 #include "client/records.hpp"
@@ -19,6 +20,13 @@ namespace tables {
 struct PartialUpdate {
     client::ArgumentFields fields;
     std::set<std::string> blank = {};  // paths of the fields that were given as FIELD=
+};
+
+/// An update would empty a field that needs a value.
+struct RemovalError : client::RefusedError {
+    RemovalError(const std::string& action, const std::string& path);
+
+    std::string field;
 };
 
 /// Makes an action of its name and the arguments FIELD=VALUE.
