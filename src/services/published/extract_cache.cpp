@@ -15,7 +15,8 @@ namespace {
 
 constexpr std::size_t kKeptExtractsMax = 4;
 
-/// Returns a text that changes whenever the extract can.
+}  // namespace
+
 std::string describe_inputs(const Publication& publication, const engine::View& node) {
     const auto day = lang::read_utc_offset(*publication.contract).day_of(node.now);
     auto text = fmt::format("{} {}", node.tip->id().hex(), day);
@@ -24,8 +25,6 @@ std::string describe_inputs(const Publication& publication, const engine::View& 
                             values->deleted_up_to.value);
     return text;
 }
-
-}  // namespace
 
 std::shared_ptr<const ExtractOrError> ExtractCache::find_or_make(const Publication& publication,
                                                                  base::Height asked,

@@ -9,6 +9,9 @@
 
 namespace published {
 
+/// Returns a text that changes whenever the extract can.
+std::string describe_inputs(const Publication& publication, const engine::View& node);
+
 /// Keeps extracts in memory until the node has another block, other private values or another day.
 /// Any thread may call the functions.
 class ExtractCache {

@@ -64,10 +64,14 @@ std::optional<api::Response> refuse_non_manager(const api::Caller& caller,
         "publishes, or an admin if its wallet belongs to no organisation. Ask one.");
 }
 
-api::Response answer_list(const api::Caller& caller, const engine::View& node) {
+api::Response answer_list(const api::Caller& caller, const engine::View& node,
+                          const Availability& availability) {
     Json::Array views;
-    for (const auto& publication : Publication::list(node.tip->state))
-        views.push_back(publication.describe(node));
+    for (const auto& publication : Publication::list(node.tip->state)) {
+        auto& item = views.emplace_back(publication.describe(node));
+        const auto failure = availability.find_failure(publication, node);
+        if (failure && item.find("obstacle") == nullptr) item.set("obstacle", *failure);
+    }
     return api::json_response(Json::object(
         {{"may_switch", !refuse_non_manager(caller, node)}, {"views", std::move(views)}}));
 }

@@ -5,6 +5,7 @@
 
 #include "api/records/queries.hpp"
 #include "log/logger.hpp"
+#include "published/availability.hpp"
 #include "published/publication.hpp"
 #include "published/selection.hpp"
 
@@ -14,7 +15,8 @@ namespace published {
 std::optional<api::Response> refuse_non_manager(const api::Caller& caller,
                                                 const engine::View& node);
 
-api::Response answer_list(const api::Caller& caller, const engine::View& node);
+api::Response answer_list(const api::Caller& caller, const engine::View& node,
+                          const Availability& availability);
 /// What the node reads for it goes into the log of reads.
 api::Response answer_preview(const api::Caller& caller, const ViewName& name,
                              const Selection& selection, api::Queries& queries,

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "published/answers.hpp"
+#include "published/availability.hpp"
 #include "published/extract_cache.hpp"
 #include "published/management.hpp"
 
@@ -14,7 +15,7 @@ namespace published {
 
 namespace {
 
-constexpr std::chrono::seconds kDropPause{2};
+constexpr std::chrono::seconds kRoundPause{2};
 
 ViewName read_view_name(const api::Request& request) {
     return {request.route.values.at("table"), request.route.values.at("view")};
@@ -33,13 +34,14 @@ struct Visit {
     bool is_answered = false;  // otherwise the read model has responded with an error of its own
 };
 
-api::Response answer_visit(const Visit& visit, ExtractCache& extracts, api::Queries& queries,
-                           const engine::View& node) {
+api::Response answer_visit(const Visit& visit, ExtractCache& extracts, Availability& availability,
+                           api::Queries& queries, const engine::View& node) {
     const auto publication = Publication::find(queries.block().state, visit.name);
     if (!publication || publication->find_state(node) != State::on)
         return answer_not_published(visit.selection);
     if (publication->find_obstacle(node)) return answer_unavailable(visit.selection);
     const auto extract = extracts.find_or_make(*publication, visit.asked, queries, node);
+    availability.note(*publication, queries, node, *extract);
     return *extract ? answer_selection(*publication, **extract, visit.selection)
                     : answer_unavailable(visit.selection);
 }
@@ -49,13 +51,20 @@ api::Response answer_visit(const Visit& visit, ExtractCache& extracts, api::Quer
 PublishedService::PublishedService(read_model::ReadModel* lists,
                                    const base::Latest<engine::View>& view,
                                    const logging::Logger& log)
-    : lists_{lists}, view_{view}, log_{log}, extracts_{std::make_shared<ExtractCache>()} {
+    : lists_{lists},
+      view_{view},
+      log_{log},
+      extracts_{std::make_shared<ExtractCache>()},
+      availability_{std::make_shared<Availability>()} {
     if (lists == nullptr) return;
-    const auto drop = [this](const std::stop_token&) {
-        if (const auto node = view_.get()) extracts_->drop_outdated(*node);
-        return os::Worker::Pause{kDropPause};
+    const auto follow = [this](const std::stop_token&) {
+        if (const auto node = view_.get()) {
+            extracts_->drop_outdated(*node);
+            availability_->update(*node, *lists_);
+        }
+        return os::Worker::Pause{kRoundPause};
     };
-    worker_.start({"published", drop});
+    worker_.start({"published", follow});
 }
 
 void PublishedService::answer(api::PublishedRequest what, const api::Request& request,
@@ -63,9 +72,14 @@ void PublishedService::answer(api::PublishedRequest what, const api::Request& re
     switch (what) {
         case api::PublishedRequest::show: return show(request, respond);
         case api::PublishedRequest::preview: return preview(request, respond);
-        case api::PublishedRequest::list: return respond(answer_list(request.caller, *view_.get()));
+        case api::PublishedRequest::list:
+            return respond(answer_list(request.caller, *view_.get(), *availability_));
         case api::PublishedRequest::change: return change(request, respond);
     }
+}
+
+std::vector<std::string> PublishedService::list_unavailable() const {
+    return availability_->list_unavailable();
 }
 
 void PublishedService::show(const api::Request& request, const Respond& respond) {
@@ -75,9 +89,9 @@ void PublishedService::show(const api::Request& request, const Respond& respond)
     if (!visit->selection.format) visit->selection.format = Format::html;
     if (lists_ == nullptr || !may_be_on(*now, visit->name))
         return respond(answer_not_published(visit->selection));
-    const auto read = [visit, extracts = extracts_](api::Queries& queries,
-                                                    const engine::View& node) {
-        auto response = answer_visit(*visit, *extracts, queries, node);
+    const auto read = [visit, extracts = extracts_, availability = availability_](
+                          api::Queries& queries, const engine::View& node) {
+        auto response = answer_visit(*visit, *extracts, *availability, queries, node);
         visit->is_answered = true;
         return response;
     };

@@ -3,6 +3,8 @@
 #pragma once
 #include <functional>
 #include <memory>
+#include <string>
+#include <vector>
 
 #include "api/request.hpp"
 #include "api/services/published_endpoints.hpp"
@@ -14,9 +16,11 @@
 
 namespace published {
 
+class Availability;
 class ExtractCache;
 
-/// Its thread drops old extracts even if nobody asks for a view.  Any thread may call it.
+/// Its thread drops old extracts and finds unavailable views, even if nobody asks for one.  Any
+/// thread may call it.
 class PublishedService {
   public:
     using Respond = std::function<void(api::Response)>;
@@ -27,6 +31,8 @@ class PublishedService {
 
     /// Calls `respond`, possibly later and on a thread of the read model.
     void answer(api::PublishedRequest what, const api::Request& request, const Respond& respond);
+    /// Returns the paths of the views that are switched on, but that visitors do not get.
+    [[nodiscard]] std::vector<std::string> list_unavailable() const;
     void stop() { worker_.stop(); }
 
   private:
@@ -38,6 +44,7 @@ class PublishedService {
     const base::Latest<engine::View>& view_;
     const logging::Logger& log_;
     std::shared_ptr<ExtractCache> extracts_;
+    std::shared_ptr<Availability> availability_;
     os::Worker worker_;
 };
 

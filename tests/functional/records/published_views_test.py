@@ -8,7 +8,8 @@ import re
 import signal
 import urllib.request
 
-from harness import Node, fetch
+from harness import Node, fetch, wait_for
+from outgrown_view import BOARD_PATH, BOARD_SWITCH, outgrow_view
 from releases.register import CORRECTED, DELETED, ERASED, wait_until_readable
 from signin import call
 from usual_register import restart
@@ -69,3 +70,21 @@ def test_a_stranger_gets_what_the_preview_has_shown(usual_register: Node, tmp_pa
     assert restored.get("/v1/published")["views"][0]["state"] == "outdated"
     assert call(restored, "/v1/published", restored.api_key(), SWITCH)[0] == 200
     assert read_rows(restored).keys() == rows.keys()
+
+
+def test_the_list_and_the_status_name_a_view_beyond_its_limit(usual_register: Node) -> None:
+    node = usual_register
+
+    def expect_obstacle(is_expected: bool) -> None:
+        assert ("16 MiB" in node.get("/v1/published")["views"][0].get("obstacle", "")) == is_expected
+        wait_for("the advice to follow", lambda: (BOARD_PATH in str(node.status()["advice"])) == is_expected)
+
+    outgrow_view(node)
+    assert f"{BOARD_PATH} is switched on, but" in " ".join(node.cli("status", code=1).split())
+    for is_on in False, True:
+        assert call(node, "/v1/published", node.api_key(), BOARD_SWITCH | {"on": is_on})[0] == 200
+        expect_obstacle(is_on)
+    for change, status in (["delete_notice"], 200), (["create_notice", "body=" + "y" * 11_000], 503):
+        node.cli("submit", *change, "id=0")
+        assert fetch(node.api + BOARD_PATH + "?limit=1", retries=0)[0] == status
+        expect_obstacle(status == 503)

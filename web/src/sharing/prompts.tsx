@@ -10,9 +10,9 @@ import {showInvisible} from "../texts/names";
 import {Button, Note} from "../ui/basics";
 import {isServiceAccount} from "../widgets/held_keys";
 import {needsConfirmation, useAccounts} from "./accounts";
-import {linkToPreview, usePublished} from "./published";
+import {isUnavailable, linkToPreview, usePublished} from "./published";
 
-function OutdatedViews(): JSX.Element {
+function UnpublishedViews(): JSX.Element {
   const words = t.publishing;
   const {data} = usePublished();
   return (
@@ -33,6 +33,14 @@ function OutdatedViews(): JSX.Element {
             {!data.may_switch && words.whoSwitches}
           </Note>
         ))}
+      {data?.views.filter(isUnavailable).map(({path, view}) => (
+        <Note
+          key={path}
+          kind="warn"
+          title={words.isUnavailable(showInvisible(labelOfView(view)))}
+          buttons={<Button href="#published">{t.navigation.published}</Button>}
+        />
+      ))}
     </>
   );
 }
@@ -45,7 +53,7 @@ function UnconfirmedKeys(): JSX.Element | null {
 
 export const PublishingPrompt = (): JSX.Element | null =>
   looksAfterNode() && savedViews.value.some(({published}) => published.length > 0) ? (
-    <OutdatedViews />
+    <UnpublishedViews />
   ) : null;
 
 export const KeysPrompt = (): JSX.Element | null =>

@@ -23,6 +23,10 @@ export const usePublished = (): Query<PublishedViews> =>
     client.request("/v1/published", {signal}),
   );
 
+/** Visitors are told that such a view is not available. */
+export const isUnavailable = ({state, obstacle}: PublishedView): boolean =>
+  state === "on" && obstacle !== undefined;
+
 export const linkToPreview = (collection: string, view: string): string =>
   linkTo("published", collection, view);
 

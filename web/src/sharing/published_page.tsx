@@ -24,12 +24,13 @@ import {showColumnsOf, showWithdrawal} from "./publish_sheet";
 import {
   type PublishedView,
   type PublishedViews,
+  isUnavailable,
   linkToPreview,
   switchView,
   usePublished,
 } from "./published";
 
-const PILLS = {on: "good", off: undefined, outdated: "warn"};
+const PILLS = {on: "good", off: undefined, outdated: "warn", unavailable: "warn"};
 
 type CardProps = {item: PublishedView; maySwitch: boolean; hasPreview: boolean};
 
@@ -98,6 +99,7 @@ function ViewCard(props: CardProps): JSX.Element {
   const words = t.publishing;
   const {item, maySwitch} = props;
   const {state, obstacle} = item;
+  const shownState = isUnavailable(item) ? "unavailable" : state;
   const name = showInvisible(labelOfView(item.view));
   return (
     <section class="shared" aria-label={name}>
@@ -105,8 +107,8 @@ function ViewCard(props: CardProps): JSX.Element {
         <h2>
           <bdi>{name}</bdi>
         </h2>
-        <span class="pill" role="status" data-kind={PILLS[state]}>
-          {words.states[state]}
+        <span class="pill" role="status" data-kind={PILLS[shownState]}>
+          {words.states[shownState]}
         </span>
         <CardButtons {...props} />
       </header>

@@ -108,6 +108,7 @@ const texts: SharingTexts = {
     states: {
       on: "Eingeschaltet",
       off: "Ausgeschaltet",
+      unavailable: "Für Außenstehende nicht verfügbar",
       outdated: "Aus seit der Änderung oder Wiederherstellung des Registers",
     },
     by: "Eingeschaltet von",
@@ -124,6 +125,7 @@ const texts: SharingTexts = {
     leaveOff: "Ausgeschaltet lassen",
     isOutdated: (view) =>
       `„${view}“ ist nicht mehr veröffentlicht, weil das Register geändert oder wiederhergestellt wurde.`,
+    isUnavailable: (view) => `„${view}“ ist eingeschaltet, aber für Außenstehende nicht verfügbar.`,
     openPage: "Seite öffnen",
     links: {page: "Webseite", csv: "CSV für Tabellenkalkulationen", json: "JSON für Programme"},
   },

@@ -103,6 +103,7 @@ const texts = {
     states: {
       on: "Switched on",
       off: "Switched off",
+      unavailable: "Not available to visitors",
       outdated: "Off since the register was changed or restored",
     },
     by: "Switched on by",
@@ -119,6 +120,8 @@ const texts = {
     leaveOff: "Leave it off",
     isOutdated: (view: string): string =>
       `“${view}” is no longer published, because the register was changed or restored.`,
+    isUnavailable: (view: string): string =>
+      `“${view}” is switched on, but visitors cannot see it.`,
     openPage: "Open the page",
     links: {page: "Web page", csv: "CSV for spreadsheets", json: "JSON for programs"},
   },

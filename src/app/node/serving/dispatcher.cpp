@@ -509,6 +509,7 @@ void Dispatcher::add_join_request(std::string token, const std::string& address)
 void Dispatcher::describe(api::NodeInfo& info) const {
     info.read_log = impl_->reads.info();
     info.has_unconfirmed_keys = impl_->accounts.has_unconfirmed_keys();
+    info.unavailable_views = impl_->published_views.list_unavailable();
     if (impl_->sign_on)
         info.sign_on = std::make_shared<api::SignOnInfo>(impl_->sign_on->service().info());
 }

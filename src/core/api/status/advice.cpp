@@ -374,6 +374,12 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.has_unconfirmed_keys)
         add("The node was restored, so its API keys do not work until a manager confirms them. Use "
             "the page Service accounts, or `jotchain service-account list`.");
+    // Anyone may read the status, so it says no more than visitors can see.
+    for (const auto& path : info.unavailable_views)
+        add("The view " + path +
+            " is switched on, but visitors are told that it is not available. It has outgrown a "
+            "limit, or the node may not read it. The page Published views and GET /v1/published "
+            "say what to do.");
     if (info.sign_on)
         for (const auto& text : info.sign_on->problems) add(text);
     for (auto& text : attachment_advice(info.attachments)) add(std::move(text));

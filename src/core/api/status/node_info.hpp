@@ -178,6 +178,7 @@ struct NodeInfo {
     std::shared_ptr<const BackupInfo> backups;    // may be null
     AttachmentInfo attachments;
     std::vector<WebhookInfo> webhooks;
+    std::vector<std::string> unavailable_views;  // paths of published views that are switched on
     std::optional<MailInfo> mail;
     ReadLogInfo read_log;
     bool has_unconfirmed_keys = false;          // API keys, after a restore
