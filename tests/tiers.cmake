@@ -20,10 +20,11 @@ set(share_1
     readme_commands docs_proof docs_verify organisation_life replicate_tutorial trial_timber)
 set(share_2
     # Packages and servers
-    package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server)
+    package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server
+    plain_tools)
 set(share_3
     # The web application
-    faculty_term
+    faculty_term node_troubles
     bulk_work column_menus daily_work grid_editing grid_entries office_closed office_corrections office_designer
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_sign_on office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again

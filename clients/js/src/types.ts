@@ -48,7 +48,7 @@ export interface Failure {
 export interface Problem {
   status: number; title?: string; type?: string; detail?: string; code?: string; rule?: string;
   name?: string; failure?: Failure;
-  /** Only the problems of single sign-on have this. */
+  /** Why single sign-on has refused, or `future_block` with `token_expired`. */
   reason?: string;
 }
 

@@ -69,7 +69,7 @@ export interface Problem {
     rule?: string;
     name?: string;
     failure?: Failure;
-    /** Only the problems of single sign-on have this. */
+    /** Why single sign-on has refused, or `future_block` with `token_expired`. */
     reason?: string;
 }
 export interface Welcome {

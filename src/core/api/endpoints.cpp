@@ -39,6 +39,7 @@
 #include "api/services/login_endpoints.hpp"
 #include "api/services/plain_endpoints.hpp"
 #include "api/services/published_endpoints.hpp"
+#include "api/status/future_block.hpp"
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/sign_on_status.hpp"
@@ -300,6 +301,7 @@ Outcome read_submission(std::string_view text, const NodeRequest& request) {
     if (token.size() > ledger::kEntryBytesMax) return refused(Fault::token_too_large);
     if (!disclosures.empty() && !request.http.loopback && !request.http.tls)
         return problem(403, "Forbidden", "Send private values only over HTTPS.");
+    if (auto refusal = refuse_for_future_block(token, request.view)) return std::move(*refusal);
     if (query_value(request.http.query, "force") != "true")
         if (auto reason = find_network_stop(token, request.view, request.info); !reason.empty())
             return problem(kStopsNetwork, std::move(reason));

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {ApiError} from "jotchain";
-import {describeError} from "../state/errors";
+import {describeError, isFromFutureBlock} from "../state/errors";
 import {isOutside} from "../state/network";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -29,6 +29,7 @@ async function describeClock() {
 
 /** Says why the node has refused a token that was signed a moment ago. */
 export async function explainFailure(error: unknown) {
-  const isClockWrong = error instanceof ApiError && CLOCK_REFUSALS.includes(error.code ?? "");
+  const isClockWrong = error instanceof ApiError && CLOCK_REFUSALS.includes(error.code ?? "") &&
+    !isFromFutureBlock(error);
   return isClockWrong ? describeClock().catch(describeError) : describeError(error);
 }

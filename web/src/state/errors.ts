@@ -12,6 +12,10 @@ import {asSentence, givenLabels} from "../texts/format";
 export const isMissingScript = (error: unknown) =>
   error instanceof TypeError && /imported module|module script/.test(error.message);
 
+/** The code then says that the token has expired, but the clock of the browser is not to blame. */
+export const isFromFutureBlock = (error: ApiError): boolean =>
+  error.problem?.reason === "future_block";
+
 export const isOutOfGas = (message = ""): boolean => /^out of gas\.?$/i.test(message);
 
 /** Returns the message of a failure as a sentence for clerks, who do not know what gas is. */
@@ -28,6 +32,7 @@ export function describeError(error: unknown): string {
   if (error instanceof WrongOrganisationError) return t.staff.otherNode;
   if (error instanceof ApiError) {
     if (error.status === 429) return t.errors.busy;
+    if (isFromFutureBlock(error)) return t.errors.futureBlock;
     const known = Object.entries(t.errors).find(([code]) => code === error.code);
     if (known) return known[1];
   }

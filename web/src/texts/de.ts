@@ -131,6 +131,8 @@ const texts: Texts = {
     signedOut: "Sie sind nicht angemeldet.",
     functionReplaced: "Diese Funktion hat eine neue Version. Öffnen Sie das Formular erneut.",
     insecure: "Dieser Browser kann nur über https signieren. Fragen Sie den Betreiber des Knotens.",
+    futureBlock: "Der letzte Block dieses Knotens liegt in der Zukunft. Er kann daher nichts " +
+      "speichern. Bitten Sie die Person, die ihn betreibt, seine Uhr und seinen Status zu prüfen.",
     token_expired: "Das war zu lange unterwegs. Speichern Sie es noch einmal.",
     token_not_yet_valid: "Die Uhr dieses Computers geht vor. Stellen Sie sie richtig.",
     unknown_action: "Das ist in diesem Netzwerk nicht mehr möglich.",

@@ -82,6 +82,8 @@ const texts = {
     signedOut: "You are not signed in.",
     functionReplaced: "This function has a new version. Open its form again.",
     insecure: "This browser can only sign over https. Ask the person who runs this node.",
+    futureBlock: "The last block of this node is in the future, so it cannot save changes. " +
+      "Ask the person who runs it to check its clock and its status.",
     token_expired: "This change expired before it could be saved. Save it again.",
     token_not_yet_valid: "This computer’s clock is fast. Set it right, then try again.",
     unknown_action: "This can no longer be done on this network.",

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "api/status/advice.hpp"
+#include "api/status/future_block.hpp"
 #include "base/time_text.hpp"
 #include "engine/consensus/clock_check.hpp"
 #include "engine/consensus/miner_policy.hpp"
@@ -117,13 +118,7 @@ std::string clock_advice(const engine::View& view) {
         return engine::describe_clock_error(view.clock_error) +
                " Set it, for example with `timedatectl set-ntp true`.";
     if (!view.pauses.has(engine::Pause::clock_behind)) return refused_blocks_advice(view);
-    const auto last = view.tip->header().iat;
-    return fmt::format(
-        "The last block has the time {}, which is {} in the future. Either the clock of this "
-        "machine was ahead when the node got it, or the clock is behind now. The node keeps its "
-        "blocks, and neither mines nor votes. Check the clock with `timedatectl`. If it is right, "
-        "wait until that time, or see \"Blocks from the future\" in OPERATIONS.md.",
-        base::utc_text(last), base::duration_text(last.seconds - view.now.seconds));
+    return describe_future_block(view);
 }
 
 std::string slow_miner_advice(const engine::View& view) {
