@@ -104,7 +104,7 @@ Json Node::get_signed_in(const std::string& path, jose::Signer* open_wallet) con
     if (transport_->has_caller()) return get(path);
     const auto origin = at_login_origin();
     // api.key is looked up for each request, because its node may have ended meanwhile.
-    if (const auto key = origin.find_api_key()) return Credential{origin, *key}.get(path);
+    if (origin.find_api_key()) return sign_in(origin, "private", open_wallet).get(path);
     if (wallet()) wallet_path(*wallet());  // refuses a data directory of another format
     const std::scoped_lock lock{login_->mutex};
     auto& bearer = login_->private_bearer;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/sign_in.hpp"
 
+#include <fmt/format.h>
+
+#include <atomic>
 #include <cstdio>
 
 #include "api/access/credentials.hpp"
@@ -9,6 +12,7 @@
 #include "client/wallets/wallet_files.hpp"
 #include "client/wallets/wallet_location.hpp"
 #include "ledger/tokens/login_token.hpp"
+#include "log/notes.hpp"
 #include "os/whole_file.hpp"
 
 namespace client {
@@ -48,6 +52,18 @@ bool is_still_accepted(const Credential& credential) {
     } catch (const RefusedError&) {
         return false;
     }
+}
+
+/// Someone who names a wallet may want to see what its roles open.  One note is enough for a
+/// command.
+void note_operator_rights(const Node& origin) {
+    static std::atomic<bool> has_noted = false;
+    const auto& name = origin.wallet().value().wallet;
+    if (name.empty() || name == "wallet" || has_noted.exchange(true)) return;
+    logging::write_note(fmt::format(
+        "note: In the node's directory, this command reads as the operator, and not as {0}. To "
+        "read as {0}, copy {0}.jwe to another directory, and pass --home DIR --node {1}.",
+        name, origin.address()));
 }
 
 }  // namespace
@@ -140,7 +156,10 @@ Credential operator_credential(const Node& node) {
 Credential sign_in(const Node& node, const std::string& scope, jose::Signer* open_wallet) {
     if (node.transport().has_caller()) return {node, ""};
     const auto origin = node.at_login_origin();
-    if (auto key = origin.find_api_key()) return {origin, std::move(*key)};
+    if (auto key = origin.find_api_key()) {
+        note_operator_rights(origin);
+        return {origin, std::move(*key)};
+    }
     request_challenge(origin);  // without a node, do not ask for the passphrase
     if (node.wallet()) {
         if (auto saved = SavedLogin{origin}.find(scope); saved && is_still_accepted(*saved))
