@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <charconv>
 #include <filesystem>
 
 #include "contract/formats.hpp"
@@ -22,6 +23,14 @@ std::optional<std::int64_t> parse_day_file(std::string_view name) {
     const auto file = name.substr(name.find('/') + 1);
     const auto day = contract::parse_date(file.substr(0, file.find('.')));
     return day && name == name_day_file(*day) ? day : std::nullopt;
+}
+
+std::optional<base::Time> read_line_time(std::string_view line) {
+    constexpr std::string_view kStart = R"({"at":)";
+    if (!line.starts_with(kStart) || !line.ends_with("}\n")) return std::nullopt;
+    base::Time time;
+    const auto result = std::from_chars(line.begin() + kStart.size(), line.end(), time.seconds);
+    return result.ec == std::errc{} ? std::optional{time} : std::nullopt;
 }
 
 std::vector<std::int64_t> list_days(const std::string& home) {
@@ -65,6 +74,11 @@ std::int64_t find_line_start(const os::File& file, std::int64_t end) {
         end = begin;
     }
     return 0;
+}
+
+bool ends_with_line(const os::File& file) {
+    const auto size = measure_file(file);
+    return size > 0 && read_range(file, size - 1, size) == "\n";
 }
 
 }  // namespace read_log

@@ -25,6 +25,8 @@ std::int64_t day_of(base::Time time);
 /// The name is relative to the data directory.
 std::string name_day_file(std::int64_t day);
 std::optional<std::int64_t> parse_day_file(std::string_view name);
+/// Returns nullopt for a line that is cut off.
+std::optional<base::Time> read_line_time(std::string_view line);
 
 // These throw std::system_error.
 
@@ -37,5 +39,7 @@ std::int64_t measure_file(const os::File& file);
 std::string read_range(const os::File& file, std::int64_t begin, std::int64_t end);
 /// Returns the offset after the last complete line before `end`.
 std::int64_t find_line_start(const os::File& file, std::int64_t end);
+/// It is false for an empty file.
+bool ends_with_line(const os::File& file);
 
 }  // namespace read_log

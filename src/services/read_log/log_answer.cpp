@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 #include <utility>
+#include <vector>
 
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
@@ -67,6 +68,19 @@ Json describe_read(const Read& read, const Json& entry, const ledger::State& sta
     return item;
 }
 
+void describe_gaps(const std::vector<Gap>& gaps, Json& answer) {
+    Json::Array items;
+    std::int64_t unrecorded = 0;
+    for (const auto& gap : gaps) {
+        items.push_back(Json::object({{"cause", gap.is_restore ? "restore" : "write_failed"},
+                                      {"until", gap.until.seconds}}));
+        if (gap.from.seconds > 0) items.back().set("from", gap.from.seconds);
+        unrecorded += gap.unrecorded;
+    }
+    answer.set("gaps", std::move(items));
+    answer.set("unrecorded", unrecorded);
+}
+
 }  // namespace
 
 api::Response answer_reads(const std::string& text, const LogFacts& log,
@@ -84,13 +98,16 @@ api::Response answer_reads(const std::string& text, const LogFacts& log,
         if (auto refusal = api::refuse_unknown_collection(query.collection, state))
             return std::move(*refusal);
 
-    const auto page = search_log(log.home, query);
-    const bool is_first = query.before.day == LogOffset{}.day;
+    auto page = search_log(log.home, query);
+    // The pending gap can have got its line during the search.
+    if (log.pending && query.is_first_page() && query.overlaps(*log.pending) &&
+        (page.gaps.empty() || page.gaps.front() != *log.pending))
+        page.gaps.insert(page.gaps.begin(), *log.pending);
     auto answer = Json::object({{"damaged", page.damaged},
                                 {"days", log.days},
                                 {"notice", kNotice},
-                                {"unrecorded", page.unrecorded + (is_first ? log.pending : 0)},
                                 {"utc_offset", zone.minutes}});
+    describe_gaps(page.gaps, answer);
     auto entries = registers::list_collection_entries(state);
     Json::Array reads;
     for (const auto& read : page.reads)

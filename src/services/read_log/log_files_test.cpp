@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <system_error>
+#include <vector>
 
 #include "read_log/day_files.hpp"
 #include "read_log/log_search.hpp"
@@ -17,13 +18,21 @@ namespace read_log {
 namespace {
 
 using Names = std::set<std::string>;
+using Gaps = std::vector<Gap>;
 constexpr base::Time kMorning{1'800'000'000};
+constexpr std::int64_t kDay = 86'400;
+
+base::Time after(std::int64_t seconds) { return {kMorning.seconds + seconds}; }
 
 struct LogFiles : testing::Test {
     void record(const Names& keys, const std::string& column, std::int64_t seconds = 0) {
         api::ReadNotes notes;
         for (const auto& key : keys) notes.add({"people", {column}}, key);
-        writer.record(notes, "anna", "list", {kMorning.seconds + seconds});
+        writer.record(notes, "anna", "list", after(seconds));
+    }
+    void append(const std::string& text, std::int64_t seconds = 0) const {
+        const auto file = home / name_day_file(day_of(after(seconds)));
+        os::write_all(os::File{file, O_WRONLY | O_CREAT | O_APPEND, 0600}, text);
     }
     [[nodiscard]] ReadPage search(const ReadQuery& query = {}) const {
         return search_log(home.path(), query);
@@ -76,14 +85,71 @@ TEST_F(LogFiles, count_what_they_cannot_record_and_go_on_after_a_cut_line) {
     EXPECT_THROW(writer.flush(kMorning), std::system_error);
     EXPECT_TRUE(writer.info().is_failing);
     std::filesystem::remove(path);
-    os::write_all(os::File{path, O_WRONLY | O_CREAT, 0600}, R"({"at":18)");
+    append(R"({"at":18)");
     record({"A"}, "name");
     writer.flush(kMorning);
     EXPECT_FALSE(writer.info().is_failing);
     const auto page = search({"people", {"A"}});
     EXPECT_EQ(page.reads.size(), 1U);
-    EXPECT_EQ(page.unrecorded, 2);
-    EXPECT_EQ(page.damaged, 1);
+    EXPECT_EQ(page.gaps, (Gaps{{kMorning, kMorning, 2}}));
+    EXPECT_EQ(page.damaged, 0);
+    append("nonsense\n");
+    EXPECT_EQ(search().damaged, 1);
+}
+
+TEST_F(LogFiles, find_a_repeat_in_a_period_that_begins_after_the_first_read) {
+    record({"A"}, "name", 60);
+    record({"A"}, "name", 480);
+    EXPECT_EQ(search({.from = after(300), .until = after(500)}).reads.size(), 1U);
+    EXPECT_TRUE(search({.from = after(600)}).reads.empty());
+}
+
+TEST_F(LogFiles, give_a_gap_the_time_of_its_reads) {
+    std::filesystem::create_directories(path);
+    record({"A"}, "name", 10);
+    record({"A"}, "name", 7'200);
+    std::filesystem::remove(path);
+    const Gaps gaps{{after(10), after(7'200), 2}};
+    EXPECT_EQ(writer.find_pending_gap(), gaps[0]);
+    append("", kDay);
+    record({"B"}, "name", 3 * kDay);
+    EXPECT_EQ(search().gaps, gaps);
+    EXPECT_EQ(search({.wallet = "ben", .from = after(20), .until = after(30)}).gaps, gaps);
+    EXPECT_EQ(search({.until = after(9)}).gaps, Gaps{});
+    EXPECT_EQ(search({.from = after(7'201)}).gaps, Gaps{});
+}
+
+TEST_F(LogFiles, keep_a_gap_of_a_node_that_ended_before_it_could_write) {
+    const auto restart = [this](std::int64_t seconds) {
+        LogWriter next{home.path()};
+        next.resume(after(seconds));
+        next.flush(after(seconds));
+        return search().gaps;
+    };
+    record({"A"}, "name");
+    EXPECT_EQ(restart(5), Gaps{});
+    append(R"({"at":18)");
+    EXPECT_EQ(restart(kDay), (Gaps{{kMorning, after(kDay)}}));
+    EXPECT_EQ(restart(kDay + 5).size(), 1U);
+    append("", 2 * kDay);
+    EXPECT_EQ(restart(2 * kDay).at(0), (Gap{after(kDay), after(2 * kDay)}));
+}
+
+TEST_F(LogFiles, have_a_gap_from_their_last_line_to_a_restore) {
+    record_restore(home.path(), kMorning);
+    EXPECT_EQ(search({.until = after(-kDay)}).gaps, (Gaps{{{}, kMorning, 0, true}}));
+    record({"A"}, "name", 5);
+    record({"A"}, "name", 900 * kDay);  // by a wrong clock
+    record_restore(home.path(), after(3 * kDay));
+    EXPECT_EQ(search({.from = after(kDay), .until = after(2 * kDay)}).gaps,
+              (Gaps{{after(5), after(3 * kDay), 0, true}}));
+    EXPECT_EQ(search({.from = after((3 * kDay) + 1)}).gaps, Gaps{});
+}
+
+TEST_F(LogFiles, read_a_gap_of_release_0_5_0_as_one_without_a_beginning) {
+    record({"A"}, "name");
+    append("{\"at\":1800003600,\"unrecorded\":3}\n");
+    EXPECT_EQ(search({.until = after(60)}).gaps, (Gaps{{{}, after(3'600), 3}}));
 }
 
 TEST_F(LogFiles, find_the_columns_of_digests_and_the_record_of_a_download) {

@@ -2,7 +2,6 @@
 #include "read_log/log_search.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <functional>
 #include <map>
 #include <ranges>
@@ -27,18 +26,23 @@ constexpr std::int64_t kPageBytes = 32 << 20;
 /// At this multiple of a limit, it ends within the slot.
 constexpr std::int64_t kPageExcessMax = 5;
 
-std::optional<base::Time> read_line_time(std::string_view line) {
-    constexpr std::string_view kStart = R"({"at":)";
-    if (!line.starts_with(kStart) || !line.ends_with("}\n")) return std::nullopt;
-    base::Time time;
-    const auto result = std::from_chars(line.begin() + kStart.size(), line.end(), time.seconds);
-    return result.ec == std::errc{} ? std::optional{time} : std::nullopt;
-}
-
 class LogSearch {
   public:
     explicit LogSearch(const ReadQuery& query) : query_{query} {
         if (query.keys.size() == 1) only_key_ = base::quote_json(*query.keys.begin());
+    }
+
+    /// Takes the gaps with which a day after the period begins.  Returns false if it has no line.
+    bool read_later_day(const os::File& file) {
+        const auto part = read_range(file, 0, std::min(kPartBytes, measure_file(file)));
+        bool has_line = false;
+        for (std::string_view rest = part; rest.contains('\n');) {
+            const auto line = rest.substr(0, rest.find('\n') + 1);
+            take_gap(line);
+            has_line = has_line || read_line_time(line).has_value();
+            rest.remove_prefix(line.size());
+        }
+        return has_line;
     }
 
     /// Returns false if the page is full.
@@ -68,8 +72,8 @@ class LogSearch {
 
   private:
     [[nodiscard]] bool exceeds(std::int64_t factor) const {
-        return std::ssize(page_.reads) >= factor * kPageReads || keys_ >= factor * kPageKeys ||
-               bytes_ >= factor * kPageBytes;
+        return std::ssize(page_.reads) + std::ssize(page_.gaps) >= factor * kPageReads ||
+               keys_ >= factor * kPageKeys || bytes_ >= factor * kPageBytes;
     }
 
     bool take_line(std::string_view line) {
@@ -77,12 +81,27 @@ class LogSearch {
         const auto slot = time ? time->seconds / kSlotSeconds : slot_;
         if (exceeds(std::exchange(slot_, slot) == slot ? kPageExcessMax : 1)) return false;
         bytes_ += std::ssize(line);
-        if (time && (*time < query_.from || *time > query_.until || !may_match(line))) return true;
-        if (const auto json = base::parse_json(line); json && time)
+        if (!time) {
+            // The failure that has cut the line before a gap is a part of that gap.
+            if (!is_before_gap_) ++page_.damaged;
+            return true;
+        }
+        is_before_gap_ = take_gap(line);
+        if (is_before_gap_ || slot < query_.from.seconds / kSlotSeconds || *time > query_.until ||
+            !may_match(line))
+            return true;
+        if (const auto json = base::parse_json(line))
             add(*json, *time);
         else
             ++page_.damaged;
         return true;
+    }
+
+    /// Returns false if the line is no gap.
+    bool take_gap(std::string_view line) {
+        const auto gap = parse_gap_line(line);
+        if (gap && query_.overlaps(*gap)) page_.gaps.push_back(*gap);
+        return gap.has_value();
     }
 
     /// Spares most lines the parser.
@@ -93,7 +112,6 @@ class LogSearch {
     }
 
     void add(const Json& line, base::Time time) {
-        page_.unrecorded += loose::number_or(line, "unrecorded", 0);
         const Read read{time, loose::text_or_empty(line, "wallet"),
                         loose::text_or_empty(line, "collection"),
                         loose::text_or_empty(line, "way")};
@@ -127,6 +145,7 @@ class LogSearch {
     std::int64_t slot_ = 0;
     std::int64_t keys_ = 0;
     std::int64_t bytes_ = 0;
+    bool is_before_gap_ = false;
 };
 
 }  // namespace
@@ -134,6 +153,12 @@ class LogSearch {
 ReadPage search_log(const std::string& home, const ReadQuery& query) {
     LogSearch search{query};
     const auto days = list_days(home);
+    for (const auto day : days) {
+        if (!query.is_first_page() || day <= day_of(query.until)) continue;
+        if (const auto file = open_day_file(home, day);
+            file.is_open() && search.read_later_day(file))
+            break;
+    }
     for (const auto day : days | std::views::reverse) {
         if (day < day_of(query.from) || day > std::min(query.before.day, day_of(query.until)))
             continue;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/id.hpp"
+#include "read_log/gaps.hpp"
 
 namespace read_log {
 
@@ -21,9 +22,15 @@ struct ReadQuery {
     std::string collection = {};
     std::set<std::string> keys = {};
     std::string wallet = {};
+    /// A repeat has no line of its own, so the earlier reads of the same slot pass too.
     base::Time from = {};
     base::Time until = {INT64_MAX};
     LogOffset before = {};
+
+    [[nodiscard]] bool is_first_page() const { return before.day == LogOffset{}.day; }
+    [[nodiscard]] bool overlaps(const Gap& gap) const {
+        return gap.from <= until && gap.until >= from;
+    }
 };
 
 /// What one person was given of one collection in one way, within one slot.
@@ -40,8 +47,8 @@ struct Read {
 struct ReadPage {
     std::vector<Read> reads;  // newest first
     std::optional<LogOffset> next;
-    // These two count within the part of the log that the page covers.
-    std::int64_t unrecorded = 0;
+    // These two belong to the part of the log that the page covers.
+    std::vector<Gap> gaps;  // those that overlap the period
     std::int64_t damaged = 0;
 };
 

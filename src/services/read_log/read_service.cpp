@@ -27,6 +27,7 @@ std::string name_reader(const api::Caller& caller) {
 ReadService::ReadService(std::string home, std::int64_t days, std::function<base::Time()> now,
                          const base::Latest<engine::View>& view, const logging::Logger& log)
     : home_{std::move(home)}, days_{days}, now_{std::move(now)}, view_{view}, log_{log} {
+    writer_.resume(now_());
     const auto round = [this](const std::stop_token&) {
         delete_expired();
         writer_.flush(now_());
@@ -37,12 +38,14 @@ ReadService::ReadService(std::string home, std::int64_t days, std::function<base
 
 http::Respond ReadService::watch(api::Request& request, http::Respond respond) {
     request.caller.reads = std::make_shared<api::ReadNotes>();
+    if (request.method == "HEAD") return respond;
     const auto way = request.task_way.empty() ? request.route.policy().read_way : request.task_way;
     return [this, notes = request.caller.reads, wallet = name_reader(request.caller), way,
             send = std::move(respond)](http::Reply reply) {
         if (!notes->empty()) {
             reply.finish();
-            if (reply->status == 200) writer_.record(*notes, wallet, way, now_());
+            if (reply->status / 100 == 2 && reply->status != 204)
+                writer_.record(*notes, wallet, way, now_());
         }
         send(std::move(reply));
     };
@@ -52,7 +55,8 @@ void ReadService::answer(const api::Request& request, const http::Respond& respo
     const auto search = [this, query = request.query, node = view_.get(),
                          respond](const std::stop_token&) {
         try {
-            respond(answer_reads(query, {home_, days_, writer_.count_pending()}, node->tip->state));
+            respond(
+                answer_reads(query, {home_, days_, writer_.find_pending_gap()}, node->tip->state));
         } catch (const std::exception& error) {
             warn(error.what());
             respond(api::problem(500, "Internal Server Error",

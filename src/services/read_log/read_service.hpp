@@ -24,7 +24,8 @@ class ReadService {
                 const base::Latest<engine::View>& view, const logging::Logger& log);
 
     /// Gives the caller of the request its notes.  The result records them before it passes on a
-    /// successful reply.  Only a reply without notes may come after the end of the service.
+    /// successful reply with a body.  Only a reply without notes may come after the end of the
+    /// service.
     [[nodiscard]] http::Respond watch(api::Request& request, http::Respond respond);
     /// Does not block.  Requires: the caller may see the log.
     void answer(const api::Request& request, const http::Respond& respond);

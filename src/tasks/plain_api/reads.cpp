@@ -148,7 +148,7 @@ api::Response answer_list(const Call& call) {
     const auto table = find_table(call.state, call.request.route.values.at("table"));
     std::string query = call.request.query;
     // The others choose the form of the node's own list, which the caller does not see.
-    for (const char* name : {"format", "compact", "emptied", "following"})
+    for (const char* name : {"format", "compact", "earlier", "emptied", "following"})
         query = api::omit_query_parameter(query, name);
     if (wants_csv(call.request)) return answer_csv(call, table, query);
     Json::Array records;

@@ -11,6 +11,7 @@
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "client/sign_in.hpp"
+#include "test_node/service_account.hpp"
 #include "test_node/test_node.hpp"
 
 namespace read_log {
@@ -28,7 +29,7 @@ collection people keep history 10 years {
     town?: private string(1..100);
     derived paid: decimal(2) = sum(fees.amount by person);
     derived twice: decimal(2) = paid + paid;
-    create by clerk;
+    create, update by clerk;
     delete by clerk with reason;
     erase by clerk;
     read name by trainee if town == "Turku";
@@ -39,6 +40,7 @@ collection fees {
     amount: private decimal(2);
     create, delete by clerk;
     read amount by cashier if person == "A";
+    read amount by collector if person.town == "Turku";
 }
 )";
 
@@ -79,7 +81,8 @@ struct LogOfReads : testing::Test {
     test_node::TestNode node{{kOfficeSource,
                               {{"alice", {"clerk", "reads_people", "reads_fees"}},
                                {"bob", {"reads_people"}},
-                               {"carol", {"trainee", "cashier"}}}}};
+                               {"carol", {"trainee", "cashier"}},
+                               {"frank", {"collector"}}}}};
     const test_node::User& alice = node.user("alice");
     Lines known;
 };
@@ -129,6 +132,53 @@ TEST_F(LogOfReads, totals_name_only_the_records_that_rules_open) {
         EXPECT_EQ(
             list_reads(node.user("founder"), query + "&wallet=" + node.user("carol").wallet()),
             Lines{});
+}
+
+TEST_F(LogOfReads, totals_name_no_table_or_record_that_the_person_cannot_read) {
+    alice.import_table("people", "id,name,town\nD,Ida,Turku\n");  // her sum is 0 for everyone
+    take_new();
+    EXPECT_EQ(read("/v1/totals/people/private?of=paid", "bob"), Lines{});
+    EXPECT_EQ(read("/v1/totals/people?of=paid", "bob"), Lines{});
+    EXPECT_EQ(read("/v1/totals/people?of=paid&linked=true", "frank"),
+              Lines{"frank totals fees F amount"});
+    EXPECT_EQ(read("/v1/totals/fees/private?of=amount&key=F&key=G", "frank"), Lines{});
+    EXPECT_EQ(read("/v1/totals/fees/private?of=amount&key=G&key=F&with_undecided=true", "carol"),
+              Lines{"carol totals fees F amount"});
+}
+
+TEST(LogOfReadsOfProgram, has_only_what_an_answer_has_sent) {
+    const test_node::TestNode node{{.source = kOfficeSource,
+                                    .users = {{"alice", {"clerk", "reads_people", "reads_fees"}}},
+                                    .organisations = {{"town", {"founder", "alice"}}}}};
+    const auto& manager = node.user("founder");
+    node.user("alice").import_table("people", "id,name,town\nA,Zoe,Turku\nB,Tom,\n");
+    node.user("alice").import_table("fees", "id,person,amount\nF,A,5.00\n");
+    const auto shop =
+        test_node::add_service_account(manager, "Shop", {"clerk", "reads_people", "reads_fees"});
+    const auto send = [&](const char* method, const char* target, const char* body = "") {
+        api::Request request;
+        request.set_target(method, target);
+        request.authorization = "Bearer " + shop.key;
+        request.content_type = "application/json";
+        request.body = body;
+        return node.send(request).status;
+    };
+    for (const char* path : {"/v1/tables/people", "/v1/tables/people/A", "/v1/private/people/A",
+                             "/v1/private/people/A/history", "/v1/totals/fees/private?of=amount"})
+        EXPECT_EQ(send("HEAD", path), 200) << path;
+    EXPECT_EQ(send("PATCH", "/v1/tables/people/A", R"({"name":null})"), 422);
+    EXPECT_EQ(send("PATCH", "/v1/tables/people/A", R"({"name":"Zoey","revision":9})"), 412);
+    EXPECT_EQ(send("DELETE", "/v1/tables/people/B"), 422);
+    EXPECT_EQ(send("DELETE", "/v1/tables/people/B", R"({"_reason":"Left"})"), 204);
+    EXPECT_EQ(list_reads(manager, "wallet=" + shop.wallet), Lines{});
+
+    // Neither answer has the town that the change removes.
+    EXPECT_EQ(send("PATCH", "/v1/tables/people/A", R"({"town":null})"), 200);
+    EXPECT_EQ(send("GET", "/v1/tables/people?earlier=true"), 200);
+    EXPECT_EQ(send("POST", "/v1/tables/people", R"({"id":"C","name":"Eva"})"), 201);
+    EXPECT_EQ(list_reads(manager, "wallet=" + shop.wallet),
+              (Lines{"Shop (API) derived fees F amount", "Shop (API) list people A name",
+                     "Shop (API) record people A C name"}));
 }
 
 TEST_F(LogOfReads, expires_after_a_year) {

@@ -10,10 +10,11 @@ import {type PageProps, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_audit";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
-import {Button, Empty, Heading, Note} from "../ui/basics";
+import {Button, Empty, Heading} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {useLogConditions} from "./log_conditions";
 import {
+  GapsNote,
   type ReadLog,
   type ReadOptions,
   ReadTable,
@@ -43,7 +44,7 @@ function ReadList({options, log, showMore}: ListProps): VNode {
   }
   return (
     <div>
-      {log.gaps > 0 && <Note kind="warn" title={t.reads.gaps(formatNumber(log.gaps))} />}
+      <GapsNote log={log} />
       <div class="tools counted">
         <p role="status">{(log.hasMore ? t.reads.newest : t.reads.count)(log.reads.length)}</p>
         <div class="exports">

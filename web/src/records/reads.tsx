@@ -11,6 +11,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_audit";
 import {formatNumber, labelOf, showDirections} from "../texts/format";
+import {Note} from "../ui/basics";
 import {type Column, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation} from "../widgets/values";
@@ -36,11 +37,14 @@ export type ReadOptions = {
   until?: string;
   utc_offset?: number;
 };
-/** `gaps` counts the reads that the log lacks. */
+/** A period in which reads can be missing. */
+type Gap = {from?: number; until: number; cause: "restore" | "write_failed"};
+/** `lacking` counts the reads of which the node knows that the log lacks them. */
 export type ReadLog = {
   reads: Read[];
   hasMore: boolean;
-  gaps: number;
+  gaps: Gap[];
+  lacking: number;
   offset: number;
   days: number;
   begins?: string;
@@ -57,17 +61,20 @@ export async function requestReads(
   signal?: AbortSignal,
 ): Promise<ReadLog> {
   const reads: Read[] = [];
+  const gaps: Gap[] = [];
   const cursors = new Set<string>();
-  for (let after: string | undefined, gaps = 0; ;) {
+  for (let after: string | undefined, lacking = 0; ;) {
     // oxlint-disable-next-line no-await-in-loop -- each page names the next one
     const page = await client.request("/v1/reads", {query: {...options, after}, signal});
     reads.push(...page.reads);
-    gaps += page.unrecorded + page.damaged;
+    gaps.push(...page.gaps);
+    lacking += page.unrecorded + page.damaged;
     after = page.next;
     if (after === undefined || reads.length >= count)
       return {
         reads,
         gaps,
+        lacking,
         hasMore: !!after,
         offset: page.utc_offset,
         days: page.days,
@@ -130,15 +137,14 @@ function nameColumns({collection = "", columns}: Read): string {
   );
 }
 
+const makeTimeFormat = (): Intl.DateTimeFormat =>
+  new Intl.DateTimeFormat(t.locale, {dateStyle: "medium", timeStyle: "short", timeZone: "UTC"});
+
 export const makeReadColumns = ({offset}: ReadLog, isPlain = false): Column<Read>[] => [
   {
     title: t.audit.time,
     cell: ({value}) =>
-      new Intl.DateTimeFormat(t.locale, {
-        dateStyle: "medium",
-        timeStyle: "short",
-        timeZone: "UTC",
-      }).formatRange(toZone(value.time, offset), toZone(value.last_time, offset)),
+      makeTimeFormat().formatRange(toZone(value.time, offset), toZone(value.last_time, offset)),
   },
   {
     title: t.audit.person,
@@ -157,13 +163,34 @@ export const makeReadColumns = ({offset}: ReadLog, isPlain = false): Column<Read
 export const toReadRows = ({reads}: ReadLog): Row<Read>[] =>
   reads.map((value, index) => ({key: `${index}`, value, height: 0}));
 
+function describeGaps({gaps, lacking, offset}: ReadLog): string[] {
+  const write = (time: number): string => makeTimeFormat().format(toZone(time, offset));
+  return [
+    ...gaps.map(({from, until, cause}) =>
+      from === undefined
+        ? t.reads.gapUntil(write(until), t.reads.gapCauses[cause])
+        : t.reads.gapBetween(write(from), write(until), t.reads.gapCauses[cause]),
+    ),
+    ...(lacking > 0 ? [t.reads.lacking(formatNumber(lacking))] : []),
+  ];
+}
+
+export function GapsNote({log}: {log: ReadLog}): VNode | null {
+  const text = describeGaps(log).join(" ");
+  return text ? (
+    <Note kind="warn" title={t.reads.gaps}>
+      {text}
+    </Note>
+  ) : null;
+}
+
 /** Says what the log covers.  No answer to a person may lack this. */
-export const describeCoverage = ({begins, days, offset, gaps}: ReadLog): string =>
+export const describeCoverage = (log: ReadLog): string =>
   [
     t.reads.notice,
-    t.reads.rules(formatNumber(days), nameZone(offset)),
-    ...(begins ? [t.reads.begins(formatDate(begins))] : []),
-    ...(gaps > 0 ? [t.reads.gaps(formatNumber(gaps))] : []),
+    t.reads.rules(formatNumber(log.days), nameZone(log.offset)),
+    ...(log.begins ? [t.reads.begins(formatDate(log.begins))] : []),
+    ...describeGaps(log),
   ].join(" ");
 
 export const ReadTable = ({log, isPlain}: {log: ReadLog; isPlain?: boolean}): VNode =>
@@ -193,6 +220,7 @@ export function ReadsSection({
         {(log) =>
           log ? (
             <>
+              <GapsNote log={log} />
               <ReadTable log={log} isPlain />
               <p class="under after">{describeCoverage(log)}</p>
             </>

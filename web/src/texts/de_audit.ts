@@ -17,8 +17,15 @@ const texts: AuditTexts = {
       `Es fasst Wiederholungen binnen zehn Minuten zusammen und bewahrt Zugriffe ${days} Tage ` +
       `auf. Uhrzeiten gelten in ${zone}.`,
     begins: (day) => `Es beginnt am ${day}.`,
-    gaps: (count) =>
-      `Das Protokoll hat Lücken. Nicht erfasste oder beschädigte Zugriffe: ${count}.`,
+    gaps: "Das Protokoll hat Lücken.",
+    gapBetween: (from, until, cause) =>
+      `Zugriffe vom ${from} bis zum ${until} können fehlen, weil ${cause}.`,
+    gapUntil: (until, cause) => `Zugriffe bis zum ${until} können fehlen, weil ${cause}.`,
+    gapCauses: {
+      restore: "ein früherer Stand des Knotens wiederhergestellt wurde",
+      write_failed: "der Knoten sein Protokoll nicht schreiben konnte",
+    },
+    lacking: (count) => `Nicht erfasste oder beschädigte Zugriffe: mindestens ${count}.`,
     none: "Das Protokoll enthält keinen solchen Zugriff.",
     count: (count) => (count === 1 ? "1 Zugriff" : `${count} Zugriffe`),
     newest: (count) => `Die neuesten ${count} Zugriffe`,

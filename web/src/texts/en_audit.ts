@@ -19,7 +19,16 @@ const texts = {
     rules: (days: string, zone: string): string =>
       `It joins repeats within ten minutes, and keeps a read for ${days} days. Times are in ${zone}.`,
     begins: (day: string): string => `It begins on ${day}.`,
-    gaps: (count: string): string => `The log has gaps. Unrecorded or damaged reads: ${count}.`,
+    gaps: "The log has gaps.",
+    gapBetween: (from: string, until: string, cause: string): string =>
+      `Reads from ${from} to ${until} may be missing, because ${cause}.`,
+    gapUntil: (until: string, cause: string): string =>
+      `Reads until ${until} may be missing, because ${cause}.`,
+    gapCauses: {
+      restore: "the node was restored to an earlier state",
+      write_failed: "the node could not write its log",
+    },
+    lacking: (count: string): string => `Unrecorded or damaged reads: at least ${count}.`,
     none: "The log has no such read.",
     count: (count: number): string => (count === 1 ? "1 read" : `${count} reads`),
     newest: (count: number): string => `The newest ${count} reads`,

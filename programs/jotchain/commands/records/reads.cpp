@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "api/records/read_notes.hpp"
 #include "base/loose_json.hpp"
@@ -84,15 +85,30 @@ void print_read(const Json& read, lang::UtcOffset zone) {
     if (!columns.empty()) print(fmt::format("  Columns: {}", fmt::join(columns, ", ")));
 }
 
+std::string describe_log_gap(const Json& gap, lang::UtcOffset zone) {
+    const auto write_time = [&](const char* name) {
+        return registers::write_local_time({number_of(gap, name)}, zone);
+    };
+    return fmt::format("Reads {} {} {} may be missing, because the node {}.",
+                       gap.find("from") != nullptr ? "from " + write_time("from") + " to" : "until",
+                       write_time("until"), registers::name_time_zone(zone),
+                       text_of(gap, "cause") == "restore" ? "was restored to an earlier state"
+                                                          : "could not write its log");
+}
+
 void show_reads(const ReadsOptions& options) {
     const auto path = write_reads_path(options);
     const auto node = options.common.node();
     Json page;
     std::int64_t count = 0;
     std::int64_t lacking = 0;
+    std::vector<std::string> gaps;
     for_each_page([&](const std::string& after) {
         page = node.get_signed_in(path + after);
         lacking += number_of(page, "unrecorded") + number_of(page, "damaged");
+        if (page.find("gaps") != nullptr)
+            for (const auto& gap : list_of(page, "gaps"))
+                gaps.push_back(describe_log_gap(gap, read_zone(page)));
         for (const auto& read : list_of(page, "reads")) {
             ++count;
             if (options.common.json)
@@ -102,12 +118,13 @@ void show_reads(const ReadsOptions& options) {
         }
         return page;
     });
-    if (count == 0) print_error("note: No read meets the conditions.");
+    if (count == 0) print_error("note: The log has no such read.");
+    for (const auto& gap : gaps) print_error("warning: The log has a gap. " + gap);
     if (lacking > 0)
-        print_error(
-            fmt::format("warning: The log has gaps. Unrecorded or damaged reads: {}.", lacking));
+        print_error(fmt::format("warning: Unrecorded or damaged reads: at least {}.", lacking));
     const auto begins = base::loose::text_or_empty(page, "begins");
-    print_error("note: " + text_of(page, "notice") + " It joins repeats within ten minutes." +
+    print_error("note: " + text_of(page, "notice") + " It joins repeats within ten minutes" +
+                (options.from.empty() ? "." : ", so a read just before the period appears too.") +
                 (begins.empty() ? "" : " It begins on " + begins + '.'));
 }
 

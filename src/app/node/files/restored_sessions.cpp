@@ -5,7 +5,9 @@
 #include <filesystem>
 
 #include "node/no_space.hpp"
+#include "node/tick.hpp"
 #include "published/publication.hpp"
+#include "read_log/log_writer.hpp"
 #include "service_accounts/store.hpp"
 #include "store/restore_mark.hpp"
 
@@ -39,6 +41,7 @@ void end_restored_sessions(const store::DataDir& dir, const std::string& home) {
     remove_all(folder / service_accounts::kConfirmedKeysFolder);
     dir.remove_file("sessions.json");
     published::suspend_views(home);
+    read_log::record_restore(home, wall_clock());
     note_restore_mark(dir, home);
 }
 

@@ -82,7 +82,7 @@ struct Dispatcher::Impl {
         {.home = options.home,
          .clock = *options.clock,
          .view = view,
-         .dispatch = std::bind_front(&Impl::dispatch_for_job, this),
+         .dispatch = std::bind_front(&Impl::dispatch_for_plain_job, this),
          .open_signer = std::bind_front(&service_accounts::Service::open_signer, &accounts),
          .responses = responses,
          .log = log,
@@ -306,6 +306,14 @@ struct Dispatcher::Impl {
         if (auto refusal = callers.identify(request)) return respond(std::move(*refusal));
         const auto watched = reads.watch(request, respond);
         dispatch_and_wait(request, watched);
+    }
+
+    /// The job keeps the notes for the log of reads, because it decides what its caller gets.
+    void dispatch_for_plain_job(api::Request request, const http::Respond& respond) {
+        auto notes = request.caller.reads;
+        if (auto refusal = callers.identify(request)) return respond(std::move(*refusal));
+        request.caller.reads = std::move(notes);
+        dispatch_and_wait(request, respond);
     }
 
     /// If the request is a command, `on_answer` can take over the answer of the engine.

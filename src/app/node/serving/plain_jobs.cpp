@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "api/records/old_blocks.hpp"
+#include "api/records/read_notes.hpp"
 #include "client/transactions.hpp"
 #include "node/serving/table_jobs.hpp"
 #include "plain_api/call.hpp"
@@ -24,7 +25,6 @@ class PlainJobs::Job final : public client::Transport, public client::Clock {
   public:
     Job(PlainJobs& jobs, const api::Request& request)
         : jobs_{jobs}, request_{request}, inner_{request} {
-        inner_.task_way = request.route.policy().read_way;
         inner_.if_none_match.clear();
     }
 
@@ -86,9 +86,17 @@ class PlainJobs::Job final : public client::Transport, public client::Clock {
         }
     }
 
+    /// The log of reads gets the notes only with the answer of the job.  A write answers with what
+    /// it has read last.
     api::Response dispatch() {
+        auto& shown = *request_.caller.reads;
+        if (!request_.is_safe()) shown = {};
         throw_if_ended();
-        return *wait_for_reply(jobs_.parts_.dispatch, inner_, [this] { throw_if_ended(); });
+        inner_.caller.reads = std::make_shared<api::ReadNotes>();
+        const auto reply =
+            wait_for_reply(jobs_.parts_.dispatch, inner_, [this] { throw_if_ended(); });
+        if (reply->status == 200) shown.add_all(*inner_.caller.reads);
+        return *reply;
     }
 
     PlainJobs& jobs_;

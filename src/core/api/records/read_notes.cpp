@@ -23,6 +23,14 @@ void ReadNotes::add(Subject subject, std::string key) {
     keys_[std::move(subject)].push_back(std::move(key));
 }
 
+void ReadNotes::add_all(const ReadNotes& part) {
+    for (const auto& [subject, keys] : part.keys_) {
+        auto& all = keys_[subject];
+        all.insert(all.end(), keys.begin(), keys.end());
+    }
+    files_.insert(part.files_.begin(), part.files_.end());
+}
+
 // A list calls this for each row, so it does not parse the record.
 void ReadNotes::add_record(const ledger::RecordKey& record, std::string_view text,
                            const IsShown& is_shown) {

@@ -36,6 +36,8 @@ class ReadNotes {
     /// Adds the members in which a digest is shown.  `text` is canonical JSON.
     void add_record(const ledger::RecordKey& record, std::string_view text,
                     const IsShown& is_shown);
+    /// Adds the records and the keys of files of an answer that becomes a part of this one.
+    void add_all(const ReadNotes& part);
     /// The answer is the plain content of the private file with this hex root.
     void set_download(std::string_view root) { download_ = root; }
 

@@ -12,6 +12,7 @@
 #include "api/records/record_request.hpp"
 #include "api/records/time_parameters.hpp"
 #include "api/records/totals_query.hpp"
+#include "api/rights/read_rights.hpp"
 #include "api/rights/totals_sources.hpp"
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
@@ -91,7 +92,12 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
     if (has_periods) query.zone = choose_zone(request.zone, state, {collection});
     query.records = request.query;
     std::optional<TotalsSources> sources;
-    if (request.caller.reads) sources.emplace(query.records, named, queries);
+    if (request.caller.reads && query.records.find_reader) {
+        const bool reads_table =
+            reader != nullptr ||
+            !ReadRights{view, request.caller, collection, nullptr, request.person}.find_obstacle();
+        sources.emplace(query.records, named, reads_table, queries);
+    }
     const auto totals = queries.compute_totals(query);
     if (!totals) return totals.error().to_response();
     if (sources)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "api/records/private_values.hpp"
+#include "api/records/record_request.hpp"
 #include "registers/derived/evaluator.hpp"
 #include "registers/table.hpp"
 
@@ -23,14 +24,14 @@ bool has_private_member(Queries& queries, const std::string& collection, const s
 bool depends_on_rows(const ReadRights* rights) {
     return rights != nullptr && rights->is_partial() && !rights->reads_common() &&
            !rights->reads_own() && std::ranges::any_of(rights->rules(), [](const auto& rule) {
-               return !rule.filters.empty();
+               return !rule.filters.empty() || !rule.paths.empty();
            });
 }
 
 }  // namespace
 
 TotalsSources::TotalsSources(const RecordQuery& records, const std::vector<std::string>& members,
-                             Queries& queries)
+                             bool reads_table, Queries& queries)
     : records_{records}, queries_{queries} {
     const auto& collection = records.collection;
     const auto listed = registers::Table::find_listed(queries.block().state, collection);
@@ -38,14 +39,17 @@ TotalsSources::TotalsSources(const RecordQuery& records, const std::vector<std::
         if (!listed.type_of(member).is_private &&
             (listed.is_declared || !has_private_member(queries, collection, member)))
             continue;
-        sources_[member].push_back({{collection, {member}}, list_totalled(member)});
-        if (std::ranges::count(listed.derived, member) > 0) add_inputs(member);
+        const bool is_derived = std::ranges::count(listed.derived, member) > 0;
+        if (is_derived) add_inputs(member);
+        // A formula can have a result without any input, such as the sum of no records.
+        if (reads_table && !(is_derived && sources_[member].empty()))
+            sources_[member].push_back({{collection, {member}}, list_shown(records, member)});
     }
 }
 
 void TotalsSources::note(const std::string& member, ReadNotes& reads) {
     for (const auto& [subject, keys] : sources_[member]) {
-        if (!keys || keys->empty())
+        if (!keys)
             reads.add(subject);
         else
             for (const auto& key : *keys) reads.add(subject, key);
@@ -66,54 +70,31 @@ void TotalsSources::add_inputs(const std::string& member) {
             continue;
         const auto* reader =
             records_.find_reader ? records_.find_reader(input.collection) : nullptr;
-        Source source{{input.collection, {input.member}}, std::nullopt};
-        if (reader != nullptr && depends_on_rows(&reader->rights()))
-            source.keys = list_opened(reader->rights(), input.collection, input.member);
-        sources_[member].push_back(std::move(source));
+        if (reader == nullptr ||
+            (reader->rights().is_partial() && !reader->rights().may_open_column(input.member)))
+            continue;
+        RecordQuery all{input.collection};
+        grant_rights(all, reader);
+        if (auto keys = list_shown(std::move(all), input.member); !keys || !keys->empty())
+            sources_[member].push_back({{input.collection, {input.member}}, std::move(keys)});
     }
 }
 
-TotalsSources::Keys TotalsSources::list_totalled(const std::string& member) {
-    if (!depends_on_rows(records_.partial_rights)) return std::nullopt;
-    auto keys = list_once(nullptr, records_);
-    auto opened = list_opened(*records_.partial_rights, records_.collection, member);
-    if (!keys) return opened;
-    // A rule need not name a derived column.
-    if (opened && !opened->empty())
-        std::erase_if(*keys, [&all = *opened](const auto& key) { return !all.contains(key); });
+TotalsSources::Keys TotalsSources::list_shown(RecordQuery query, const std::string& member) {
+    if (!depends_on_rows(query.partial_rights)) return std::nullopt;
+    // The new filters must drop their undecided records, and the others must not.
+    if (std::exchange(query.with_undecided, false)) {
+        query.filters.clear();
+        query.links = {};
+    }
+    query.filters.push_back({member, "false", FilterOperator::empty});
+    query.filters.push_back({member, "", FilterOperator::ne});  // undecided for a withheld value
+    auto page = queries_.list_keys(query);
+    if (!page || !page->next.empty() || std::ssize(page->rows) > kNotedKeysMax) return std::nullopt;
+    std::vector<std::string> keys;
+    keys.reserve(page->rows.size());
+    for (auto& row : page->rows) keys.push_back(std::move(row.key));
     return keys;
-}
-
-TotalsSources::Keys TotalsSources::list_opened(const ReadRights& rights,
-                                               const std::string& collection,
-                                               const std::string& member) {
-    std::set<std::string> keys;
-    for (const auto& rule : rights.rules()) {
-        if (!rule.right.covers(member)) continue;
-        if (rule.filters.empty()) return std::nullopt;
-        // A condition can test a column that the reader does not see.
-        const auto& passed =
-            list_once(&rule, {.collection = collection,
-                              .filters = rule.filters,
-                              .reads_private = true,
-                              .reads_own = true,
-                              .may_read = [](const ledger::ValueId&) { return true; }});
-        if (!passed) return std::nullopt;
-        keys.insert(passed->begin(), passed->end());
-    }
-    return std::ssize(keys) > kNotedKeysMax ? Keys{} : Keys{std::move(keys)};
-}
-
-const TotalsSources::Keys& TotalsSources::list_once(const ReadRule* rule,
-                                                    const RecordQuery& query) {
-    const auto [place, is_new] = lists_.try_emplace(rule);
-    if (!is_new) return place->second;
-    if (auto page = queries_.list_keys(query);
-        page && page->next.empty() && std::ssize(page->rows) <= kNotedKeysMax) {
-        auto& keys = place->second.emplace();
-        for (auto& row : page->rows) keys.insert(std::move(row.key));
-    }
-    return place->second;
 }
 
 }  // namespace api

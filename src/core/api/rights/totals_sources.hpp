@@ -4,27 +4,27 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "api/records/queries.hpp"
 #include "api/records/read_notes.hpp"
-#include "api/rights/read_rights.hpp"
 
 namespace api {
 
-/// Finds out for the log of reads from which records the totals of a partial reader can come.
+/// Finds out for the log of reads from which records totals can come.  It names only
+/// tables and records in which the caller may read.
 class TotalsSources {
   public:
     /// Requires: the totals are not computed yet, because that ends the use of private values.
+    /// `reads_table` says whether the caller may read private values of the totalled table.
     TotalsSources(const RecordQuery& records, const std::vector<std::string>& members,
-                  Queries& queries);
+                  bool reads_table, Queries& queries);
 
     void note(const std::string& member, ReadNotes& reads);
 
   private:
-    using Keys = std::optional<std::set<std::string>>;  // nullopt: any record
+    using Keys = std::optional<std::vector<std::string>>;  // nullopt: any record
     struct Source {
         ReadNotes::Subject subject;
         Keys keys;
@@ -32,17 +32,11 @@ class TotalsSources {
     static constexpr std::int64_t kNotedKeysMax = 10'000;
 
     void add_inputs(const std::string& member);
-
-    Keys list_totalled(const std::string& member);
-
-    Keys list_opened(const ReadRights& rights, const std::string& collection,
-                     const std::string& member);
-
-    const Keys& list_once(const ReadRule* rule, const RecordQuery& query);
+    /// Returns the records of the query in which its caller sees a value of the member.
+    Keys list_shown(RecordQuery query, const std::string& member);
 
     const RecordQuery& records_;
     Queries& queries_;
-    std::map<const ReadRule*, Keys> lists_;               // null: the records of the request
     std::map<std::string, std::vector<Source>> sources_;  // by member
 };
 
