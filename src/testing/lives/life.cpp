@@ -86,6 +86,7 @@ Outcome run_life(const Plan& plan) {
         World world{.model = {declared}, .story = outcome.story};
         run_steps(world, plan, outcome, true);
         check_statement(world, {.day = world.model.today});
+        check_read_log(world, Dice{plan.seed}.about("reads"));
         correct_and_delete_all(make_last_step(world, plan));
         check_node(world);
     });

@@ -43,6 +43,11 @@ Expected expect_reading(const Model& model, const std::string& key, std::size_t 
                         const Column& column);
 void check_partial_reader(const World& world);
 
+// read_log.cpp: the log of reads has all that was sent, and more only where RIGHTS.md says so.
+
+/// It takes ten minutes, and can delete a record.
+void check_read_log(World& world, const Dice& dice);
+
 // agreement.cpp: all tables agree with the model.  A total is right, or is marked as incomplete.
 
 /// An empty text is 0.
