@@ -9,9 +9,9 @@
 
 #include "api/status/backup_status.hpp"
 #include "api/status/protocol_advice.hpp"
+#include "base/no_space.hpp"
 #include "chain/genesis.hpp"
 #include "node/command_event.hpp"
-#include "node/no_space.hpp"
 #include "store/file_names.hpp"
 
 namespace node {
@@ -28,6 +28,9 @@ constexpr std::size_t kWaitingEventsMax = 200'000;
 constexpr std::int64_t kMembersTurnMs = 5;
 /// The limit for the tokens of clients that the verifiers get at once.
 constexpr std::size_t kVerifiedAheadBytes = 1 << 20;
+
+/// No --disk-reserve is lower.
+constexpr std::uint64_t kSubmissionFreeBytesMin = 1 << 20;
 
 /// Ends the effects of an event if the node is stopped while it waits for disk space.
 struct StoppedOnFullDisk {};
@@ -107,7 +110,7 @@ void Loop::run() {
         if (is_ending()) return;
         if (pinned_.is_new()) return take_new_pin();
         serve();
-        if (private_file_) write_if_space([this] { private_file_->store().close(); });
+        if (private_file_) base::write_if_space([this] { private_file_->store().close(); });
         if (!fork_) return storage_.prepare_stop();
         leave_chain(*fork_);
         write_when_possible([this] { pinned_.write_fork(*fork_); });
@@ -249,7 +252,7 @@ void Loop::set_pause(Pause reason, bool applies) {
 /// The following effects rely on this write, so the loop repeats it until the disk has space.
 /// Meanwhile the API serves reads from the last view.
 void Loop::write_when_possible(const std::function<void()>& write) {
-    while (!write_if_space(write)) {
+    while (!base::write_if_space(write)) {
         if (node_.queue.is_stopped()) throw StoppedOnFullDisk{};
         if (node_.queue.size() > kWaitingEventsMax) throw disk::NoSpace{node_.options.home};
         if (!std::exchange(is_disk_full_, true))
@@ -288,7 +291,7 @@ void Loop::tick() {
     for (auto& transaction : abandoned_file_.take_due(*node_.api.view()))
         driver_.handle(std::move(transaction));
     pending_file_.flush();
-    write_if_space([this] { follow_restore(); });
+    base::write_if_space([this] { follow_restore(); });
     refresh_info();
 }
 
@@ -429,8 +432,12 @@ void Loop::verify_ahead(const std::string& token) {
 }
 
 void Loop::handle(ApiCommand command) {
-    if (const auto* submit = std::get_if<api::SubmitToken>(&command.command))
+    if (const auto* submit = std::get_if<api::SubmitToken>(&command.command)) {
+        // The pause comes only with the next measurement, and this client would wait for the disk.
+        if (node_.disk.free_bytes() < kSubmissionFreeBytesMin)
+            return command.respond(base::Refusal{base::Fault::low_disk_space});
         verify_ahead(submit->token);
+    }
     const auto ticket = next_ticket_++;
     tickets_.emplace(ticket, std::move(command.respond));
     driver_.handle(to_event(ticket, std::move(command.command)));
@@ -494,7 +501,7 @@ void Loop::apply(const engine::SetPeerWallet& what) {
 
 void Loop::apply(const engine::ShareFile& file) {
     if (chain::segment_number(file.file.name)) return;  // its torrents are among the StoreResults
-    has_export_failed_ = !write_if_space([&] { files_.share(file); });
+    has_export_failed_ = !base::write_if_space([&] { files_.share(file); });
     if (node_.api.is_open()) refresh_info();  // the API offers the torrent at once
 }
 

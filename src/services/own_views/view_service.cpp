@@ -8,6 +8,7 @@
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
 #include "api/records/lists.hpp"
+#include "api/records/old_blocks.hpp"
 #include "api/records/private_values.hpp"
 #include "api/records/read_notes.hpp"
 #include "base/loose_json.hpp"
@@ -70,7 +71,7 @@ api::Response answer_own_views(ViewStore& store, api::OwnViewRequest what,
 api::Query report_file_errors(const std::shared_ptr<ViewStore>& store, const auto& answer) {
     return {[store, answer](api::Queries& queries, const engine::View& node) {
         try {
-            return answer(*store, queries, node);
+            return api::answer_if_readable([&] { return answer(*store, queries, node); });
         } catch (const std::system_error& error) {
             store->warn(error.what());
             return api::problem(500, "Internal Server Error",

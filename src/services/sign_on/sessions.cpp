@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "base/no_space.hpp"
 #include "jose/value_jwe.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
@@ -65,8 +66,8 @@ void Sessions::save(const Session& session) {
                                      {"refresh_token", session.refresh_token},
                                      {"subject", session.subject.hex()},
                                      {"wallet", session.wallet.hex()}});
-    os::write_file(folder_ / session.id(),
-                   jose::encrypt_directly(base::write_json(saved), key_, os::random_bytes), 0600);
+    const auto text = jose::encrypt_directly(base::write_json(saved), key_, os::random_bytes);
+    base::write_if_space([&] { os::write_file(folder_ / session.id(), text, 0600); });
 }
 
 bool Sessions::add(const Session& session, base::Time now) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "base/no_space.hpp"
 #include "chain/valid_block.hpp"
 #include "jose/secret.hpp"
 #include "os/whole_file.hpp"
@@ -71,7 +72,7 @@ jose::Signer& AccessTokens::signer() {
     const jose::Secret created{wallet::generate_private_der(2'048)};
     // If the write fails, only this request fails.  The next one must not generate a key again.
     signer_ = jose::signer_from_der(created.bytes).value();
-    os::write_file(key_path_, created.bytes, 0600);
+    base::write_if_space([&] { os::write_file(key_path_, created.bytes, 0600); });
     return *signer_;
 }
 

@@ -7,8 +7,8 @@
 #include <sstream>
 #include <utility>
 
+#include "base/no_space.hpp"
 #include "engine/transactions/pool.hpp"
-#include "node/no_space.hpp"
 
 namespace node {
 
@@ -111,7 +111,7 @@ void AbandonedFile::update(const std::shared_ptr<const engine::LostList>& lost) 
                             return sent_again.contains(transaction.id);
                         }) > 0;
     }
-    if (has_changed_) has_changed_ = !write_if_space([this] { write(); });
+    if (has_changed_) has_changed_ = !base::write_if_space([this] { write(); });
 }
 
 void AbandonedFile::write() const {

@@ -5,8 +5,8 @@
 #include <fstream>
 #include <utility>
 
+#include "base/no_space.hpp"
 #include "base/time_text.hpp"
-#include "node/no_space.hpp"
 #include "os/whole_file.hpp"
 
 namespace node {
@@ -31,7 +31,7 @@ bool ClockJumpFile::update(const engine::ClockGuard& guard, base::Time now) {
     const auto text = guard.is_starting() ? ""
                                           : std::to_string(now.seconds) + ' ' +
                                                 std::to_string(clock.seconds) + '\n';
-    is_written_ = write_if_space([&] { os::write_file(path_, text, 0600); });
+    is_written_ = base::write_if_space([&] { os::write_file(path_, text, 0600); });
     if (!is_written_) return false;
     const auto cause = guard.is_starting()
                            ? "The last block is " + base::duration_text(guard.jump()) + " old."

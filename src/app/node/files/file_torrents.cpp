@@ -3,9 +3,9 @@
 
 #include <filesystem>
 
+#include "base/no_space.hpp"
 #include "base/torrent.hpp"
 #include "node/files/block_file.hpp"
-#include "node/no_space.hpp"
 #include "os/whole_file.hpp"
 #include "swarm/torrent_swarm.hpp"
 
@@ -25,7 +25,7 @@ std::string read_beside(const std::string& path, const char* ending) {
 
 void write_beside(const std::string& path, const char* ending, const std::string& text) {
     if (read_beside(path, ending) == text) return;
-    write_if_space([&] { os::write_file(with_ending(path, ending), text, 0644); });
+    base::write_if_space([&] { os::write_file(with_ending(path, ending), text, 0644); });
 }
 
 /// The checksum includes the id, so the torrents of another branch's segment do not match it.

@@ -4,7 +4,7 @@
 #include <sstream>
 #include <utility>
 
-#include "node/no_space.hpp"
+#include "base/no_space.hpp"
 
 namespace node {
 
@@ -29,7 +29,8 @@ void LostFile::update(const std::shared_ptr<const engine::LostList>& list) {
     for (const auto& lost : *list)
         if (lost->height && !lost->sent_again)
             text += std::to_string(lost->height->value) + ' ' + lost->token + '\n';
-    if (text != text_ && !write_if_space([&] { dir_.write_file(kLostFile, text, 0600); })) return;
+    if (text != text_ && !base::write_if_space([&] { dir_.write_file(kLostFile, text, 0600); }))
+        return;
     text_ = std::move(text);
     list_ = list;
 }

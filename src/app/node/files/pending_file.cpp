@@ -10,8 +10,8 @@
 #include <sstream>
 #include <utility>
 
+#include "base/no_space.hpp"
 #include "engine/transactions/pool.hpp"
-#include "node/no_space.hpp"
 #include "node/tick.hpp"
 
 namespace node {
@@ -137,7 +137,7 @@ void PendingFile::run() {
         std::ranges::move(next.waiting, std::back_inserter(group.waiting));
         const bool is_busy = group.waiting.size() > 1;
         try {
-            is_disk_full_ = !write_if_space([&] { write(group); });
+            is_disk_full_ = !base::write_if_space([&] { write(group); });
         } catch (...) {
             lock.lock();
             failure_ = std::current_exception();

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <filesystem>
 
-#include "node/no_space.hpp"
+#include "base/no_space.hpp"
 #include "node/tick.hpp"
 #include "published/publication.hpp"
 #include "read_log/log_writer.hpp"
@@ -25,7 +25,7 @@ std::string read_mark_time(const std::string& home) {
 }  // namespace
 
 void note_restore_mark(const store::DataDir& dir, const std::string& home) {
-    write_if_space([&] { dir.write_file(kSeenFile, read_mark_time(home), 0600); });
+    base::write_if_space([&] { dir.write_file(kSeenFile, read_mark_time(home), 0600); });
 }
 
 void end_restored_sessions(const store::DataDir& dir, const std::string& home) {

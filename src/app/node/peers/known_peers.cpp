@@ -4,8 +4,8 @@
 #include <algorithm>
 
 #include "base/json.hpp"
+#include "base/no_space.hpp"
 #include "http/addresses.hpp"
-#include "node/no_space.hpp"
 #include "wire/magnet.hpp"
 
 namespace node {
@@ -76,7 +76,7 @@ std::vector<std::string> KnownPeers::all() const {
 void KnownPeers::write() const {
     Json::Array list;
     for (const auto& known : all()) list.emplace_back(known);
-    write_if_space([&] { dir_.write_file(kPeersFile, base::write_json(Json{list}), 0644); });
+    base::write_if_space([&] { dir_.write_file(kPeersFile, base::write_json(Json{list}), 0644); });
 }
 
 }  // namespace node

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "base/no_space.hpp"
 #include "chain/segment.hpp"
-#include "node/no_space.hpp"
 #include "node/peers/progress.hpp"
 
 namespace node {
@@ -94,7 +94,8 @@ std::string TorrentFiles::path_of(const std::string& name) const {
 void TorrentFiles::download(const engine::DownloadFile& file) {
     end_download();
     download_ = Download{file.offer, incoming() + '/' + std::to_string(++download_count_), nullptr};
-    write_if_space([this] { fs::create_directories(download_->folder); });  // else the fetch fails
+    base::write_if_space(
+        [this] { fs::create_directories(download_->folder); });  // else the fetch fails
     begin_fetch({file.offer.id, file.offer.name, download_->folder, "",
                  static_cast<std::size_t>(file.bytes_max), file.from});
 }

@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "api/status/history_status.hpp"
+#include "base/no_space.hpp"
 #include "chain/genesis.hpp"
 #include "engine/sync/files.hpp"
-#include "node/no_space.hpp"
 #include "node/snapshot/provisional_store.hpp"
 #include "node/tick.hpp"
 
@@ -190,7 +190,7 @@ void HistoryValidation::use_report(HistoryWorker::Report report) {
     if (!report_.failure) return;
     log_failure();
     // Without this file, the validation finds the block again after a restart.
-    write_if_space([this] { write_invalid_block(disk_, *report_.failure); });
+    base::write_if_space([this] { write_invalid_block(disk_, *report_.failure); });
 }
 
 void HistoryValidation::log_failure() const {
@@ -204,7 +204,7 @@ void HistoryValidation::log_failure() const {
 bool HistoryValidation::hand_over(const chain::Chain& chain) {
     use_report(worker_.finish(own_final_blocks(chain.final()), blocks_above_final(chain)));
     if (report_.failure || !report_.problem.empty()) return false;
-    if (!write_if_space([this] { retire_provisional_store(disk_); })) {
+    if (!base::write_if_space([this] { retire_provisional_store(disk_); })) {
         wait_ticks_ = kHistoryRetryTicks;
         return false;
     }

@@ -3,14 +3,14 @@
 
 #include <algorithm>
 
-#include "node/no_space.hpp"
+#include "base/no_space.hpp"
 
 namespace node {
 
 std::int64_t DiskSpace::free_bytes() const { return static_cast<std::int64_t>(disk_.free_bytes()); }
 
 void DiskSpace::delete_previous_base() {
-    write_if_space([this] {
+    base::write_if_space([this] {
         if (store_.delete_previous_base())
             log_.write("base_deleted", "deleted the previous base file to free disk space");
     });

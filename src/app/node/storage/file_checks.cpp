@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "node/no_space.hpp"
+#include "base/no_space.hpp"
 
 namespace node {
 
@@ -18,7 +18,7 @@ constexpr std::chrono::milliseconds kFastCheckPause{5};
 FileChecks::FileChecks(disk::Disk& disk, chain_store::ChainStore& store, const logging::Logger& log)
     : disk_{disk}, store_{store}, log_{log}, is_hurried_{disk.exists(kUncheckedFile)} {
     if (is_hurried_) return;
-    write_if_space([&] { static_cast<void>(disk.create(kUncheckedFile)); });
+    base::write_if_space([&] { static_cast<void>(disk.create(kUncheckedFile)); });
     disk.sync_folder("");
 }
 

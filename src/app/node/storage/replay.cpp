@@ -8,9 +8,9 @@
 #include <thread>
 #include <utility>
 
+#include "base/no_space.hpp"
 #include "node/files/dropped_blocks.hpp"
 #include "node/files/file_torrents.hpp"
-#include "node/no_space.hpp"
 #include "os/whole_file.hpp"
 
 namespace node {
@@ -40,7 +40,7 @@ StoredGap read_gap(const std::string& path) {
 /// Returns false if the disk is full.
 bool write_gap(const std::string& path, const StoredGap& gap) {
     const auto line = std::to_string(gap.last.value) + ' ' + gap.damaged_file + '\n';
-    return write_if_space([&] { os::write_file(path, line, 0600); });
+    return base::write_if_space([&] { os::write_file(path, line, 0600); });
 }
 
 std::int64_t size_or_zero(const std::string& path) {

@@ -9,7 +9,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "node/no_space.hpp"
+#include "base/no_space.hpp"
 
 namespace node {
 
@@ -58,7 +58,7 @@ StoreResults StoreTasks::run_round() {
 
 void StoreTasks::attempt(void (StoreTasks::*task)()) {
     try {
-        if (!write_if_space([&] { (this->*task)(); })) space_.write_has_failed();
+        if (!base::write_if_space([&] { (this->*task)(); })) space_.write_has_failed();
     } catch (const ledger::DamagedFile&) {
         if (store_.damage().empty()) throw;  // otherwise `run_round` looks at the file
     }

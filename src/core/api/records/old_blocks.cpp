@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "api/problems.hpp"
+#include "api/respond.hpp"
+#include "base/no_space.hpp"
 
 namespace api {
 
@@ -61,6 +63,9 @@ std::optional<Response> catch_unreadable(const std::function<void()>& read) {
     } catch (const chain::BeforeSnapshot& error) {
         return problem(kBeforeSnapshot,
                        std::string{error.what()} + " Try again later, or ask another node.");
+    } catch (const std::system_error& error) {
+        if (!base::is_no_space(error)) throw;
+        return refused(base::Refusal{base::Fault::low_disk_space});
     }
 }
 

@@ -39,7 +39,7 @@ class LimitedBlocks {
 };
 
 /// Calls `read`.  Returns an error for the client if it throws ledger::DamagedFile or
-/// chain::BeforeSnapshot.
+/// chain::BeforeSnapshot, or finds the disk full.
 std::optional<Response> catch_unreadable(const std::function<void()>& read);
 /// Returns the result of `answer`, or the error of `catch_unreadable`.
 Response answer_if_readable(const std::function<Response()>& answer);
