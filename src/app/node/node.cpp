@@ -16,6 +16,7 @@
 #include "node/snapshot/snapshot_start.hpp"
 #include "store/data_format.hpp"
 #include "store/file_names.hpp"
+#include "store/small_file.hpp"
 #include "store/system_disk.hpp"
 
 namespace node {
@@ -50,6 +51,7 @@ struct Node::Impl {
     void run(const wire::Magnet* link) {
         manager.set_status("Starting");
         store::write_data_format(options.home);  // before any file of that format
+        store::prepare_spare_files(options.home);
         end_restored_sessions(dir, options.home);
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
         const bool is_missing = !dir.read_file(store::kGenesisFile, kGenesisBytesMax) &&

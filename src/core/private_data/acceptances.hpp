@@ -22,7 +22,8 @@ class Acceptances {
   public:
     virtual ~Acceptances() = default;
     [[nodiscard]] virtual std::optional<Acceptance> find(const std::string& contract) const = 0;
-    /// Waits for the disk.  Returns false, and changes nothing, if the disk fails.
+    /// Waits for the disk.  Returns false, and changes nothing, if the disk fails.  If it only
+    /// lacks space, throws std::system_error instead.
     [[nodiscard]] virtual bool save(const std::string& contract, const Acceptance& acceptance) = 0;
 };
 

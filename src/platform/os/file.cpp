@@ -2,6 +2,7 @@
 #include "os/file.hpp"
 
 #include <fcntl.h>
+#include <sys/file.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -59,6 +60,18 @@ void File::close() {
 bool File::sync() const { return sync_with(::fsync, descriptor_); }
 bool File::sync_data() const { return sync_with(::fdatasync, descriptor_); }
 bool File::sync_file_system() const { return sync_with(::syncfs, descriptor_); }
+
+bool File::reserve(std::uint64_t bytes) const {
+    return ::fallocate(descriptor_, FALLOC_FL_KEEP_SIZE, 0, static_cast<off_t>(bytes)) == 0 ||
+           (errno != ENOSPC && errno != EDQUOT);
+}
+
+File lock_directory(const std::filesystem::path& folder, LockMode mode) {
+    File file{folder, O_RDONLY | O_DIRECTORY};
+    while (::flock(file.descriptor(), mode == LockMode::shared ? LOCK_SH : LOCK_EX) != 0)
+        if (errno != EINTR) throw_errno(folder);
+    return file;
+}
 
 bool sync_stream(std::FILE* stream) {
     return std::fflush(stream) == 0 && sync_with(::fsync, ::fileno(stream));

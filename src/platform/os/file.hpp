@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <cstdio>
 #include <filesystem>
 #include <string>
@@ -40,9 +41,17 @@ class File {
     [[nodiscard]] bool sync_data() const;
     [[nodiscard]] bool sync_file_system() const;
 
+    /// Allocates the space for this size, and leaves the size as it is.  Returns false if the disk
+    /// is full.  It does nothing on a file system that cannot allocate in advance.
+    bool reserve(std::uint64_t bytes) const;
+
   private:
     int descriptor_ = -1;
 };
+
+enum class LockMode : std::uint8_t { shared, exclusive };
+/// Waits for a lock on a directory, which ends with the result.  Throws std::system_error.
+[[nodiscard]] File lock_directory(const std::filesystem::path& folder, LockMode mode);
 
 /// Flushes a stream, and then syncs it as `File::sync` does.
 [[nodiscard]] bool sync_stream(std::FILE* stream);

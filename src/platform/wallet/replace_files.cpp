@@ -2,7 +2,6 @@
 #include "wallet/replace_files.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -31,8 +30,7 @@ constexpr std::size_t kJournalBytesMax = 256 * 1024;
 class Journal {
   public:
     explicit Journal(const fs::path& folder)
-        : folder_{folder}, directory_{folder, O_RDONLY | O_DIRECTORY} {
-        check(flock(directory_.descriptor(), LOCK_EX) == 0);
+        : folder_{folder}, directory_{os::lock_directory(folder, os::LockMode::exclusive)} {
         fs::remove(folder_ / kUnfinishedName);
     }
 

@@ -19,6 +19,7 @@
 #include "private_data/snapshot.hpp"
 #include "registers/labels.hpp"
 #include "registers/table.hpp"
+#include "store/small_file.hpp"
 
 namespace mail {
 
@@ -86,7 +87,7 @@ MailService::MailService(Settings settings, NodeAccess node)
     try {
         subscriptions_.emplace(
             os::read_file(path, kSavedBytesMax).value_or(""),
-            [path](const std::string& text) { os::write_file(path, text, 0600); });
+            [path](const std::string& text) { store::write_small_file(path, text); });
     } catch (const std::system_error& error) {
         give_up("It cannot read its file mail.txt: " + error.code().message() +
                 ". Restore or delete the file, and start the node again.");

@@ -12,6 +12,7 @@
 #include "os/whole_file.hpp"
 #include "private_data/acceptances.hpp"
 #include "registers/table.hpp"
+#include "store/small_file.hpp"
 
 namespace published {
 
@@ -137,7 +138,7 @@ void suspend_views(const std::string& home) {
         suspended.set("token", "restored");  // no version of a contract has it
         decisions.set(name, std::move(suspended));
     }
-    if (decisions != saved) os::write_file(path, base::write_json(decisions), 0600);
+    if (decisions != saved) store::write_small_file(path, base::write_json(decisions));
 }
 
 }  // namespace published

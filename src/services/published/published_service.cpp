@@ -6,6 +6,7 @@
 #include <stop_token>
 #include <utility>
 
+#include "api/rights/acceptance.hpp"
 #include "published/answers.hpp"
 #include "published/availability.hpp"
 #include "published/extract_cache.hpp"
@@ -111,11 +112,10 @@ void PublishedService::preview(const api::Request& request, const Respond& respo
 
 void PublishedService::change(const api::Request& request, const Respond& respond) {
     if (lists_ == nullptr) return respond(refuse_without_lists());
-    // An HTTP thread must not wait for the disk.
-    const auto save = [request, &log = log_](api::Queries&, const engine::View& node) {
+    const auto save = [request, &log = log_](const engine::View& node) {
         return answer_switch(request, node, log);
     };
-    lists_->ask(request, {.answer = save, .may_be_stale = true}, respond);
+    lists_->ask(request, api::make_decision_query(save), respond);
 }
 
 }  // namespace published

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/read_model.hpp"
 
+#include "api/records/old_blocks.hpp"
 #include "read_model/query_thread.hpp"
 
 namespace read_model {
@@ -41,6 +42,13 @@ void ReadModel::follow(std::shared_ptr<const engine::View> view) {
 
 void ReadModel::ask(const api::Request& request, api::Query query,
                     std::function<void(api::Response)> respond) {
+    if (query.slow_answer)
+        respond = [&follower = impl_->follower, slow = query.slow_answer,
+                   respond](api::Response response) {
+            if (response.status >= 500)
+                response = api::answer_if_readable([&] { return slow(*follower.view()); });
+            respond(std::move(response));
+        };
     const auto& caller = request.caller;
     auto& threads = caller.wallet || caller.has_api_key ? impl_->signed_in : impl_->anonymous;
     auto& thread = query.is_long ? threads.long_queries : threads.short_queries;

@@ -10,6 +10,7 @@
 #include "api/access/limits.hpp"
 #include "api/problems.hpp"
 #include "api/records/old_blocks.hpp"
+#include "base/no_space.hpp"
 #include "base/time_text.hpp"
 #include "service_accounts/guard.hpp"
 #include "service_accounts/management.hpp"
@@ -90,7 +91,7 @@ void Service::note_use(const Key& key) {
     if (!store_.note_use(key, node_.now())) return;
     const auto save = [this, key](const std::stop_token&) {
         try {
-            store_.save_use(key);
+            base::write_if_space([&] { store_.save_use(key); });
         } catch (const std::system_error& error) {
             warn(error.what());
         }

@@ -8,6 +8,7 @@
 
 #include "api/handler_checks.hpp"
 #include "os/whole_file.hpp"
+#include "store/small_file.hpp"
 
 namespace service_accounts {
 
@@ -96,7 +97,7 @@ void Store::end_key(const Key& key) {
 }
 
 void Store::save(Accounts accounts) {
-    os::write_file(path_, write_accounts(accounts) + '\n', 0600);
+    store::write_small_file(path_, write_accounts(accounts) + '\n');
     accounts_.set(std::make_shared<const Accounts>(std::move(accounts)));
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A key works only while the file of accounts has its hash, and the folder of confirmed keys has a
 // file with its id.  Backups lack this folder, so a restore cannot undo a revocation.  A revocation
-// first deletes that file, so it also stops a key on a full disk.
+// first deletes that file, so it also stops a key if the disk fails.
 #pragma once
 #include <map>
 #include <memory>

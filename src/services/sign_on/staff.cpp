@@ -21,6 +21,7 @@
 #include "ledger/organisations/record_lists.hpp"
 #include "os/whole_file.hpp"
 #include "sign_on/signing.hpp"
+#include "store/small_file.hpp"
 
 namespace sign_on {
 
@@ -82,7 +83,7 @@ Staff::Snapshot Staff::take_snapshot() const {
 
 void Staff::save(Accounts accounts) {
     if (accounts == *accounts_.get()) return;
-    os::write_file(path_, write_accounts(accounts), 0600);
+    store::write_small_file(path_, write_accounts(accounts));
     accounts_.set(std::make_shared<Accounts>(std::move(accounts)));
 }
 

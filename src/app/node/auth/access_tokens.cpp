@@ -9,6 +9,7 @@
 #include "chain/valid_block.hpp"
 #include "jose/secret.hpp"
 #include "os/whole_file.hpp"
+#include "store/small_file.hpp"
 #include "wallet/private_key.hpp"
 
 namespace node {
@@ -169,9 +170,9 @@ void AccessTokens::save() const {
             items.push_back(Json::object({{"height", entry.checked.value},
                                           {"payload", ledger::access_payload(entry.claims)}}));
     try {
-        os::write_file(list_path_, base::write_json(std::move(items)) + '\n', 0600);
+        store::write_small_file(list_path_, base::write_json(std::move(items)) + '\n');
     } catch (const std::system_error&) {
-        // The disk may be full.  The old list must not remain, because it may have revoked tokens.
+        // The old list must not remain, because it may have revoked tokens.
         std::filesystem::remove(list_path_);
     }
 }

@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "base/no_space.hpp"
 #include "os/whole_file.hpp"
+#include "store/small_file.hpp"
 
 namespace node {
 
@@ -52,8 +54,9 @@ bool AcceptanceFile::save(const std::string& contract, const private_data::Accep
                                           {"manager", acceptance.manager},
                                           {"token", acceptance.token}}));
     try {
-        os::write_file(path_, base::write_json(decisions), 0600);
+        store::write_small_file(path_, base::write_json(decisions));
     } catch (const std::system_error& error) {
+        if (base::is_no_space(error)) throw;
         warn(error.what());
         return false;
     }

@@ -12,6 +12,7 @@
 #include "mail/mail_service.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
+#include "store/small_file.hpp"
 
 namespace node {
 
@@ -38,7 +39,7 @@ std::string ApiServices::load_join_requests() const {
 }
 
 void ApiServices::save_join_requests(const std::string& text) {
-    os::write_file(path_, text, 0600);
+    store::write_small_file(path_, text);
     ++join_revision_;
 }
 

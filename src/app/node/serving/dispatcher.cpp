@@ -403,15 +403,14 @@ struct Dispatcher::Impl {
 
     void ask_read_model(const api::Request& request, api::Query query,
                         const http::Respond& respond) {
-        const auto finish = [this, request, respond,
-                             slow = query.slow_answer](api::Response response) {
-            if (slow && response.status >= 500)
-                response = api::answer_if_readable([&] { return slow(*view.get()); });
+        const auto finish = [this, request, respond](api::Response response) {
             // Private values are not sent without their line in the log.
             if (auto error = api::catch_unreadable([&] { log_access(request, response); }))
                 response = std::move(*error);
             respond(if_admitted(responses.admit(std::move(response))));
         };
+        if (options.lists == nullptr && query.slow_answer)
+            return finish(query.slow_answer(*view.get()));
         if (options.lists == nullptr)
             return finish(query.without_read_model.value_or(
                 api::problem(501, "Not Implemented",

@@ -19,8 +19,15 @@ using base::Json;
 
 namespace {
 
-Response answer_acceptance(const Caller& caller, const Json& body, Queries& queries,
-                           const engine::View& view) {
+Json describe_decision(const Json& contract, const std::optional<std::string>& manager) {
+    auto item = Json::object({{"accepted", manager.has_value()},
+                              {"contract", loose::text_or_empty(contract, "name")},
+                              {"version", registers::read_version(contract)}});
+    if (manager) item.set("by", *manager);
+    return item;
+}
+
+Response answer_acceptance(const Caller& caller, const Json& body, const engine::View& view) {
     const auto wallet = find_caller_wallet(view, caller);
     if (!wallet || !may_accept(view, base::text(wallet->id)))
         return problem(403, "Forbidden",
@@ -36,11 +43,14 @@ Response answer_acceptance(const Caller& caller, const Json& body, Queries& quer
         return problem(409, "Conflict",
                        "The contract " + name + " has the version " + std::to_string(version) +
                            ". Look at its rights, and decide about that version.");
+    const auto manager = base::text(wallet->id);
+    const bool is_accepted = *body.find("accepted")->boolean();
     if (view.acceptances == nullptr ||
-        !view.acceptances->save(name, {loose::text_or_empty(*record, "token"),
-                                       base::text(wallet->id), *body.find("accepted")->boolean()}))
+        !view.acceptances->save(name,
+                                {loose::text_or_empty(*record, "token"), manager, is_accepted}))
         return report_unsaved_decision();
-    return json_response(describe_acceptance(view, *record, queries));
+    return json_response(
+        describe_decision(*record, is_accepted ? std::optional{manager} : std::nullopt));
 }
 
 }  // namespace
@@ -83,12 +93,13 @@ std::optional<std::string> find_accepting_manager(const engine::View& view, cons
 }
 
 Json describe_acceptance(const engine::View& view, const Json& contract, Queries& queries) {
-    const auto manager = find_accepting_manager(view, contract, queries);
-    auto item = Json::object({{"accepted", manager.has_value()},
-                              {"contract", loose::text_or_empty(contract, "name")},
-                              {"version", registers::read_version(contract)}});
-    if (manager) item.set("by", *manager);
-    return item;
+    return describe_decision(contract, find_accepting_manager(view, contract, queries));
+}
+
+Query make_decision_query(const std::function<Response(const engine::View&)>& save) {
+    return {.answer = [save](Queries&, const engine::View& view) { return save(view); },
+            .may_be_stale = true,
+            .slow_answer = save};
 }
 
 Response report_unsaved_decision() {
@@ -103,7 +114,7 @@ Outcome save_acceptance(const NodeRequest& request) {
         !body.find("version")->integer())
         return bad_request(
             R"(The body must be {"contract":NAME,"version":NUMBER,"accepted":true or false}.)");
-    return Query{std::bind_front(answer_acceptance, request.http.caller, body)};
+    return make_decision_query(std::bind_front(answer_acceptance, request.http.caller, body));
 }
 
 }  // namespace api

@@ -28,6 +28,9 @@ base::Json describe_acceptance(const engine::View& view, const base::Json& contr
 
 /// The response if private_data::Acceptances::save has failed.
 Response report_unsaved_decision();
+/// Saves a decision on a thread of the read model, so that no HTTP thread waits for the disk.  It
+/// also does so if the read model is behind or unusable.
+Query make_decision_query(const std::function<Response(const engine::View&)>& save);
 Outcome save_acceptance(const NodeRequest& request);
 
 }  // namespace api
