@@ -7,8 +7,11 @@
 
 namespace read_model {
 
-Follower::Follower(std::string path, ViewPtr view, Warn warn)
-    : path_{std::move(path)}, warn_{std::move(warn)}, view_{std::move(view)} {
+Follower::Follower(std::string path, ViewPtr view, Warn warn, std::uint64_t reserve_bytes)
+    : path_{std::move(path)},
+      warn_{std::move(warn)},
+      reserve_bytes_{reserve_bytes},
+      view_{std::move(view)} {
     worker_.start({"read_model", [this](const std::stop_token& stop) { return run_round(stop); }});
 }
 
@@ -143,9 +146,13 @@ void Follower::open_writer() {
     const auto damage = std::exchange(damage_, {});
     lock.unlock();
     if (!damage.empty()) warn_("read_model.db is made again from the blocks: " + damage);
-    if (!damage.empty() || !std::filesystem::exists(path_))
+    if (!damage.empty() || !std::filesystem::exists(path_) ||
+        (idle_reader_ && idle_reader_->has_moved())) {
+        idle_reader_.reset();
         for (const char* suffix : {"", "-wal", "-shm"}) std::filesystem::remove(path_ + suffix);
-    writer_.emplace(path_);
+    }
+    writer_.emplace(path_, reserve_bytes_);
+    idle_reader_.emplace(path_, Database::Mode::read).execute("PRAGMA user_version");
 }
 
 }  // namespace read_model

@@ -26,7 +26,7 @@ class Follower {
     using ViewPtr = std::shared_ptr<const engine::View>;
     using Warn = std::function<void(const std::string&)>;
 
-    Follower(std::string path, ViewPtr view, Warn warn);
+    Follower(std::string path, ViewPtr view, Warn warn, std::uint64_t reserve_bytes = 0);
 
     void follow(ViewPtr view);
     void add_sorting(SortKeysMissing missing);
@@ -58,8 +58,12 @@ class Follower {
 
     const std::string path_;
     const Warn warn_;
+    const std::uint64_t reserve_bytes_;
     std::optional<Writer> writer_;                         // of the thread
     std::chrono::steady_clock::time_point collect_until_;  // likewise
+    /// The last connection deletes the log and its index, and a full disk would not give their
+    /// space back.  So this one stays open while the writer is replaced after a failure.
+    std::optional<Database> idle_reader_;
 
     mutable std::shared_mutex file_mutex_;
     std::int64_t generation_ = 0;  // guarded by file_mutex_

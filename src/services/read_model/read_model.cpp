@@ -31,8 +31,8 @@ struct ReadModel::Impl {
 };
 
 ReadModel::ReadModel(std::string path, std::shared_ptr<const engine::View> view,
-                     std::function<void(const std::string&)> warn)
-    : impl_{new Impl{{std::move(path), std::move(view), std::move(warn)}}} {}
+                     std::function<void(const std::string&)> warn, std::uint64_t reserve_bytes)
+    : impl_{new Impl{{std::move(path), std::move(view), std::move(warn), reserve_bytes}}} {}
 
 ReadModel::~ReadModel() = default;
 

@@ -18,9 +18,10 @@ namespace read_model {
 /// Any thread may call the functions.  Only `stop_answering` blocks.
 class ReadModel {
   public:
-    /// `warn` receives lines for the log, on another thread.
+    /// `warn` receives lines for the log, on another thread.  With `reserve_bytes` of disk space,
+    /// it can add the last blocks and new orders while the disk is full.
     ReadModel(std::string path, std::shared_ptr<const engine::View> view,
-              std::function<void(const std::string&)> warn);
+              std::function<void(const std::string&)> warn, std::uint64_t reserve_bytes = 0);
     /// Queries that still wait get no response.
     ~ReadModel();
 

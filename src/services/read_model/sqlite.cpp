@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/sqlite.hpp"
 
+#include <fcntl.h>
 #include <sqlite3.h>
 
 #include <ctime>
+#include <filesystem>
 
+#include "os/file.hpp"
 #include "read_model/page_checksums.hpp"
 
 namespace read_model {
@@ -125,6 +128,23 @@ void Database::truncate_log() {
         sqlite3_wal_checkpoint_v2(handle(), "main", SQLITE_CHECKPOINT_TRUNCATE, nullptr, nullptr);
     sqlite3_busy_timeout(handle(), kBusyTimeoutMs);
     if (code != SQLITE_BUSY && code != SQLITE_FULL) check(code, handle());
+}
+
+void Database::reserve_log(std::uint64_t bytes) {
+    // https://www.sqlite.org/walformat.html
+    constexpr int kIndexPartBytes = 32'768;
+    constexpr std::uint64_t kPagesPerIndexPart = 4'062;
+    const char* path = sqlite3_filename_wal(sqlite3_db_filename(handle(), "main"));
+    std::error_code is_missing;
+    const auto size = std::filesystem::file_size(path, is_missing) + bytes;
+    // SQLite has no lock on the log, which closing this descriptor would release.
+    if (is_missing || !os::File{path, O_WRONLY}.reserve(size)) return;
+    // The index of the log needs space too.  SQLite writes each part when it first maps it.
+    sqlite3_file* file = nullptr;
+    sqlite3_file_control(handle(), "main", SQLITE_FCNTL_FILE_POINTER, static_cast<void*>(&file));
+    volatile void* part = nullptr;
+    file->pMethods->xShmMap(file, static_cast<int>(size / kSqlitePageBytes / kPagesPerIndexPart),
+                            kIndexPartBytes, 1, &part);
 }
 
 bool Database::has_moved() const {

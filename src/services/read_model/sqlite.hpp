@@ -68,6 +68,8 @@ class Database {
     void limit_time(std::chrono::milliseconds time);
     /// Moves the write-ahead log into the file, as far as readers and the free space allow now.
     void truncate_log();
+    /// Lets the write-ahead log grow by this much on a full disk, if the disk has the space now.
+    void reserve_log(std::uint64_t bytes);
     /// Returns true if the file was deleted or replaced since it was opened.
     [[nodiscard]] bool has_moved() const;
     [[nodiscard]] sqlite3* handle() const { return handle_.get(); }

@@ -52,12 +52,15 @@ bool has_records_or_trail(const ledger::State& state, const std::string& name) {
 
 }  // namespace
 
-Writer::Writer(const std::string& path)
-    : log_path_{path + "-wal"}, database_{path, Database::Mode::write} {
+Writer::Writer(const std::string& path, std::uint64_t reserve_bytes)
+    : log_path_{path + "-wal"},
+      reserve_bytes_{reserve_bytes},
+      database_{path, Database::Mode::write} {
     database_.execute(
         "PRAGMA journal_mode = WAL;"
         "PRAGMA synchronous = NORMAL;"       // a power cut loses the newest commits, not the file
         "PRAGMA secure_delete = OFF;"        // the file has no private values
+        "PRAGMA temp_store = MEMORY;"        // /tmp can be on the full disk
         "PRAGMA cache_size = -32768;"        // KiB
         "PRAGMA wal_autocheckpoint = 8192;"  // pages
         "PRAGMA journal_size_limit = 33554432;");
@@ -86,7 +89,7 @@ base::Height Writer::advance(const chain::ValidBlock& tip) {
                                                                     : add_blocks_above(fork, tip);
     index_.write();
     outdated_.write();
-    database_.run("COMMIT");
+    commit();
     return height;
 }
 
@@ -170,14 +173,32 @@ base::Height Writer::add_blocks_above(base::Height height, const chain::ValidBlo
 void Writer::add_sorting(std::int64_t collection, const std::set<std::string>& members) {
     database_.run("BEGIN IMMEDIATE");
     index_.add_sorting(collection, members);
+    commit();
+}
+
+void Writer::commit() {
     database_.run("COMMIT");
+    renew_reserve();
+}
+
+/// The reserve must not take the last free space.
+bool Writer::has_space_for_reserve() const {
+    std::error_code ignored;
+    return std::filesystem::space(log_path_, ignored).available >= 2 * reserve_bytes_;
+}
+
+void Writer::renew_reserve() {
+    if (reserve_bytes_ > 0 && has_space_for_reserve()) database_.reserve_log(reserve_bytes_);
 }
 
 void Writer::shrink_log() {
     constexpr std::uintmax_t kIdleLogBytesMax = 1 << 20;
     std::error_code error;
-    if (std::filesystem::file_size(log_path_, error) > kIdleLogBytesMax && !error)
-        database_.truncate_log();
+    if (std::filesystem::file_size(log_path_, error) <= kIdleLogBytesMax || error ||
+        !has_space_for_reserve())
+        return;
+    database_.truncate_log();  // this frees the reserve
+    renew_reserve();
 }
 
 base::Height Writer::find_fork(const chain::ValidBlock& tip) {

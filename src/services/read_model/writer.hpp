@@ -18,8 +18,8 @@ namespace read_model {
 class Writer {
   public:
     /// Creates the file if there is none.  Throws DamagedFile, including when it has another
-    /// schema.
-    explicit Writer(const std::string& path);
+    /// schema.  It keeps `reserve_bytes` allocated for its writes on a full disk.
+    explicit Writer(const std::string& path, std::uint64_t reserve_bytes = 0);
 
     /// Writes one commit of limited size.  Returns the height of the newest block in the file, or
     /// -1.  Throws DamagedFile if the file must begin with another block.
@@ -46,6 +46,9 @@ class Writer {
         std::optional<std::string> text;
     };
 
+    void commit();
+    void renew_reserve();
+    [[nodiscard]] bool has_space_for_reserve() const;
     /// Gives each collection the description that it has in this state.
     void follow_contracts(const ledger::State& state);
     void check_beginning(const chain::ValidBlock& tip, base::Height fork);
@@ -67,6 +70,7 @@ class Writer {
     std::optional<std::string> current_text(std::int64_t record);
 
     std::string log_path_;
+    std::uint64_t reserve_bytes_;
     Database database_;
     RecordIndex index_{database_};
     ErasedCellWriter erased_cells_{database_};

@@ -59,10 +59,14 @@ Services::Services(const Options& options, Network& network, std::optional<base:
 
     std::shared_ptr<read_model::ReadModel> lists;
     if (options.read_model) {
+        constexpr std::int64_t kReserveBytesMax = 32 << 20;
+        const auto reserve = std::min((options.disk_reserve << 20) / 4, kReserveBytesMax);
         lists = std::make_shared<read_model::ReadModel>(
-            options.home + "/read_model.db", view.get(), [&log](const std::string& text) {
+            options.home + "/read_model.db", view.get(),
+            [&log](const std::string& text) {
                 log.write("read_model", text, base::Json::object(), logging::Level::warning);
-            });
+            },
+            static_cast<std::uint64_t>(reserve));
         lists_ = lists.get();
         services_.push_back({[lists](const auto& next) { lists->follow(next); },
                              [lists](auto& info) { info.read_model = lists->info(); }});
