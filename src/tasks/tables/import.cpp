@@ -26,6 +26,7 @@
 #include "tables/registers/taken_numbers.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
+#include "tables/wait_notice.hpp"
 
 namespace tables {
 
@@ -329,6 +330,7 @@ void Import::wait_until_all_final() {
     if (transactions.empty()) return;
     const auto wait_for = [this](const std::string& id) {
         const auto seconds = settings_.wait_seconds;
+        WaitNotice notice{node_, seconds};
         return wait_until_final(node_, wait_for_block(node_, id, seconds), seconds);
     };
     const auto keys = std::views::keys(transactions);

@@ -206,6 +206,7 @@ RowList RowSender::use_result(const Submission& sent, const Json& found) {
 bool RowSender::wait_if_finality_is_fast() const {
     if (last_saved_.empty()) return false;
     try {
+        WaitNotice notice{settings_.node, settings_.wait_seconds};
         TransactionPolls polls{settings_.node.clock(), last_saved_, api::WaitGoal::saved,
                                settings_.wait_seconds};
         if (!flag_of(settings_.node.get(polls.next_path()), "final")) return false;

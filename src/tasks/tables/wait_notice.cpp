@@ -29,12 +29,21 @@ WaitCause describe_wait_cause(const std::string& name) {
         return {"The node does not trust its clock.", "its operator has set or confirmed the time"};
     if (name == "no_miner") return {"No node that adds blocks is connected.", "one is back"};
     return {"The node has not saved the next rows yet. `jotchain status` shows why.",
-            "a block has them"};
+            "they are saved"};
 }
 
 }  // namespace
 
+WaitNotice::WaitNotice(client::Node node, int seconds) : node_{std::move(node)}, seconds_{seconds} {
+    if (!node_.transport().is_thread_safe()) return;
+    watcher_.start({"wait_notice", [this](const std::stop_token&) {
+                        if (node_.clock().steady_now() >= begin_ + kStatusInterval) update();
+                        return os::Worker::Pause{kStatusInterval};
+                    }});
+}
+
 void WaitNotice::update() {
+    const std::scoped_lock lock{mutex_};
     const auto now = node_.clock().steady_now();
     if (now < next_request_) return;
     next_request_ = now + kStatusInterval;
