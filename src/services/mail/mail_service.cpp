@@ -19,6 +19,7 @@
 #include "private_data/snapshot.hpp"
 #include "registers/labels.hpp"
 #include "registers/table.hpp"
+#include "store/restored_files.hpp"
 #include "store/small_file.hpp"
 
 namespace mail {
@@ -83,7 +84,7 @@ MailService::MailService(Settings settings, NodeAccess node)
         warn(std::string{"The node cannot keep the mail password for its backups: "} +
              error.what());
     }
-    const auto path = node_.home + "/mail.txt";
+    const auto path = node_.home + '/' + kSubscribersFile;
     try {
         subscriptions_.emplace(
             os::read_file(path, kSavedBytesMax).value_or(""),
@@ -123,8 +124,13 @@ api::Response MailService::answer(api::WorkerRequest what, const api::Request& r
 
 os::Worker::Pause MailService::run_round(const std::stop_token& stop) {
     stop_ = stop;
-    const bool has_more = mailer_->step(read_local_time());
-    info_.set(std::make_shared<api::MailInfo>(mailer_->info()));
+    const bool is_paused = store::is_paused(node_.home + '/' + kSubscribersFile);
+    const bool has_more = !is_paused && mailer_->step(read_local_time());
+    auto latest = mailer_->info();
+    if (is_paused)
+        latest.problem = "The mail is paused, because the node was restored. Unless the restore is "
+                         "only a trial, run `jotchain mail confirm`.";
+    info_.set(std::make_shared<api::MailInfo>(std::move(latest)));
     return {{}, std::chrono::seconds{has_more ? 0 : 1}};
 }
 

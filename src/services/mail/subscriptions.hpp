@@ -19,6 +19,7 @@
 
 namespace mail {
 
+inline constexpr const char* kSubscribersFile = "mail.txt";
 inline constexpr std::size_t kSubscribersMax = 1'000;
 inline constexpr std::int64_t kCodesPerMailboxMax = 3;
 inline constexpr std::int64_t kCodesPerWalletMax = 5;

@@ -11,6 +11,7 @@
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
 #include "store/data_dir.hpp"
+#include "store/restored_files.hpp"
 #include "webhooks/signature.hpp"
 
 namespace webhooks {
@@ -96,12 +97,22 @@ void WebhookFiles::write(const Webhook& webhook) const {
                       {"url", webhook.url}});
     os::write_file(home_ + '/' + webhook.name + kWebhookEnding, base::write_json(json) + '\n',
                    0600);
+    confirm(webhook.name);
+}
+
+bool WebhookFiles::is_paused(const std::string& name) const {
+    return store::is_paused(home_ + '/' + name + kWebhookEnding);
+}
+
+bool WebhookFiles::confirm(const std::string& name) const {
+    return store::end_pause(home_ + '/' + name + kWebhookEnding);
 }
 
 void WebhookFiles::remove(const std::string& name) const {
     std::filesystem::remove(home_ + '/' + name + kWebhookEnding);
     remove_progress(name);
     os::sync_directory(home_);
+    confirm(name);  // this deletes the mark of the pause
 }
 
 Progress WebhookFiles::read_progress(const Webhook& webhook) const {
@@ -135,6 +146,12 @@ void WebhookFiles::write_progress(const Webhook& webhook, const Progress& progre
 
 void WebhookFiles::remove_progress(const std::string& name) const {
     std::filesystem::remove(home_ + '/' + name + kProgressEnding);
+}
+
+std::string describe_pause(const std::string& name) {
+    return fmt::format("The node was restored. Run `jotchain webhook confirm {0}` if its receiver "
+                       "should still get the changes, and otherwise `jotchain webhook remove {0}`.",
+                       name);
 }
 
 std::string describe_damage(const std::string& name) {

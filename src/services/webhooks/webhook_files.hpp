@@ -49,9 +49,13 @@ class WebhookFiles {
     [[nodiscard]] std::vector<std::string> names() const;
     /// Returns nullopt if the file is missing or damaged.
     [[nodiscard]] std::optional<Webhook> read(const std::string& name) const;
-    /// Gives the webhook a new revision.
+    /// Gives the webhook a new revision, and confirms it.
     void write(const Webhook& webhook) const;
     void remove(const std::string& name) const;
+    /// After a restore, a webhook sends nothing until it is confirmed.
+    [[nodiscard]] bool is_paused(const std::string& name) const;
+    /// Returns false if it was not paused.
+    bool confirm(const std::string& name) const;
 
     /// If the file is missing or damaged, returns the beginning, so that no change is left out.
     [[nodiscard]] Progress read_progress(const Webhook& webhook) const;
@@ -66,5 +70,7 @@ class WebhookFiles {
 
 /// Says what to do if `read` fails for a name in `names`.
 std::string describe_damage(const std::string& name);
+/// Says what to do for a paused webhook.
+std::string describe_pause(const std::string& name);
 
 }  // namespace webhooks

@@ -35,7 +35,9 @@ std::vector<api::WebhookInfo> WebhookService::info() const {
     all.reserve(entries_.size());
     for (const auto& [name, entry] : entries_)
         all.push_back(entry.delivery ? entry.delivery->info()
-                                     : api::WebhookInfo{.name = name, .problem = entry.problem});
+                                     : api::WebhookInfo{.name = name,
+                                                        .problem = entry.problem,
+                                                        .is_paused = entry.is_paused});
     return all;
 }
 
@@ -55,6 +57,8 @@ void WebhookService::update(const std::string& name) {
     const auto found = entries_.find(name);
     const auto* running = found == entries_.end() ? nullptr : found->second.delivery.get();
     try {
+        if (files_.is_paused(name))
+            return replace(name, Entry{nullptr, describe_pause(name), true});
         const auto webhook = files_.read(name);
         if (!webhook) return replace(name, Entry{nullptr, describe_damage(name)});
         if (running != nullptr && running->webhook() == *webhook) return;

@@ -23,6 +23,7 @@ class WebhookService {
     struct Entry {
         std::unique_ptr<Delivery> delivery;
         std::string problem = {};
+        bool is_paused = false;
     };
 
     os::Worker::Pause read_files();

@@ -15,6 +15,7 @@
 #include "os/file.hpp"
 #include "store/file_names.hpp"
 #include "store/restore_mark.hpp"
+#include "store/restored_files.hpp"
 #include "store/system_disk.hpp"
 
 namespace backup {
@@ -101,6 +102,7 @@ void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet
     output_.sync();
     if (has_node_wallet) store::write_restore_mark(dir_, {});
     if (manifest.contains(kDataKeysFile)) dir_.write_file(store::kBackedUpFile, "", 0600);
+    store::end_or_pause_files(output_.folder());  // a node without a wallet gets no mark
     output_.keep();
     move_restored_files(home_);
     give_files_to_owner(home_);

@@ -12,12 +12,14 @@
 #include "cli/common_options.hpp"
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
+#include "mail/subscriptions.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/wallet/recovery_sheet.hpp"
 #include "service_accounts/store.hpp"
 #include "store/config_location.hpp"
 #include "store/file_names.hpp"
 #include "wallet/file.hpp"
+#include "webhooks/webhook_files.hpp"
 
 namespace programs {
 
@@ -121,6 +123,11 @@ void restore_backup(const RestoreOptions& options) {
     if (manifest.contains("acceptances.json"))
         print("Any published views are off until a manager switches them on. Reading rights are "
               "accepted as in the backup; check them with `jotchain rights show`.");
+    if (!webhooks::WebhookFiles{home}.names().empty())
+        print("The webhooks are paused. When the node runs, check `jotchain webhook list`, and run "
+              "`jotchain webhook confirm NAME` for each one that should send again.");
+    if (manifest.contains(mail::kSubscribersFile))
+        print("The daily mail is paused. When the node runs, `jotchain mail confirm` resumes it.");
     if (!manifest.contains(store::kGenesisFile))
         return print("The backup has no network. Join one with `jotchain join`.");
     print("Start the node as usual, while the other nodes are reachable. It rebuilds its state, "

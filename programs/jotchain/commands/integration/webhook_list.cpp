@@ -25,6 +25,8 @@ Json describe_webhook(const webhooks::WebhookFiles& files, const std::string& na
                               {"name", name},
                               {"position", progress.position.text()}});
     if (!progress.problem.empty()) json.set("problem", progress.problem);
+    if (files.is_paused(name))
+        json.set("problem", "It is paused. " + webhooks::describe_pause(name));
     return json;
 }
 

@@ -19,15 +19,11 @@ namespace programs {
 
 using namespace client;
 
-namespace {
-
 void require_network_in(const std::string& home) {
     if (!std::filesystem::exists(home + '/' + store::kGenesisFile))
         throw UsageError{home + " is not the data directory of a node. Choose one with --home."};
     store::check_data_format(home);
 }
-
-}  // namespace
 
 void add_webhook_options(cli::Command& command, WebhookOptions& options) {
     command.add_text("name", options.name, "name of the webhook").required();

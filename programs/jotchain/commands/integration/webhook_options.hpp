@@ -16,6 +16,8 @@ struct WebhookOptions {
 };
 void add_webhook_options(cli::Command& command, WebhookOptions& options);
 
+/// Throws UsageError unless this is the data directory of a node.
+void require_network_in(const std::string& home);
 /// Call this after all requests to the node: see client::become_owner_of.  Throws UsageError.
 webhooks::WebhookFiles open_webhook_files(const std::string& home);
 /// Throws RefusedError if there is no such webhook.

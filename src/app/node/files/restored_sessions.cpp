@@ -8,8 +8,8 @@
 #include "node/tick.hpp"
 #include "published/publication.hpp"
 #include "read_log/log_writer.hpp"
-#include "service_accounts/store.hpp"
 #include "store/restore_mark.hpp"
+#include "store/restored_files.hpp"
 
 namespace node {
 
@@ -37,9 +37,7 @@ void end_restored_sessions(const store::DataDir& dir, const std::string& home) {
         return;
     }
     if (dir.read_file(kSeenFile, kSeenBytesMax) == read_mark_time(home)) return;
-    remove_all(folder / "sign_on.sessions");
-    remove_all(folder / service_accounts::kConfirmedKeysFolder);
-    dir.remove_file("sessions.json");
+    store::end_or_pause_files(home);
     published::suspend_views(home);
     read_log::record_restore(home, wall_clock());
     note_restore_mark(dir, home);

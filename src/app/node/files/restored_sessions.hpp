@@ -7,7 +7,8 @@
 namespace node {
 
 /// Ends all sessions, confirmations of API keys and published views if `restored.json` is new,
-/// because the disk does not know which of them have ended.  Call it before anything reads them.
+/// because the disk does not know which of them have ended.  It also pauses webhooks and mail.
+/// Call it before anything reads them.
 ///
 /// A node that does not vote keeps that file.  So `restored.seen` has the time of its last change.
 void end_restored_sessions(const store::DataDir& dir, const std::string& home);

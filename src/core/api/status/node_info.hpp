@@ -98,6 +98,7 @@ struct WebhookInfo {
     std::int64_t delivered = 0;  // since the node has opened its API
     std::int64_t failures = 0;   // the same for failed attempts
     std::string problem = {};    // why the last attempt has failed, and what to do
+    bool is_paused = false;      // after a restore
 };
 
 /// The daily mail.  It names no server and no address, because anyone may read the status.

@@ -4,7 +4,8 @@
 namespace api {
 
 std::string describe_problem(const WebhookInfo& webhook) {
-    return "The webhook " + webhook.name + " fails. " + webhook.problem;
+    return "The webhook " + webhook.name + (webhook.is_paused ? " is paused. " : " fails. ") +
+           webhook.problem;
 }
 
 base::Json webhooks_status(const NodeInfo& info) {
