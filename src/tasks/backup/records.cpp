@@ -68,7 +68,8 @@ api::BackupInfo read_backup_info(const std::string& home) {
         if (place) info.expected_since = place->since;
         info.has_place = place && !place->location.empty();
         if (info.has_place && is_corrupt(home, *place)) info.last_run = BackupProblem::corrupt;
-    } catch (const client::RefusedError&) {
+        info.lacks_base = info.has_place && !read_base(home, *place);
+    } catch (const std::runtime_error&) {
         info.expected_since = base::Time{};
         info.last_run = BackupProblem::failed;
     }

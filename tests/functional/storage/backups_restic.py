@@ -81,7 +81,8 @@ def test_the_sheet_alone_restores_the_node() -> None:
     restored.start("--alone", "--only-member", "--passphrase-file", FOLDER / "passphrase")
     wait_for("the private value", lambda: restored.status().get("private", {}).get("is_current"))
     assert json.loads(restored.cli("state", "students", "S001"))["name"] == "Zoë"
-    assert restored.status()["backups"].keys() == {"has_key", "has_place", "last"}
+    assert restored.status()["backups"].keys() == {"has_key", "has_place", "last", "problem"}
+    assert restored.status()["backups"]["problem"] == "not_sending"
     assert json.loads((restored.home / "backup.place").read_text())["days"] == 10
     restored.kill()
 

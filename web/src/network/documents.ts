@@ -74,7 +74,7 @@ export type NodeStatus = {
     has_place: boolean;
     last?: number;
     problem?:
-      "missing" | "old" | "new_sheet" | "no_key" | "failed" | "damaged" | "corrupt" | "behind" | "shared";
+      "missing" | "old" | "new_sheet" | "no_key" | "failed" | "damaged" | "corrupt" | "behind" | "not_sending" | "shared";
   };
   mail?: {subscribers: number; sent: number; problem?: string};
 };

@@ -30,6 +30,10 @@ const texts: BackupTexts = {
       damaged: ["Der letzten Sicherung fehlen beschädigte Dateien.", TELL_OPERATOR],
       corrupt: ["Die gespeicherten Sicherungen sind beschädigt.", ASK_OPERATOR],
       behind: ["Die neuesten Änderungen fehlen in den Sicherungen.", ASK_OPERATOR],
+      not_sending: [
+        "Es wird nichts an die Sicherungen gesendet.",
+        "Bitten Sie die Person, die diesen Knoten betreibt, „jotchain backups run“ auszuführen.",
+      ],
       shared: ["Eine Kopie dieses Knotens schreibt in dieselben Sicherungen.", TELL_OPERATOR],
     },
     download: "Sicherung herunterladen",

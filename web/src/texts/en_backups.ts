@@ -27,6 +27,10 @@ const texts = {
       damaged: ["The last backup lacks damaged files.", "Tell the person who runs this node."],
       corrupt: ["The stored backups are damaged.", ASK_OPERATOR],
       behind: ["The latest changes have not reached the backups.", ASK_OPERATOR],
+      not_sending: [
+        "Nothing is being sent to the backups.",
+        "Ask the person who runs this node to run “jotchain backups run”, which starts them again.",
+      ],
       shared: [
         "A copy of this node writes to the same backups.",
         "Tell the person who runs this node.",

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <filesystem>
 
+#include "api/status/backup_status.hpp"
 #include "backup/restore.hpp"
 #include "backup/sheet_restore.hpp"
 #include "base/time_text.hpp"
@@ -96,6 +97,8 @@ backup::BackupManifest restore_with_sheet(const RestoreOptions& options) {
         print_error("Wrote the passphrase to " + options.passphrase_file +
                     ". Start the node with --passphrase-file.");
     }
+    if (!restored.place.location.empty())
+        print_error(api::describe_backup_problem(api::BackupProblem::not_sending));
     return restored.manifest;
 }
 

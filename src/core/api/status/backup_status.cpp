@@ -48,6 +48,10 @@ constexpr std::array kBackupProblems{
         BackupProblem::behind, "behind",
         "The latest changes have not reached the backups. The node keeps trying. Read its log, or "
         "run `jotchain backups run`, which says what is wrong with the place."},
+    BackupProblemRow{
+        BackupProblem::not_sending, "not_sending",
+        "Nothing is sent to the backups until `jotchain backups run` has made a new one. If this "
+        "node is only the trial of a restore, run `jotchain backups set --off` instead."},
     BackupProblemRow{BackupProblem::shared, "shared",
                      "A copy of this node writes backups to the same place, so none has expired. "
                      "Stop that copy permanently, and run `jotchain backups run`."},
@@ -79,6 +83,7 @@ BackupProblem find_backup_problem(const BackupInfo& info, base::Time now) {
             (!info.has_place || now.seconds - info.expected_since->seconds > kFirstBackupSeconds);
         return is_missing ? BackupProblem::missing : BackupProblem::none;
     }
+    if (info.lacks_base) return BackupProblem::not_sending;
     const auto seconds_max = info.has_place ? kDailyBackupSecondsMax : kManualBackupSecondsMax;
     // A backup from the future would hide that all later ones are missing.
     const auto age = now.seconds - info.last->seconds;

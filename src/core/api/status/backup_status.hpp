@@ -22,6 +22,7 @@ enum class BackupProblem : std::uint8_t {
     damaged,  // files of the node
     corrupt,  // files at the place
     behind,   // the increments
+    not_sending,
     shared
 };
 
@@ -46,6 +47,7 @@ struct BackupInfo {
     /// Only the node knows these two.  Nothing counts as sent while the daily backup is in doubt.
     std::optional<SentChanges> sent = {};
     bool is_behind = false;
+    bool lacks_base = false;  // the place has no daily backup that increments could continue
 };
 
 std::string_view name_of(BackupProblem problem);
