@@ -315,10 +315,12 @@ void Loop::check_clock() {
 void Loop::update_circumstances() {
     if (!exchange_) return;
     const auto info = node_.api.info();
-    const auto sent = info && info->backups ? info->backups->sent : std::nullopt;
+    const auto backups = info && info->backups ? *info->backups : api::BackupInfo{};
+    const auto& sent = backups.sent;
     exchange_->set_circumstances({node_.disk.exists(store::kBackedUpFile), !abandoned_file_.empty(),
                                   read_backup_time(node_.options.home),
-                                  static_cast<std::uint64_t>(sent ? sent->private_bytes : 0)});
+                                  static_cast<std::uint64_t>(sent ? sent->private_bytes : 0),
+                                  backups.copied_before});
 }
 
 void Loop::share_bases() {

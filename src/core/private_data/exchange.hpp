@@ -63,6 +63,7 @@ class Exchange {
         circumstances_ = circumstances;
         store_.count_since(circumstances.backup_time);
         values_.confirm_sent(circumstances.sent_bytes);
+        values_.confirm_copied(circumstances.copied_before);
     }
     /// Sets how many bytes of deposits this node keeps for one wallet.
     void set_deposit_limit(std::int64_t bytes) { deposits_.set_limit(bytes); }

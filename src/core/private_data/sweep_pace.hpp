@@ -26,6 +26,7 @@ class SweepPace {
         std::uint64_t sent_bytes = 0;
         bool has_backup = false;
         bool has_abandoned_transactions = false;
+        base::Time copied_before = {};
 
         bool operator==(const Inputs&) const = default;
     };

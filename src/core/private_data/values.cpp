@@ -78,7 +78,7 @@ void Values::confirm(const Item& value, const Copy& copy, bool counts) {
     }
     auto confirmed = value;
     confirmed.copy = copy;
-    confirmed.is_only_here = confirmed.needs_copy = !counts && !is_sent(value);
+    confirmed.is_only_here = confirmed.needs_copy = !counts && !is_in_backup(value);
     store_.update(value, confirmed);
     set_due(value.id, confirmed.needs_copy);
 }
@@ -118,7 +118,8 @@ bool Values::needs_copy(const ValueId& id) const {
 
 bool Values::is_due(const ValueId& id, base::Time now) const {
     const auto value = find(id);
-    return value && (value->needs_copy || has_old_copy(*value, now));
+    return value &&
+           (value->needs_copy || has_old_copy(*value, now) || relies_on_copied_backup(*value));
 }
 
 void Values::set_due(const ValueId& id, bool is_due) {
@@ -147,10 +148,10 @@ void Values::check_copy(const Item& value, const std::optional<ledger::PrivateVa
     const bool is_old = has_old_copy(value, now);
     if (is_old && !used) checked.copy.reset();  // No node confirms a value that is not used.
     const bool has_copy = copy && (used ? check.counts(*copy, *used) : !value.is_only_here);
-    checked.is_only_here = !has_copy && !is_sent(value);
+    checked.is_only_here = !has_copy && !is_in_backup(value);
     checked.needs_copy = used && checked.is_only_here;
     store_.update(value, checked);
-    set_due(value.id, used && (checked.is_only_here || is_old));
+    set_due(value.id, used && (checked.is_only_here || is_old || relies_on_copied_backup(value)));
     if (!used || used->organisations.empty()) return;
     auto& counts = restricted_in_sweep_;
     auto& saved =

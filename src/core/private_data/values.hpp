@@ -21,7 +21,8 @@ struct Circumstances {
     /// It has left a chain whose transactions are not all submitted again.  They need their values.
     bool has_abandoned_transactions = false;
     std::optional<base::Time> backup_time = {};  // the last backup has all earlier values
-    std::uint64_t sent_bytes = 0;  // of the log, which the place of the backups has confirmed
+    std::uint64_t sent_bytes = 0;   // of the log, which the place of the backups has confirmed
+    base::Time copied_before = {};  // a backup that a person has confirmed has all earlier values
 
     /// Returns true if the value must stay, whatever `must_delete` says.
     [[nodiscard]] bool keeps(const ValueId& id, const chain::ValidBlock& tip) const {
@@ -51,6 +52,9 @@ class Values {
     void confirm(const Item& value, const Copy& copy, bool counts);
     /// The values in these first bytes of the log have their second copy at the place of backups.
     void confirm_sent(std::uint64_t bytes);
+    /// From the next sweep on, the values that were received before this time count as copied.
+    /// Nobody checks that copy again, so the node still hands them to other members.
+    void confirm_copied(base::Time before) { copied_before_ = before; }
 
     /// A sweep looks at each value once.  It deletes those whose time has come, and checks the
     /// copies of the others.
@@ -85,10 +89,18 @@ class Values {
     void check_copy(const Item& value, const std::optional<ledger::PrivateValue>& used,
                     base::Time now, CopyCheck& check);
     [[nodiscard]] bool is_sent(const Item& value) const { return value.line.end() <= sent_bytes_; }
+    [[nodiscard]] bool is_in_backup(const Item& value) const {
+        return is_sent(value) || value.received < copied_before_;
+    }
+    /// Returns true if nothing but a confirmed backup has the value.
+    [[nodiscard]] bool relies_on_copied_backup(const Item& value) const {
+        return !value.copy && !is_sent(value) && is_in_backup(value);
+    }
     void set_due(const ValueId& id, bool is_due);
 
     Store& store_;
     std::uint64_t sent_bytes_ = 0;
+    base::Time copied_before_;
     std::set<ValueId> due_;  // some of them
     ValueId last_taken_;
     base::Height sweep_height_;  // becomes `deleted_up_to_` at the end of the current sweep

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/backup.hpp"
 
+#include <chrono>
 #include <filesystem>
 #include <system_error>
+#include <thread>
 
 #include "backup/output_folder.hpp"
 #include "client/clock.hpp"
@@ -52,6 +54,10 @@ BackupResult back_up(const std::string& home, const std::string& folder, bool wi
         throw UsageError{folder + " is inside the data directory, so it would be lost with "
                                   "it. Choose a directory on another disk."};
     require_empty_folder(folder, {}, "Choose a new directory for each backup.");
+    // A backup counts for the values of earlier seconds, and a script can have just added one.
+    if (std::filesystem::exists(home + '/' + kDataKeysFile))
+        for (const auto called = now(); now() == called;)
+            std::this_thread::sleep_for(std::chrono::milliseconds{20});
     const auto begun = now();
     auto contents = find_contents(home);
     contents.has_segments = with_segments;

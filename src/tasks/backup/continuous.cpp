@@ -53,6 +53,7 @@ ContinuousBackup::ContinuousBackup(std::string home, NodeAccess node)
 void ContinuousBackup::watch() {
     const auto progress = published_.get();
     auto info = read_backup_info(home_);
+    info.copied_before = update_copied_time(home_, client::now());
     if (info.has_place) {
         const auto problem = api::find_backup_problem(info, client::now());
         if (problem == api::BackupProblem::none || problem == api::BackupProblem::new_sheet)

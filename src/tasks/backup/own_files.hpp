@@ -15,6 +15,8 @@ inline constexpr const char* kPlaceFile = "backup.place";
 inline constexpr const char* kRunFile = "backup.run";
 /// It exists from when a check finds damage at the place until all data there passes one.
 inline constexpr const char* kCorruptFile = "backup.corrupt";
+/// A backup that a person keeps has all private values from before the time in this file.
+inline constexpr const char* kCopiedFile = "backup.copied";
 inline constexpr const char* kRunLockFile = "backup.lock";
 inline constexpr const char* kTurnLockFile = "backup.turn";
 inline constexpr const char* kCacheFolder = "backup.cache";

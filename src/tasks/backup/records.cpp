@@ -86,17 +86,34 @@ Json describe_last_backup(const BackupManifest& manifest) {
         {{"sheet", find_listed_hash(manifest, kSheetFile)}, {"time", manifest.created.seconds}});
 }
 
-void note_backup_elsewhere(const std::string& home, const BackupManifest& manifest) {
+bool note_backup_elsewhere(const std::string& home, const BackupManifest& manifest) {
     const bool has_data_keys = manifest.contains(client::kDataKeysFile);
     if (!manifest.contains(store::kGenesisFile) ||
         (!has_data_keys && std::filesystem::exists(home + '/' + client::kDataKeysFile)))
-        return;
+        return false;
     // A time in the future is from a wrong clock.
     if (const auto last = read_last_backup(home);
         last && *last > manifest.created && *last <= client::now())
-        return;
+        return false;
     write_own_json(home, store::kLastBackupFile, describe_last_backup(manifest));
     if (has_data_keys) note_backup_of_data_keys(home, manifest.created);
+    return true;
+}
+
+void note_copied_backup(const std::string& home, const BackupManifest& manifest) {
+    if (note_backup_elsewhere(home, manifest)) note_copied_values(home, manifest.created);
+}
+
+void note_copied_values(const std::string& home, base::Time before) {
+    write_own_json(home, kCopiedFile, Json::object({{"time", before.seconds}}));
+}
+
+base::Time update_copied_time(const std::string& home, base::Time now) try {
+    const auto time = find_record_time(read_own_json(home, kCopiedFile)).value_or(base::Time{});
+    if (time > now) note_copied_values(home, now);
+    return std::min(time, now);
+} catch (const std::system_error&) {
+    return {};
 }
 
 void confirm_copied_backup(const std::string& home, const BackupManifest& manifest) {
@@ -107,7 +124,7 @@ void confirm_copied_backup(const std::string& home, const BackupManifest& manife
         if (find_listed_hash(manifest, name) != hash_own_file(owner.home(), name))
             throw client::RefusedError{"This backup does not have the present " +
                                        std::string{name} + " of " + home + ". Make a new one."};
-    note_backup_elsewhere(owner.home(), manifest);
+    note_copied_backup(owner.home(), manifest);
 }
 
 void note_corruption(const std::string& home) {

@@ -20,8 +20,16 @@ api::BackupInfo read_backup_info(const std::string& home);
 /// The content of the file that `read_last_backup` reads.
 base::Json describe_last_backup(const BackupManifest& manifest);
 /// Records that this backup has left the machine.  It does not count without the network, or
-/// without the keys of private values.  Throws std::system_error.
-void note_backup_elsewhere(const std::string& home, const BackupManifest& manifest);
+/// without the keys of private values.  Returns true if it is the latest one that counts.
+/// Throws std::system_error.
+bool note_backup_elsewhere(const std::string& home, const BackupManifest& manifest);
+/// Does the same for a backup that a person keeps, which is a second copy of its private values.
+void note_copied_backup(const std::string& home, const BackupManifest& manifest);
+/// Records that such a backup has all private values from before this time.
+void note_copied_values(const std::string& home, base::Time before);
+/// Returns that time.  If the clock was set back, it lowers the time permanently, because the
+/// backup lacks the values from now on.  It does not throw.
+base::Time update_copied_time(const std::string& home, base::Time now);
 /// Does the same for a directory that the operator has copied.  Throws RefusedError if it is the
 /// backup of another node, or has earlier key files.
 void confirm_copied_backup(const std::string& home, const BackupManifest& manifest);

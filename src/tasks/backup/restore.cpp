@@ -10,6 +10,7 @@
 #include "backup/own_files.hpp"
 #include "backup/records.hpp"
 #include "base/blocks_file.hpp"
+#include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
 #include "os/file.hpp"
@@ -102,6 +103,9 @@ void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet
     output_.sync();
     if (has_node_wallet) store::write_restore_mark(dir_, {});
     if (manifest.contains(kDataKeysFile)) dir_.write_file(store::kBackedUpFile, "", 0600);
+    // The copies at a place count only while the node can check them.
+    if (manifest.contains(kDataKeysFile) && !fs::exists(output_.folder() + '/' + kPlaceFile))
+        note_copied_values(output_.folder(), now());
     store::end_or_pause_files(output_.folder());  // a node without a wallet gets no mark
     output_.keep();
     move_restored_files(home_);

@@ -160,6 +160,18 @@ TEST_F(Download, counts_only_with_the_present_keys_and_sheet) {
     EXPECT_THROW(confirm_copied_backup(home_.path(), manifest_), client::RefusedError);
 }
 
+TEST_F(Download, is_no_copy_of_the_values_that_come_after_the_clock_was_set_back) {
+    download();
+    const auto created = manifest_.created;
+    const base::Time earlier{created.seconds - 3'600};
+    note_backup_elsewhere(home_.path(), manifest_);
+    EXPECT_EQ(update_copied_time(home_.path(), created), base::Time{});
+    confirm_copied_backup(home_.path(), manifest_);
+    EXPECT_EQ(update_copied_time(home_.path(), created), created);
+    EXPECT_EQ(update_copied_time(home_.path(), earlier), earlier);
+    EXPECT_EQ(update_copied_time(home_.path(), created), earlier);
+}
+
 TEST_F(Download, is_due_at_the_place_daily_after_a_failure_and_for_a_new_sheet) {
     const auto is_due = [this](std::int64_t hours) {
         return is_run_due(home_.path(), {hours * 3'600});

@@ -93,7 +93,7 @@ api::Response BackupDownloads::take_receipt(const std::string& body, const std::
                             "Download the backup again.");
     const auto sent = sent_->backup;
     lock.unlock();
-    backup::note_backup_elsewhere(home_, sent.manifest);
+    backup::note_copied_backup(home_, sent.manifest);
     log_.write("backup", who + " has received a backup up to block " +
                              std::to_string(sent.manifest.height.value));
     return api::json_response(Json::object({{"created", sent.manifest.created.seconds},

@@ -47,7 +47,8 @@ struct BackupInfo {
     /// Only the node knows these two.  Nothing counts as sent while the daily backup is in doubt.
     std::optional<SentChanges> sent = {};
     bool is_behind = false;
-    bool lacks_base = false;  // the place has no daily backup that increments could continue
+    bool lacks_base = false;        // the place has no daily backup that increments could continue
+    base::Time copied_before = {};  // see private_data::Circumstances
 };
 
 std::string_view name_of(BackupProblem problem);

@@ -86,7 +86,8 @@ std::vector<std::string> organisation_advice(const engine::View& view, const Nod
         !has_working_backups(info, view.now))
         sentences.push_back(fmt::format(
             "Private values of {} exist only once, on this node. Run a second node of the "
-            "organisation{}. One server is enough while `jotchain backups run` works.",
+            "organisation{}. One server is enough while `jotchain backups run` works. A backup "
+            "that you have copied elsewhere counts after `jotchain backups confirm DIR`.",
             organisation.id,
             view.private_values->circumstances.has_backup
                 ? ", or connect the node of any member, which keeps them encrypted"

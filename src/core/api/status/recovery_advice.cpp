@@ -134,7 +134,8 @@ std::string copies_advice(const engine::View& view) {
            " Start or connect the node of another member "
            "that may read them, and this node copies them by itself." +
            (values->circumstances.has_backup
-                ? " If this node may read them, the node of any member will do."
+                ? " If this node may read them, the node of any member will do. A backup that you "
+                  "have copied elsewhere counts after `jotchain backups confirm DIR`."
                 : " Or run `jotchain backup`: this node can then recover the values that it may "
                   "read from the node of any member.");
 }
