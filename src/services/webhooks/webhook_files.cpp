@@ -55,10 +55,6 @@ std::optional<std::string> name_of_file(std::string_view file, std::string_view 
 
 }  // namespace
 
-bool is_webhook_file(std::string_view file) {
-    return name_of_file(file, kWebhookEnding) || name_of_file(file, kProgressEnding);
-}
-
 std::vector<std::string> WebhookFiles::names() const {
     std::vector<std::string> found;
     for (const auto& file : std::filesystem::directory_iterator{home_})

@@ -36,9 +36,6 @@ struct Progress {
     bool operator==(const Progress&) const = default;
 };
 
-/// Returns whether this is the name of one of the two files of a webhook.
-bool is_webhook_file(std::string_view file);
-
 /// Any thread and any process may use this class.  Its functions throw std::system_error.  A change
 /// is on the disk when they return.  They require names for which store::is_entry_name is true.
 class WebhookFiles {

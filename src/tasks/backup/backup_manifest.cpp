@@ -2,18 +2,18 @@
 #include "backup/backup_manifest.hpp"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <optional>
 #include <set>
 
 #include "attachments/file_folder.hpp"
 #include "base/blocks_file.hpp"
+#include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "os/whole_file.hpp"
 #include "read_log/day_files.hpp"
 #include "store/checked_json.hpp"
-#include "webhooks/webhook_files.hpp"
+#include "store/node_files.hpp"
 
 namespace backup {
 
@@ -28,29 +28,21 @@ bool is_attached_file(const BackupFile& file) {
     return attachments::file_at(file.name, file.bytes).has_value();
 }
 
-/// Returns the first format that can have a small file with this name.
-std::int64_t first_format_with(std::string_view name) {
-    if (name == "mail.secret" || name == "acceptances.json" || name == "service_accounts.json")
-        return 4;
-    if (name == "mail.txt" || name == "sign_on.secret" || name == "sign_on.txt") return 3;
-    const bool is_new_in_2 = name == "log.key" || name == "vouchers.txt" ||
-                             name == kPrivateRegisterFile || webhooks::is_webhook_file(name);
-    return is_new_in_2 ? 2 : 1;
-}
-
 std::int64_t first_format_of(const BackupFile& file) {
     if (file.name == "format_version" && file.sha256 != base::sha256("1\n")) return 4;
-    if (read_log::parse_day_file(file.name)) return 4;
-    return is_attached_file(file) ? 2 : first_format_with(file.name);
+    const auto* row = store::find_node_file(file.name);
+    return row != nullptr ? row->first_format : 1;
 }
 
 bool may_be_in_backup(std::string_view name) {
     constexpr std::string_view kSegments = "segments/";
     if (name.starts_with(kSegments))
         return base::segment_number(name.substr(kSegments.size())).has_value();
-    return is_copied_unchanged(name) || name == "blocks.log" || name == "private.log" ||
-           name == kMachineConfigCopy || name == kRegisterPassphraseFile ||
-           read_log::parse_day_file(name).has_value();
+    if (name == kAttemptsCopy || read_log::parse_day_file(name)) return true;
+    const auto* row = store::find_node_file(name);
+    return row != nullptr && row->copying != store::Copying::never &&
+           (row->is_copied_whole() || !name.contains('/')) && !name.contains('\\') &&
+           base::is_utf8(name) && !base::has_control(name);
 }
 
 std::optional<BackupFile> parse_backup_file(const Json& json) {
@@ -76,21 +68,6 @@ std::int64_t BackupManifest::total_bytes() const {
     return sum;
 }
 
-bool is_copied_unchanged(std::string_view name) {
-    // Old votes would let a witness contradict itself, and old sessions would undo revocations.  So
-    // votes.json and the files of logins must never be in this list.
-    constexpr std::array<std::string_view, 17> kNames{
-        "format_version",   "full_sync",      "join_requests.txt",      "jotchain.toml",
-        "keys.journal",     "missing_blocks", "missing_blocks.ignored", "peers.json",
-        "pinned.copy.json", "pinned.json",    "protocol_version",       "registration_blocks.txt",
-        "tls.crt",          "tls.key",        "pinned.earlier.txt",     "pinned.fork.json",
-        "pinned.new"};
-    if (std::ranges::find(kNames, name) != kNames.end() || first_format_with(name) > 1) return true;
-    return (name.ends_with(".jwe") || name.ends_with(".name")) &&
-           name.find_first_of("/\\") == name.npos && base::is_utf8(name) &&
-           !base::has_control(name);
-}
-
 bool is_backup_name(std::string_view name) {
     // Attached files of 64 bytes have a folder of their own.
     return may_be_in_backup(name) || attachments::file_at(name, 1) ||
@@ -102,14 +79,16 @@ std::string write_manifest(const BackupManifest& manifest) {
     for (const auto& file : manifest.files)
         files.push_back(Json::object(
             {{"bytes", file.bytes}, {"name", file.name}, {"sha256", base::hex(file.sha256)}}));
-    std::int64_t format = 1;
+    const auto& present = manifest.present;
+    std::int64_t format = present ? 5 : 1;
     for (const auto& file : manifest.files) format = std::max(format, first_format_of(file));
-    return store::write_checked_json(Json::object({{"all_blocks", manifest.has_all_blocks},
-                                                   {"created", manifest.created.seconds},
-                                                   {"files", files},
-                                                   {"format", format},
-                                                   {"height", manifest.height.value}})) +
-           '\n';
+    auto json = Json::object({{"all_blocks", manifest.has_all_blocks},
+                              {"created", manifest.created.seconds},
+                              {"files", files},
+                              {"format", format},
+                              {"height", manifest.height.value}});
+    if (present) json.set("present", Json::Array(present->begin(), present->end()));
+    return store::write_checked_json(json) + '\n';
 }
 
 std::string write_checksums(const std::vector<BackupFile>& files) {
@@ -141,7 +120,8 @@ BackupManifest parse_manifest(std::string_view text, const std::string& name) {
         throw RefusedError{"A newer version of jotchain has written " + name +
                            ". Install that version to restore the backup."};
     if (format == nullptr || format->integer() == nullptr || *format->integer() < 1 ||
-        !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"}))
+        !base::has_members(*json, {"all_blocks", "created", "files", "format", "height"},
+                           {"present"}))
         throw damaged;
     const auto* all_blocks = json->find("all_blocks")->boolean();
     const auto* created = json->find("created")->integer();
@@ -150,6 +130,7 @@ BackupManifest parse_manifest(std::string_view text, const std::string& name) {
     if (all_blocks == nullptr || created == nullptr || files == nullptr || height == nullptr)
         throw damaged;
     BackupManifest manifest{{*created}, {*height}, *all_blocks, {}};
+    if (json->find("present")) manifest.present = base::loose::list_texts(*json, "present");
     std::set<std::string> names;
     for (const auto& entry : *files) {
         auto file = parse_backup_file(entry);

@@ -2,6 +2,7 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -13,16 +14,16 @@ namespace backup {
 
 // The list of the files in a backup.  docs/SPEC.md defines its format.
 
-/// Format 2 can have attached files, vouchers, webhooks and a private register, and format 3 also
-/// the subscribers of the daily mail and the files of sign-on.  Format 4 adds the mail password,
-/// the log of reads and data format 2.  A backup gets the lowest format that has all its files, so
-/// that older programs read it if they can.
-inline constexpr std::int64_t kBackupFormat = 4;
+/// A backup gets the lowest format that has all its files, so that older programs read it if they
+/// can.  store/node_files.def has the first format of each file.
+inline constexpr std::int64_t kBackupFormat = 5;
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr std::size_t kManifestBytesMax = 256 << 20;  // more than a million files
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";
 /// The configuration of the machine, and its name in a backup.
 inline constexpr const char* kMachineConfigCopy = "etc/jotchain.toml";
+/// See parts/attempt_lines.hpp.
+inline constexpr const char* kAttemptsCopy = "idempotency/attempts.txt";
 /// The first file marks a private register, and has the name of its owner.  Only there does a
 /// backup have the second one, which is a passphrase that the owner has never seen.
 inline constexpr const char* kPrivateRegisterFile = "private_register";
@@ -40,14 +41,13 @@ struct BackupManifest {
     base::Height height;         // of the highest block
     bool has_all_blocks = true;  // false if the node needs peers for older blocks
     std::vector<BackupFile> files;
+    /// In an increment, which of the files that increments replace the node had, changed or not.
+    std::optional<std::vector<std::string>> present = {};
 
     [[nodiscard]] bool contains(std::string_view name) const;
     [[nodiscard]] std::int64_t total_bytes() const;
 };
 
-/// Returns true for the key files of a data directory, and for its other small files that nothing
-/// can make again.
-bool is_copied_unchanged(std::string_view name);
 /// Returns true if a backup can have a file with this name.
 bool is_backup_name(std::string_view name);
 

@@ -11,12 +11,13 @@
 // - The node deletes a value or an attached file after the block that removes it.  So the backup
 //   copies them before it chooses its last block.
 // - The node stores them before the block that names them.  So the backup then adds the new ones.
+// - The files that increments replace come first.  So an increment with a later time never has an
+//   older version of one.
 // - Key files change together, under a lock on the directory.  The backup takes this lock.
 // - The manifest is written last, so an interrupted backup cannot be restored by mistake.
 #include "backup/backup_writer.hpp"
 
 #include <fcntl.h>
-#include <sys/file.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -35,7 +36,6 @@
 #include "chain_store/block_records.hpp"
 #include "client/clock.hpp"
 #include "client/home_owner.hpp"
-#include "log/notes.hpp"
 #include "os/file.hpp"
 #include "store/config_location.hpp"
 #include "store/file_names.hpp"
@@ -69,18 +69,24 @@ class BackupWriter {
           output_{output} {}
 
     BackupResult write(const Contents& contents) {
+        const WholeFiles whole{home_, contents.has_machine_config};
+        const auto is_small = [](const auto& entry) {
+            return entry.row->is_replaced_by_increments();
+        };
+        position_.stamps = whole.stamp();
+        whole.copy(is_small, output_, manifest_);
         position_.time = manifest_.created = now();
         if (contents.has_files) copy_new_attached_files();
-        // The keys follow the values, because private.jwe is older than the first value.
         const auto blocks = copy_private_values();
         if (contents.has_files) {
             note_damaged_attached_files();  // first, because the node can repair one meanwhile
             copy_new_attached_files();
         }
+        position_.attempts = copy_attempt_lines(home_, {}, output_, manifest_);
         copy_blocks(blocks, contents.has_segments);
         position_.reads = copy_read_lines(home_, {}, output_, manifest_);
-        copy_small_files();
-        if (contents.has_machine_config) copy_file(kMachineConfigCopy, store::kServiceConfigFile);
+        // The keys follow the values, because private.jwe is older than the first value.
+        whole.copy(std::not_fn(is_small), output_, manifest_);
         output_.write_lists(manifest_);
         return {manifest_, damaged_, position_};
     }
@@ -227,24 +233,6 @@ class BackupWriter {
             });
         }));
         return blocks;
-    }
-
-    /// The lock ends before the copying, which a slow download could make last.
-    void copy_small_files() {
-        std::vector<std::pair<std::string, std::unique_ptr<os::File>>> files;
-        {
-            const os::File folder{home_, O_RDONLY | O_DIRECTORY};
-            if (flock(folder.descriptor(), LOCK_SH) != 0) os::throw_errno(home_);
-            for (const auto& name : disk_.list(""))
-                if (is_copied_unchanged(name) ||
-                    (name == kRegisterPassphraseFile && disk_.exists(kPrivateRegisterFile)))
-                    files.emplace_back(name, open_if_exists(home_ + '/' + name));
-                else if (name.ends_with(".jwe"))
-                    logging::write_note("warning: The backup lacks " + name +
-                                        ", because of its unusual name.");
-        }
-        for (const auto& [name, file] : files)
-            if (file) add(output_.copy(name, *file, std::numeric_limits<std::int64_t>::max()));
     }
 
     std::string home_;

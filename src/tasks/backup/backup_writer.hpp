@@ -5,8 +5,10 @@
 
 #include "backup/backup_manifest.hpp"
 #include "backup/output.hpp"
-#include "backup/private_lines.hpp"
-#include "backup/read_lines.hpp"
+#include "backup/parts/attempt_lines.hpp"
+#include "backup/parts/private_lines.hpp"
+#include "backup/parts/read_lines.hpp"
+#include "backup/parts/whole_files.hpp"
 
 namespace backup {
 
@@ -18,6 +20,8 @@ struct Position {
     base::Height final = {};   // the blocks up to this one cannot be replaced
     LogPosition values = {};
     ReadsPosition reads = {};
+    AttemptsPosition attempts = {};
+    FileStamps stamps = {};
 };
 
 struct BackupResult {

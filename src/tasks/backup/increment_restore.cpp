@@ -9,14 +9,15 @@
 #include <string>
 #include <vector>
 
-#include "backup/private_lines.hpp"
-#include "backup/read_lines.hpp"
+#include "backup/parts/private_lines.hpp"
+#include "backup/parts/read_lines.hpp"
 #include "backup/stream.hpp"
 #include "base/time_text.hpp"
 #include "client/errors.hpp"
 #include "private_data/store.hpp"
 #include "read_log/day_files.hpp"
 #include "store/data_format.hpp"
+#include "store/node_files.hpp"
 
 namespace backup {
 
@@ -53,11 +54,27 @@ Increments unpack_path(const IncrementSource& source, const std::string& folder,
     }
 }
 
-/// A node skips the blocks that its log has twice.
-void join_block_records(const std::vector<std::string>& paths, const Sink& to) {
+/// A node skips the blocks that its log has twice, and a later attempt replaces an earlier one.
+void join_unchanged(const std::vector<std::string>& paths, const Sink& to) {
     for (const auto& text : paths)
         if (const std::filesystem::path path{text}; std::filesystem::exists(path))
             read_mapped(path.parent_path(), path.filename(), to);
+}
+
+bool is_small_file(const std::string& name) {
+    return store::find_node_file(name)->is_replaced_by_increments();
+}
+
+/// Deletes the files that this increment replaces, and those that the node no longer had.
+void remove_outdated_files(const BackupManifest& increment, const OutputFolder& output,
+                           BackupManifest& manifest) {
+    if (!increment.present) return;  // it is from release 0.5.0
+    std::erase_if(manifest.files, [&](const BackupFile& file) {
+        const auto& name = file.name;
+        return is_small_file(name) &&
+               (increment.contains(name) || std::ranges::count(*increment.present, name) == 0) &&
+               std::filesystem::remove(output.folder() + '/' + name);
+    });
 }
 
 }  // namespace
@@ -68,10 +85,15 @@ std::optional<base::Time> apply_increments(const IncrementSource& source, Output
     OutputFolder work{output.folder() + "/increments"};
     UnpackedIncrements unpacked;
     const auto path = unpack_path(source, work.folder(), unpacked);
+    const bool has_newer_small_files =
+        !source.has_earlier_base ||
+        (!path.empty() && unpacked.at(path.back().id).manifest.created > manifest.created);
     for (const auto& one : path) {
         const auto& part = unpacked.at(one.id);
+        if (has_newer_small_files) remove_outdated_files(part.manifest, output, manifest);
         for (const auto& file : part.manifest.files)
-            if (!std::filesystem::exists(output.folder() + '/' + file.name))
+            if ((has_newer_small_files || !is_small_file(file.name)) &&
+                !std::filesystem::exists(output.folder() + '/' + file.name))
                 manifest.files.push_back(output.write(file.name, [&](const Sink& to) {
                     if (!file.name.ends_with(".log"))
                         read_mapped(part.folder.folder(), file.name, to);
@@ -86,7 +108,8 @@ std::optional<base::Time> apply_increments(const IncrementSource& source, Output
         work.write(name, [&](const Sink& to) { join(parts, to); });
         std::filesystem::rename(work.folder() + '/' + name, parts.front());
     };
-    extend("blocks.log", join_block_records);
+    extend("blocks.log", join_unchanged);
+    extend(kAttemptsCopy, join_unchanged);
     extend(private_data::kLogFile, join_private_lines);
     for (const auto& file : manifest.files) {
         const auto continues = [&](const Increment& one) {
@@ -121,9 +144,11 @@ UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& back
                              output);
     }
     const auto all = repository.list_increments();
-    result.lost_until = apply_increments({find_continuation(all, backups, chosen, day), open,
-                                          [&repository] { static_cast<void>(repository.list()); }},
-                                         output, result.manifest);
+    IncrementSource source{find_continuation(all, backups, chosen, day), open,
+                           [&repository] { static_cast<void>(repository.list()); }};
+    source.has_earlier_base =
+        !source.series.empty() && source.series[0].base != name_backup(chosen);
+    result.lost_until = apply_increments(source, output, result.manifest);
     // A later daily backup is missing if its increments are there.
     if (day.empty() && !all.empty() && all.back().time > result.manifest.created &&
         std::ranges::count(backups, all.back().base, name_backup) == 0)

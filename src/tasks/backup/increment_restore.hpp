@@ -15,6 +15,7 @@ struct IncrementSource {
     std::function<Source(const Increment&)> open = {};
     /// Throws if the place does not answer, so that a lost connection is not taken for damage.
     std::function<void()> require_place = [] {};
+    bool has_earlier_base = false;  // than the backup to which they are applied
 };
 
 /// Applies the newest path that can be read to the files of a backup in `output`.  Advances the

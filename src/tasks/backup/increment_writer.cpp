@@ -5,11 +5,14 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <iterator>
 #include <limits>
+#include <ranges>
 #include <span>
 #include <utility>
 
 #include "backup/stream.hpp"
+#include "base/no_space.hpp"
 #include "chain_store/block_records.hpp"
 #include "client/clock.hpp"
 #include "client/wallets/key_files.hpp"
@@ -26,14 +29,6 @@ constexpr std::int64_t kRepeatedBytesMax = 32 << 20;
 /// People read all day, so reads alone cause an increment only after this time.
 constexpr std::int64_t kReadsWaitSeconds = 600;
 
-/// The result is not open if the file does not exist.
-os::File open_home_file(const std::string& home, const std::string& name) {
-    const auto path = home + '/' + name;
-    auto file = os::File::try_open(path, O_RDONLY);
-    if (!file.is_open() && errno != ENOENT) os::throw_errno(path);
-    return file;
-}
-
 /// Goes back to what the node still has, after a reorganisation or a compaction of the log.
 Position fit_position(Position position, const chain::ValidBlock& tip, const os::File& log) {
     if (position.height > tip.height() || position.height < tip.first_height() ||
@@ -48,6 +43,19 @@ bool has_new_transactions(const chain::ValidBlock& tip, base::Height sent) {
     return tip.last_transaction > sent ||
            tip.summary_at(std::max(tip.finality.final, tip.first_height())).last_transaction >
                tip.summary_at(sent).finality.final;
+}
+
+/// Returns the files that are new, changed or deleted.
+FileNames compare_stamps(const FileStamps& before, const FileStamps& after) {
+    FileStamps different;
+    std::ranges::set_symmetric_difference(before, after, std::inserter(different, different.end()));
+    const auto names = std::views::keys(different);
+    return {names.begin(), names.end()};
+}
+
+bool causes_increment(const std::string& name) {
+    const auto* row = store::find_node_file(name);
+    return row != nullptr && row->copying == store::Copying::on_change;
 }
 
 }  // namespace
@@ -76,6 +84,8 @@ bool IncrementWriter::has_changes() {
     const auto sent = fit_position(position_after(path_.size()), *tip, log);
     return has_new_transactions(*tip, sent.height) ||
            (log.is_open() && has_private_changes(log, sent.values)) || !find_new_files().empty() ||
+           std::ranges::any_of(compare_stamps(sent.stamps, find_whole_files().stamp()),
+                               causes_increment) ||
            (client::now().seconds - sent.time.seconds >= kReadsWaitSeconds &&
             find_reads_end(home_) != sent.reads);
 }
@@ -128,8 +138,29 @@ SentIncrement IncrementWriter::plan_next(std::size_t& kept) const {
     return next;
 }
 
+WholeFiles IncrementWriter::find_whole_files() const {
+    return {home_, find_contents(home_).has_machine_config};
+}
+
+FileStamps IncrementWriter::write_small_files(std::size_t kept, Output& output,
+                                              BackupManifest& manifest) const {
+    const auto whole = find_whole_files();
+    auto stamps = whole.stamp();
+    const auto changed = compare_stamps(position_after(kept).stamps, stamps);
+    // The daily backup reports a file that the node cannot read.  It must not hold up the blocks.
+    whole.copy(
+        [&](const auto& entry) {
+            return changed.contains(entry.name) && whole.is_readable(entry.name);
+        },
+        output, manifest);
+    const auto names = std::views::keys(stamps);
+    manifest.present.emplace(names.begin(), names.end());
+    return stamps;
+}
+
 /// backup_writer.cpp gives the reasons for this order.
-void IncrementWriter::write_changes(const Position& from, SentIncrement& next, Output& output) {
+void IncrementWriter::write_changes(std::size_t kept, SentIncrement& next, Output& output) {
+    const auto& from = position_after(kept);
     BackupManifest manifest{client::now(), {}, true, {}};
     const auto copy_files = [&](const FileNames& names) {
         for (const auto& name : names)
@@ -155,6 +186,7 @@ void IncrementWriter::write_changes(const Position& from, SentIncrement& next, O
     const auto sent = fit_position(from, *tip, log);
     manifest.height = tip->height();
     next.position = {manifest.created, tip->height(), tip->id(), tip->finality.final, values};
+    next.position.attempts = copy_attempt_lines(home_, from.attempts, output, manifest);
     manifest.files.push_back(output.write("blocks.log", [&](const Sink& to) {
         for (auto height = sent.height.next(); height <= tip->height(); height = height.next()) {
             const auto lines = tip->text_at(height);
@@ -162,6 +194,7 @@ void IncrementWriter::write_changes(const Position& from, SentIncrement& next, O
         }
     }));
     next.position.reads = copy_read_lines(home_, from.reads, output, manifest);
+    next.position.stamps = write_small_files(kept, output, manifest);
     output.write_lists(manifest);
     next.bytes = manifest.total_bytes();
 }
@@ -175,7 +208,7 @@ void IncrementWriter::write(const Store& store) {
     store({{}, base_.name, next.name, kept == 0 ? "" : path_[kept - 1].name, next.order, now},
           [&](const Sink& to) {
               StreamOutput output{to};
-              write_changes(position_after(kept), next, output);
+              write_changes(kept, next, output);
           });
     if (!next.files.empty()) {
         auto files = *files_;
@@ -184,7 +217,7 @@ void IncrementWriter::write(const Store& store) {
     }
     path_.resize(kept);
     path_.push_back(std::move(next));
-    write_sent_path(home_, base_, path_);
+    base::write_if_space([this] { write_sent_path(home_, base_, path_); });
 }
 
 }  // namespace backup

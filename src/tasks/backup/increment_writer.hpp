@@ -50,7 +50,10 @@ class IncrementWriter {
     [[nodiscard]] const Position& position_after(std::size_t count) const;
     [[nodiscard]] SentIncrement plan_next(std::size_t& kept) const;
     [[nodiscard]] FileNames find_new_files();
-    void write_changes(const Position& from, SentIncrement& next, Output& output);
+    [[nodiscard]] WholeFiles find_whole_files() const;
+    // These two write what has changed after the first `kept` increments of the path.
+    FileStamps write_small_files(std::size_t kept, Output& output, BackupManifest& manifest) const;
+    void write_changes(std::size_t kept, SentIncrement& next, Output& output);
 
     std::string home_;
     Base base_;

@@ -5,134 +5,11 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <filesystem>
-#include <functional>
-#include <map>
-#include <memory>
-#include <optional>
-#include <set>
-#include <string>
-
-#include "backup/increment_restore.hpp"
-#include "backup/increment_writer.hpp"
-#include "backup/stream.hpp"
-#include "chain/test_network.hpp"
-#include "chain_store/block_records.hpp"
-#include "client/errors.hpp"
-#include "client/user_files.hpp"
-#include "os/random.hpp"
-#include "os/whole_file.hpp"
-#include "private_data/store_fixture.hpp"
-#include "store/system_disk.hpp"
-#include "tests/support/temporary_folder.hpp"
+#include "backup/increments_fixture.hpp"
 
 namespace backup {
 
 namespace {
-
-Source read_from(std::string_view text) {
-    return [text](std::size_t count) mutable {
-        std::string part{text.substr(0, count)};
-        text.remove_prefix(part.size());
-        return part;
-    };
-}
-
-class ContinuedBackup : public testing::Test {
-  protected:
-    ContinuedBackup() {
-        open_store();
-        for (int number = 1; number <= 20; ++number) add_value(number);
-        store_->close();
-        client::write_text(home_ / "blocks.log", make_record(*tip_));
-        StreamOutput output{[this](std::string_view bytes) { daily_ += bytes; }};
-        note_base(home_.path(), place_, {}, write_backup(home_.path(), output, {}));
-        restart();
-    }
-
-    static std::string make_record(const chain::ValidBlock& block) {
-        const auto lines = block.text_at(block.height());
-        return chain_store::make_record_frame(lines) + lines;
-    }
-    static base::ValueId id_of(int number) { return {base::sha256(std::to_string(number))}; }
-
-    void open_store() {
-        store_.emplace(disk_, private_data::make_test_keys('k'), os::random_bytes,
-                       private_data::Store::Options{});
-    }
-    void restart() {
-        open_store();
-        writer_.emplace(home_.path(), read_base(home_.path(), place_).value(),
-                        [this] { return tip_; });
-    }
-    void add_value(int number) {
-        store_->add(private_data::Content::of_value(id_of(number), {}, "a secret", {}, true));
-        store_->write();
-    }
-    void delete_value(int number) {
-        store_->erase_with_note(store_->items().find_value(id_of(number)).value());
-        store_->write();
-    }
-    std::string add_file(int number) {
-        auto name = attachments::relative_path({id_of(number).hash, 4});
-        std::filesystem::create_directories(std::filesystem::path{home_ / name}.parent_path());
-        client::write_text(home_ / name, "scan");
-        return name;
-    }
-    void mine_transaction() {
-        const auto seq = ledger::last_seq(tip_->state, {net_.key("founder").id().hash}).seq + 1;
-        tip_ = net_.mine({net_.tx("founder", seq, {net_.set_roles("alice", {})})}).value();
-    }
-
-    void keep(Increment increment, const Output::Fill& fill) {
-        increment.id = increment.name;
-        fill([&](std::string_view bytes) { streams_[increment.id] += bytes; });
-        source_.series.push_back(increment);
-    }
-    /// Returns the bytes that were sent.
-    std::string& send() {
-        EXPECT_TRUE(writer_->has_changes());
-        writer_->write([this](const Increment& one, const Output::Fill& fill) { keep(one, fill); });
-        EXPECT_FALSE(writer_->has_changes());
-        return streams_.at(source_.series.back().id);
-    }
-
-    /// Returns false if the restore reports a loss.
-    bool restore() {
-        OutputFolder output{target_.emplace().path()};
-        manifest_ = unpack_stream(read_from(daily_), "daily", output);
-        source_.open = [this](const Increment& one) {
-            ++reads_;
-            return read_from(streams_.at(one.id));
-        };
-        const auto lost = apply_increments(source_, output, manifest_);
-        output.keep();
-        EXPECT_FALSE(std::filesystem::exists(*target_ / "increments"));
-        return !lost;
-    }
-    std::string read_restored(const std::string& name) {
-        return os::read_file(*target_ / name, 1 << 20).value_or("");
-    }
-    bool has_value(int number) {
-        return read_restored("private.log")
-            .contains(id_of(number).hex().substr(0, private_data::kNameDigits));
-    }
-
-    TemporaryFolder home_;
-    store::SystemDisk disk_{home_.path()};
-    std::optional<private_data::Store> store_;
-    chain::TestNetwork net_{{}, 3};
-    chain::ValidBlockPtr tip_ = net_.chain->tip();
-    Place place_{.location = "/mnt/place", .writer = "w"};
-    std::optional<IncrementWriter> writer_;
-
-    std::string daily_;
-    std::map<std::string, std::string> streams_;
-    IncrementSource source_;
-    std::optional<TemporaryFolder> target_;
-    BackupManifest manifest_;
-    int reads_ = 0;
-};
 
 TEST_F(ContinuedBackup, sends_only_the_changes_and_restores_them) {
     const auto first_file = add_file(1);
@@ -149,67 +26,6 @@ TEST_F(ContinuedBackup, sends_only_the_changes_and_restores_them) {
     EXPECT_EQ(read_restored(first_file) + read_restored(second_file), "scanscan");
     EXPECT_EQ(read_restored("blocks.log"), make_record(*tip_->parent) + make_record(*tip_));
     EXPECT_EQ(manifest_.height, tip_->height());
-}
-
-/// Each block replaces the value and the file of one record, and the node deletes the old ones.
-class OvertakenBackup : public ContinuedBackup {
-  protected:
-    /// Lets a block come during each write of a backup in turn, and checks the restored record.
-    void check_each_moment(const std::function<void(const std::function<void()>&)>& back_up) {
-        for (int moment = 1, writes = 1; moment <= writes; ++moment) {
-            // Each further block would be one more write.
-            std::filesystem::resize_file(home_ / "blocks.log", 0);
-            replace_record();
-            writes = 0;
-            back_up([&] {
-                if (++writes == moment) replace_record();
-            });
-            ASSERT_TRUE(restore());
-            const int number = number_at(manifest_.height);
-            EXPECT_TRUE(has_value(number)) << moment;
-            EXPECT_EQ(read_restored(files_.at(number)), "scan") << moment;
-        }
-    }
-
-  private:
-    static int number_at(base::Height height) { return 100 + static_cast<int>(height.value); }
-
-    void replace_record() {
-        const int old = number_at(tip_->height());
-        add_value(old + 1);
-        files_[old + 1] = add_file(old + 1);
-        mine_transaction();
-        disk_.open("blocks.log")->append(make_record(*tip_));
-        if (!files_.contains(old)) return;
-        delete_value(old);
-        std::filesystem::remove(home_ / files_.at(old));
-    }
-
-    std::map<int, std::string> files_;
-};
-
-TEST_F(OvertakenBackup, has_the_value_and_the_file_of_its_last_block) {
-    check_each_moment([this](const auto& on_write) {
-        daily_.clear();
-        StreamOutput output{[&](std::string_view bytes) {
-            daily_ += bytes;
-            on_write();
-        }};
-        write_backup(home_.path(), output, {});
-    });
-}
-
-TEST_F(OvertakenBackup, has_them_in_an_increment_too) {
-    check_each_moment([this](const auto& on_write) {
-        writer_->write([&](const Increment& one, const Output::Fill& fill) {
-            keep(one, [&](const Sink& to) {
-                fill([&](std::string_view bytes) {
-                    to(bytes);
-                    on_write();
-                });
-            });
-        });
-    });
 }
 
 TEST_F(ContinuedBackup, notices_a_replaced_log_that_still_has_another_name) {
@@ -229,10 +45,7 @@ TEST_F(ContinuedBackup, sends_only_the_new_lines_of_the_log_of_reads) {
     mine_transaction();
     send();
     // A daily backup overlaps the increments that the node sends meanwhile.
-    daily_.clear();
-    StreamOutput output{[this](std::string_view bytes) { daily_ += bytes; }};
-    EXPECT_TRUE(
-        write_manifest(write_backup(home_.path(), output, {}).manifest).contains(R"("format":4)"));
+    EXPECT_TRUE(write_manifest(write_daily().manifest).contains(R"("format":4)"));
     os::write_file(home_ / first, "early read\nhalf a line\n", 0600);
     os::write_file(home_ / second, "next day\n", 0600);
     restart();

@@ -34,7 +34,8 @@ class Output {
 
     BackupFile write_text(const std::string& name, std::string_view text);
     /// Copies at most `bytes_max` bytes.
-    BackupFile copy(const std::string& name, const os::File& from, std::int64_t bytes_max);
+    BackupFile copy(const std::string& name, const os::File& from,
+                    std::int64_t bytes_max = INT64_MAX);
 };
 
 }  // namespace backup

@@ -8,6 +8,7 @@
 
 #include "backup/output_folder.hpp"
 #include "backup/own_files.hpp"
+#include "backup/parts/attempt_lines.hpp"
 #include "backup/records.hpp"
 #include "base/blocks_file.hpp"
 #include "client/clock.hpp"
@@ -100,6 +101,7 @@ void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet
     if (manifest.contains(store::kGenesisFile))
         output_.write_text(store::kLastBackupFile,
                            base::write_json(describe_last_backup(manifest)) + '\n');
+    unpack_attempt_lines(output_.folder());
     output_.sync();
     if (has_node_wallet) store::write_restore_mark(dir_, {});
     if (manifest.contains(kDataKeysFile)) dir_.write_file(store::kBackedUpFile, "", 0600);

@@ -24,7 +24,11 @@ constexpr const char* kBaseNamesFile = "backup.files";
 constexpr const char* kSentPathFile = "backup.sent";
 
 Json write_position(const Position& position) {
-    return Json::object({{"block", position.block.hex()},
+    auto stamps = Json::object();
+    for (const auto& [name, stamp] : position.stamps) stamps.set(name, stamp);
+    return Json::object({{"attempts_checksum", position.attempts.checksum},
+                         {"attempts_since", position.attempts.since},
+                         {"block", position.block.hex()},
                          {"end", position.values.end},
                          {"final", position.final.value},
                          {"height", position.height.value},
@@ -32,17 +36,25 @@ Json write_position(const Position& position) {
                          {"reads_day", position.reads.day},
                          {"seal", position.values.seal},
                          {"seal_offset", position.values.seal_offset},
+                         {"stamps", stamps},
                          {"time", position.time.seconds}});
 }
 
 Position read_position(const Json& json) {
-    return {.time = {number_or(json, "time", 0)},
-            .height = {number_or(json, "height", 0)},
-            .block = {base::hash_from_hex(text_or_empty(json, "block")).value_or(base::Hash{})},
-            .final = {number_or(json, "final", 0)},
-            .values = {number_or(json, "end", 0), number_or(json, "seal_offset", 0),
-                       text_or_empty(json, "seal")},
-            .reads = {number_or(json, "reads_day", 0), number_or(json, "reads_bytes", 0)}};
+    FileStamps stamps;
+    const Json& saved = member_or_null(json, "stamps");
+    for (const auto& [name, stamp] : base::loose::members_or_none(saved))
+        stamps[name] = text_or_empty(saved, name);
+    return {
+        .time = {number_or(json, "time", 0)},
+        .height = {number_or(json, "height", 0)},
+        .block = {base::hash_from_hex(text_or_empty(json, "block")).value_or(base::Hash{})},
+        .final = {number_or(json, "final", 0)},
+        .values = {number_or(json, "end", 0), number_or(json, "seal_offset", 0),
+                   text_or_empty(json, "seal")},
+        .reads = {number_or(json, "reads_day", 0), number_or(json, "reads_bytes", 0)},
+        .attempts = {number_or(json, "attempts_since", 0), number_or(json, "attempts_checksum", 0)},
+        .stamps = std::move(stamps)};
 }
 
 std::string describe_setting(const std::string& home, const Place& place) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "backup/read_lines.hpp"
+#include "backup/parts/read_lines.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "backup/private_lines.hpp"
+#include "backup/parts/private_lines.hpp"
 
 #include <fcntl.h>
 #include <sys/stat.h>
