@@ -8,34 +8,28 @@
 //   deletes `snapshot/`.  So the backup opens the log in this folder before the ordinary one.
 // - The node appends a changed private value before it overwrites the old line.  So the backup
 //   reads `private.log` up to its latest end, and leaves out lines that were being overwritten.
-// - The node deletes a value or an attached file after the block that removes it.  So the backup
-//   copies them before it chooses its last block.
-// - The node stores them before the block that names them.  So the backup then adds the new ones.
+// - parts/erasable_data.hpp explains when the backup chooses its last block.
 // - The files that increments replace come first.  So an increment with a later time never has an
 //   older version of one.
 // - Key files change together, under a lock on the directory.  The backup takes this lock.
 // - The manifest is written last, so an interrupted backup cannot be restored by mistake.
 #include "backup/backup_writer.hpp"
 
-#include <fcntl.h>
-
 #include <algorithm>
 #include <filesystem>
-#include <limits>
+#include <functional>
 #include <memory>
 #include <optional>
-#include <set>
-#include <system_error>
 #include <utility>
 
 #include "attachments/file_folder.hpp"
 #include "backup/output_folder.hpp"
+#include "backup/parts/erasable_data.hpp"
 #include "base/blocks_file.hpp"
 #include "chain/block.hpp"
 #include "chain/merkle.hpp"
 #include "chain_store/block_records.hpp"
 #include "client/clock.hpp"
-#include "client/home_owner.hpp"
 #include "os/file.hpp"
 #include "store/config_location.hpp"
 #include "store/file_names.hpp"
@@ -76,12 +70,8 @@ class BackupWriter {
         position_.stamps = whole.stamp();
         whole.copy(is_small, output_, manifest_);
         position_.time = manifest_.created = now();
-        if (contents.has_files) copy_new_attached_files();
-        const auto blocks = copy_private_values();
-        if (contents.has_files) {
-            note_damaged_attached_files();  // first, because the node can repair one meanwhile
-            copy_new_attached_files();
-        }
+        const auto blocks = copy_values_and_files(contents.has_files);
+        if (contents.has_files) note_damaged_attached_files();
         position_.attempts = copy_attempt_lines(home_, {}, output_, manifest_);
         copy_blocks(blocks, contents.has_segments);
         position_.reads = copy_read_lines(home_, {}, output_, manifest_);
@@ -98,24 +88,6 @@ class BackupWriter {
         if (token.header.height < manifest_.height) return;
         position_.height = manifest_.height = token.header.height;
         position_.block = token.id;
-    }
-
-    /// Returns null if the file does not exist.
-    std::unique_ptr<os::File> open_if_exists(const std::string& path) const {
-        try {
-            auto file = std::make_unique<os::File>(path, O_RDONLY | O_NONBLOCK);
-            if (path != store::kServiceConfigFile)
-                refuse_foreign_file(home_, file->descriptor(), path);
-            return file;
-        } catch (const std::system_error& error) {
-            if (error.code() != std::errc::no_such_file_or_directory) throw;
-            return nullptr;
-        }
-    }
-
-    void copy_file(const std::string& name, const std::string& path) {
-        if (const auto file = open_if_exists(path))
-            add(output_.copy(name, *file, std::numeric_limits<std::int64_t>::max()));
     }
 
     OpenLog open_block_log(const std::string& name) {
@@ -154,8 +126,8 @@ class BackupWriter {
         for (std::int64_t number = 0; number < count; ++number) {
             const auto name = "segments/" + base::segment_name(number);
             bool is_intact = false;
-            if (disk_.exists(name)) {
-                copy_file(name, home_ + '/' + name);
+            if (const auto file = open_home_file(home_, name); file.is_open()) {
+                add(output_.copy(name, file));
                 read_mapped(checked_, name,
                             [&](std::string_view text) { is_intact = check_segment(text); });
             }
@@ -199,39 +171,31 @@ class BackupWriter {
         const attachments::FileFolder folder{home_};
         for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder)
             for (auto& name : folder.list_damaged(subfolder))
-                if (!disk_.exists(name)) damaged_.push_back(std::move(name));
+                if (!attached_.contains(name)) damaged_.push_back(std::move(name));
     }
 
-    void copy_new_attached_files() {
-        const attachments::FileFolder folder{home_};
-        for (int subfolder = 0; subfolder < attachments::kSubfolders; ++subfolder) {
-            for (const auto& file : folder.list(subfolder)) {
-                const auto name = attachments::relative_path(file);
-                if (attached_.contains(name)) continue;
-                const auto from = open_if_exists(folder.path(file));
-                if (!from) continue;  // the node has deleted it meanwhile
-                attached_.insert(name);
-                add(output_.copy(name, *from, file.bytes));
-                const attachments::FileFolder checked{checked_};
-                if (manifest_.files.back().bytes != file.bytes ||
-                    (!checked.hash(file, attachments::TorrentVersion::v2) &&
-                     checked.contains(file)))
-                    damaged_.push_back(name);
-            }
-        }
+    void copy_attached_file(const std::string& name, const os::File& from) {
+        attached_.insert(name);
+        add(output_.copy(name, from));
+        const auto file = attachments::file_at(name, manifest_.files.back().bytes);
+        const attachments::FileFolder checked{checked_};
+        if (!file || (!checked.hash(*file, attachments::TorrentVersion::v2) &&
+                      std::filesystem::exists(checked_ + '/' + name)))
+            damaged_.push_back(name);
     }
 
-    /// Returns the latest blocks whose values it has copied.
-    ChosenBlocks copy_private_values() {
-        auto blocks = choose_blocks();
-        const auto from = open_if_exists(home_ + "/private.log");
-        if (!from) return blocks;
-        add(output_.write("private.log", [&](const Sink& to) {
-            position_.values = copy_private_lines(*from, {}, Deletions::omit, to, [&] {
-                if (auto later = choose_blocks(); !is_replaced(*from, home_))
-                    blocks = std::move(later);
-            });
-        }));
+    /// Returns the latest blocks whose values and files it has copied.
+    ChosenBlocks copy_values_and_files(bool with_files) {
+        ChosenBlocks blocks;
+        NewAttachments files{home_};
+        position_.values = copy_erasable_data(
+            {.home = home_,
+             .from = {},
+             .deletions = Deletions::omit,
+             .choose_blocks = [&] { blocks = choose_blocks(); },
+             .find_files = [&] { return with_files ? files.find(attached_) : FileNames{}; },
+             .copy_file = std::bind_front(&BackupWriter::copy_attached_file, this)},
+            output_, manifest_);
         return blocks;
     }
 
@@ -241,7 +205,7 @@ class BackupWriter {
     Output& output_;
     BackupManifest manifest_;
     Position position_;
-    std::set<std::string> attached_;  // the names of the copied files
+    FileNames attached_;  // the names of the copied files
     std::vector<std::string> damaged_;
 };
 

@@ -1,12 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/increment_writer.hpp"
 
-#include <fcntl.h>
-
 #include <algorithm>
-#include <cerrno>
 #include <iterator>
-#include <limits>
 #include <ranges>
 #include <span>
 #include <utility>
@@ -15,7 +11,6 @@
 #include "base/no_space.hpp"
 #include "chain_store/block_records.hpp"
 #include "client/clock.hpp"
-#include "client/wallets/key_files.hpp"
 #include "private_data/store.hpp"
 
 namespace backup {
@@ -91,25 +86,9 @@ bool IncrementWriter::has_changes() {
 }
 
 FileNames IncrementWriter::find_new_files() {
-    FileNames names;
-    // The first start of a node makes these keys, and a backup can be older.
-    if (!files_->contains(client::kDataKeysFile) &&
-        std::filesystem::exists(home_ + '/' + client::kDataKeysFile))
-        names.insert(client::kDataKeysFile);
-    const attachments::FileFolder folder{home_};
-    for (int number = 0; number < attachments::kSubfolders; ++number) {
-        auto& known = subfolders_.at(static_cast<std::size_t>(number));
-        const auto changed = folder.find_change_time(number);
-        const bool is_same = std::exchange(known.changed, changed) == changed;
-        if (is_same && known.is_sent) continue;
-        known.is_sent = false;
-        const auto count = names.size();
-        for (const auto& file : folder.list(number))
-            if (auto name = attachments::relative_path(file); !files_->contains(name))
-                names.insert(std::move(name));
-        // Two changes can have the same time, so only a second look settles it.
-        known.is_sent = is_same && names.size() == count;
-    }
+    auto names = attachments_.find(*files_);
+    for (const auto& [name, row] : store::list_home(home_))
+        if (row->copying == store::Copying::once && !files_->contains(name)) names.insert(name);
     return names;
 }
 
@@ -158,32 +137,26 @@ FileStamps IncrementWriter::write_small_files(std::size_t kept, Output& output,
     return stamps;
 }
 
-/// backup_writer.cpp gives the reasons for this order.
 void IncrementWriter::write_changes(std::size_t kept, SentIncrement& next, Output& output) {
     const auto& from = position_after(kept);
     BackupManifest manifest{client::now(), {}, true, {}};
-    const auto copy_files = [&](const FileNames& names) {
-        for (const auto& name : names)
-            if (const auto file = open_home_file(home_, name);
-                file.is_open() && next.files.insert(name).second)
-                manifest.files.push_back(
-                    output.copy(name, file, std::numeric_limits<std::int64_t>::max()));
+    const auto copy_file = [&](const std::string& name, const os::File& file) {
+        next.files.insert(name);
+        manifest.files.push_back(output.copy(name, file));
     };
-    copy_files(std::exchange(next.files, {}));  // those of the repeated increments
-    copy_files(find_new_files());
-
-    auto tip = get_tip_();
-    const auto log = open_home_file(home_, kLogFile);
-    auto values = fit_position(from, *tip, log).values;
-    if (log.is_open())
-        manifest.files.push_back(output.write(kLogFile, [&](const Sink& to) {
-            values = copy_private_lines(log, values, Deletions::copy, to, [&] {
-                if (auto later = get_tip_(); !is_replaced(log, home_)) tip = std::move(later);
-            });
-        }));
-    copy_files(find_new_files());
-
-    const auto sent = fit_position(from, *tip, log);
+    const auto find_files = [&] {
+        auto names = find_new_files();
+        std::erase_if(names,
+                      [&next](const std::string& name) { return next.files.contains(name); });
+        return names;
+    };
+    for (const auto& name : std::exchange(next.files, {}))  // those of the repeated increments
+        if (const auto file = open_home_file(home_, name); file.is_open()) copy_file(name, file);
+    chain::ValidBlockPtr tip;
+    const auto values = copy_erasable_data(
+        {home_, from.values, Deletions::copy, [&] { tip = get_tip_(); }, find_files, copy_file},
+        output, manifest);
+    const auto sent = fit_position(from, *tip, {});
     manifest.height = tip->height();
     next.position = {manifest.created, tip->height(), tip->id(), tip->finality.final, values};
     next.position.attempts = copy_attempt_lines(home_, from.attempts, output, manifest);

@@ -6,7 +6,6 @@
 // number.  A restore then reads at most 28 of them, and the node sends a change about four times.
 // Large increments are not repeated, because that would delay the new changes.
 #pragma once
-#include <array>
 #include <cstddef>
 #include <filesystem>
 #include <functional>
@@ -15,7 +14,6 @@
 #include <string>
 #include <vector>
 
-#include "attachments/file_folder.hpp"
 #include "backup/increments.hpp"
 #include "backup/sent_files.hpp"
 #include "chain/valid_block.hpp"
@@ -42,11 +40,6 @@ class IncrementWriter {
     [[nodiscard]] const std::shared_ptr<const FileNames>& files() const { return files_; }
 
   private:
-    struct Subfolder {
-        std::optional<std::filesystem::file_time_type> changed;
-        bool is_sent = false;
-    };
-
     [[nodiscard]] const Position& position_after(std::size_t count) const;
     [[nodiscard]] SentIncrement plan_next(std::size_t& kept) const;
     [[nodiscard]] FileNames find_new_files();
@@ -60,7 +53,7 @@ class IncrementWriter {
     GetTip get_tip_;
     std::vector<SentIncrement> path_;
     std::shared_ptr<const FileNames> files_;
-    std::array<Subfolder, attachments::kSubfolders> subfolders_;
+    NewAttachments attachments_{home_};
 };
 
 }  // namespace backup

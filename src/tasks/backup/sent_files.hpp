@@ -10,12 +10,11 @@
 #include <vector>
 
 #include "backup/backup_writer.hpp"
+#include "backup/parts/erasable_data.hpp"
 #include "backup/place.hpp"
 #include "backup/snapshots.hpp"
 
 namespace backup {
-
-using FileNames = std::set<std::string>;
 
 /// The daily backup that new increments continue.
 struct Base {

@@ -57,24 +57,23 @@ bool LogPosition::fits(const os::File& log) const {
     return found == seal;
 }
 
-LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions deletions,
-                               const Sink& to, const std::function<void()>& at_end) {
+bool copy_private_lines(const os::File& log, LogPosition& from, Deletions deletions,
+                        const Sink& to) {
     std::string part;
-    const auto copy_line = [&](std::string_view line) {
+    bool is_whole = true;
+    visit_log_lines(log, from.end, [&](std::string_view line) {
+        const bool is_deletion = line.starts_with(kDeletionPrefix);
         if (line.starts_with(private_data::kSealPrefix) && base::is_utf8(line))
             from = {from.end, from.end, std::string{line}};
-        else if (is_value_line(line) ||
-                 (deletions == Deletions::copy && line.starts_with(kDeletionPrefix)))
+        else if (is_value_line(line) || (is_deletion && deletions == Deletions::copy))
             add_to_part(part, line, to);
+        else if (!is_deletion)
+            is_whole = false;
         from.end += std::ssize(line);
         return true;
-    };
-    visit_log_lines(log, from.end, copy_line);
-    at_end();
-    visit_log_lines(log, from.end, copy_line);
+    });
     to(part);
-    // Otherwise a power failure could put other lines in front of this position.
-    return log.sync_data() ? from : LogPosition{};
+    return is_whole;
 }
 
 bool is_replaced(const os::File& log, const std::string& home) {

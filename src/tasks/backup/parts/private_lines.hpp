@@ -26,10 +26,10 @@ struct LogPosition {
 };
 
 enum class Deletions : std::uint8_t { omit, copy };
-/// Copies the intact lines from this position to the latest end, which it returns.  It calls
-/// `at_end` when it first reaches the end, and then copies what was appended meanwhile.
-LogPosition copy_private_lines(const os::File& log, LogPosition from, Deletions deletions,
-                               const Sink& to, const std::function<void()>& at_end);
+/// Copies the intact lines from this position to the latest end, and moves the position there.
+/// Returns false if one of the lines was erased.
+bool copy_private_lines(const os::File& log, LogPosition& from, Deletions deletions,
+                        const Sink& to);
 /// Returns true if the node has compacted its log, and so appends to another file.
 bool is_replaced(const os::File& log, const std::string& home);
 /// Returns true if a value or a deletion follows this position.
