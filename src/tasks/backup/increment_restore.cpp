@@ -35,16 +35,25 @@ struct UnpackedIncrement {
 };
 using UnpackedIncrements = std::map<std::string, UnpackedIncrement>;  // by id
 
+/// Returns the error if `read` fails repeatedly, although the place answers.
+std::optional<std::string> try_reading(const IncrementSource& source,
+                                       const std::function<void()>& read) {
+    for (int attempt = 1;; ++attempt) try {
+            read();
+            return std::nullopt;
+        } catch (const client::RefusedError& error) {
+            source.require_place();
+            if (attempt == kReadAttempts) return error.what();
+        }
+}
+
 Increments unpack_path(const IncrementSource& source, const std::string& folder,
                        UnpackedIncrements& unpacked) {
     const auto unpack = [&](const Increment& one) {
-        for (int attempt = 0; attempt < kReadAttempts && !unpacked.contains(one.id); ++attempt)
-            try {
-                unpacked.try_emplace(one.id, folder + '/' + one.id, source.open(one));
-            } catch (const client::RefusedError&) {
-                source.require_place();
-            }
-        return unpacked.contains(one.id);
+        const auto read = [&] {
+            unpacked.try_emplace(one.id, folder + '/' + one.id, source.open(one));
+        };
+        return unpacked.contains(one.id) || !try_reading(source, read);
     };
     for (std::set<std::string> damaged;;) {
         auto path = find_path(source.series, damaged);
@@ -75,6 +84,47 @@ void remove_outdated_files(const BackupManifest& increment, const OutputFolder& 
                (increment.contains(name) || std::ranges::count(*increment.present, name) == 0) &&
                std::filesystem::remove(output.folder() + '/' + name);
     });
+}
+
+std::string describe_lost_increments(base::Time lost_until) {
+    return "The node has sent changes until " + base::readable_minute(lost_until) +
+           ", but some of them are missing or damaged. The restore ends before the first of these.";
+}
+
+Source open_snapshot(const Repository& repository, const std::string& id) {
+    const std::shared_ptr<ChildProcess> restic = repository.begin_restore({id});
+    return [restic](std::size_t count) { return restic->read(count); };
+}
+
+/// Applies the increments of the chosen backup.  Returns a warning, or an empty text.
+std::string continue_backup(const Repository& repository, const Snapshots& backups,
+                            const Snapshot& chosen, const std::string& day, OutputFolder& output,
+                            BackupManifest& manifest) {
+    IncrementSource source{
+        .open = [&repository](const Increment& one) { return open_snapshot(repository, one.id); },
+        .require_place = [&repository] { repository.require_answer(); }};
+    Increment latest;
+    const auto search_failure =
+        try_reading(source, [&] { latest = repository.find_latest_increment(); });
+    const auto list_failure = try_reading(source, [&] {
+        source.series = find_continuation(std::bind_front(&Repository::list_series, &repository),
+                                          latest.base, backups, chosen, day);
+    });
+    if (list_failure)
+        return "The restore has only the daily backup, because the later changes cannot be "
+               "listed. " +
+               *list_failure;
+    source.has_earlier_base =
+        !source.series.empty() && source.series[0].base != name_backup(chosen);
+    const auto lost_until = apply_increments(source, output, manifest);
+    // A later daily backup is missing if its increments are there.
+    if (day.empty() && latest.time > manifest.created &&
+        std::ranges::count(backups, latest.base, name_backup) == 0)
+        return describe_lost_increments(latest.time);
+    if (lost_until) return describe_lost_increments(*lost_until);
+    return search_failure
+               ? "The restore cannot tell whether there are later changes. " + *search_failure
+               : "";
 }
 
 }  // namespace
@@ -127,14 +177,10 @@ std::optional<base::Time> apply_increments(const IncrementSource& source, Output
 
 UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& backups,
                              const Snapshot& chosen, const std::string& day, OutputFolder& output) {
-    const auto open = [&repository](const auto& snapshot) -> Source {
-        const std::shared_ptr<ChildProcess> restic = repository.begin_restore({snapshot.id});
-        return [restic](std::size_t count) { return restic->read(count); };
-    };
     UnpackedBackup result{{}, chosen.is_damaged};
     try {
-        result.manifest =
-            unpack_stream(open(chosen), "the backup at " + repository.place().location, output);
+        result.manifest = unpack_stream(open_snapshot(repository, chosen.id),
+                                        "the backup at " + repository.place().location, output);
     } catch (const CutOffError&) {
         if (chosen.id == backups.front().id) throw;
         auto others = backups;
@@ -143,22 +189,8 @@ UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& back
         return unpack_backup(repository, others, choose_snapshot(others, chosen.sheet, day), day,
                              output);
     }
-    const auto all = repository.list_increments();
-    IncrementSource source{find_continuation(all, backups, chosen, day), open,
-                           [&repository] { static_cast<void>(repository.list()); }};
-    source.has_earlier_base =
-        !source.series.empty() && source.series[0].base != name_backup(chosen);
-    result.lost_until = apply_increments(source, output, result.manifest);
-    // A later daily backup is missing if its increments are there.
-    if (day.empty() && !all.empty() && all.back().time > result.manifest.created &&
-        std::ranges::count(backups, all.back().base, name_backup) == 0)
-        result.lost_until = all.back().time;
+    result.warning = continue_backup(repository, backups, chosen, day, output, result.manifest);
     return result;
-}
-
-std::string describe_lost_increments(base::Time lost_until) {
-    return "The node has sent changes until " + base::readable_minute(lost_until) +
-           ", but some of them are missing or damaged. The restore ends before the first of these.";
 }
 
 }  // namespace backup

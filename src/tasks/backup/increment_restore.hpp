@@ -26,14 +26,12 @@ std::optional<base::Time> apply_increments(const IncrementSource& source, Output
 
 struct UnpackedBackup {
     BackupManifest manifest;
-    bool is_damaged = false;                    // as in Snapshot
-    std::optional<base::Time> lost_until = {};  // the result of `apply_increments`
+    bool is_damaged = false;   // as in Snapshot
+    std::string warning = {};  // about increments that could not be applied
 };
 /// Writes one of the backups to `output`, with its increments up to the end of `day` unless that is
 /// empty.  If its writer was interrupted, takes the backup before it.  Throws RefusedError.
 UnpackedBackup unpack_backup(const Repository& repository, const Snapshots& backups,
                              const Snapshot& chosen, const std::string& day, OutputFolder& output);
-
-std::string describe_lost_increments(base::Time lost_until);
 
 }  // namespace backup

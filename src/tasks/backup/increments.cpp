@@ -14,12 +14,11 @@ namespace backup {
 
 namespace {
 
-Increments list_series(const Increments& all, const Snapshot& backup, const std::string& day) {
+Increments list_series(const Increments& all, const Snapshot& backup) {
     const auto name = name_backup(backup);
     Increments series;
-    std::ranges::copy_if(all, std::back_inserter(series), [&](const Increment& one) {
-        return one.base == name && (day.empty() || name_day(one.time) <= day);
-    });
+    std::ranges::copy_if(all, std::back_inserter(series),
+                         [&name](const Increment& one) { return one.base == name; });
     return series;
 }
 
@@ -36,10 +35,9 @@ std::string write_tags(const Increment& increment) {
            ",time=" + std::to_string(increment.time.seconds);
 }
 
-Increments parse_increments(std::string_view json) {
-    const auto list = parse_restic_list(json);
+Increments parse_increments(const Source& list, const IncrementFilter& filter) {
     Increments increments;
-    for (const auto& item : base::loose::items_or_none(list)) {
+    visit_restic_list(list, [&](const base::Json& item) {
         const auto tags = base::loose::list_texts(item, "tags");
         Increment one{.id = base::loose::text_or_empty(item, "id"),
                       .base = find_tag(tags, "base"),
@@ -47,19 +45,25 @@ Increments parse_increments(std::string_view json) {
                       .parent = find_tag(tags, "after"),
                       .order = find_number_tag(tags, "order"),
                       .time = {find_number_tag(tags, "time")}};
-        if (std::ranges::count(tags, kIncrementTag) > 0 && base::hash_from_hex(one.id))
+        if (std::ranges::count(tags, kIncrementTag) > 0 && base::hash_from_hex(one.id) &&
+            (!filter || filter(one)))
             increments.push_back(std::move(one));
-    }
+    });
     std::ranges::stable_sort(increments, {},
                              [](const Increment& one) { return std::pair{one.order, one.time}; });
     return increments;
 }
 
-Increments find_continuation(const Increments& all, const Snapshots& backups,
-                             const Snapshot& chosen, const std::string& day) {
-    for (const auto& backup : backups | std::views::reverse) {
+Increments find_continuation(const ListSeries& list, const std::string& latest_base,
+                             const Snapshots& backups, const Snapshot& chosen,
+                             const std::string& day) {
+    for (std::size_t age = 0; const auto& backup : backups | std::views::reverse) {
         if (backup.number > chosen.number || backup.writer != chosen.writer) continue;
-        auto series = list_series(all, backup, day);
+        if (++age > kWholeSeries && name_backup(backup) != latest_base) continue;
+        auto series = list(name_backup(backup));
+        std::erase_if(series, [&day](const Increment& one) {
+            return !day.empty() && name_day(one.time) > day;
+        });
         if (!series.empty() && (backup.id == chosen.id || series.back().time >= chosen.time))
             return series;
         if (!series.empty()) break;
@@ -84,7 +88,7 @@ Increments find_needless(const Increments& all, const Snapshots& kept) {
     std::set<std::string> needed;
     for (std::size_t age = 0; const auto& backup : kept | std::views::reverse) {
         const bool is_recent = ++age <= kWholeSeries;
-        for (auto series = list_series(all, backup, ""); !series.empty();) {
+        for (auto series = list_series(all, backup); !series.empty();) {
             for (const auto& one : is_recent ? series : find_path(series)) needed.insert(one.id);
             const auto day = name_day(series.back().time);
             std::erase_if(series, [&](const Increment& one) { return name_day(one.time) == day; });

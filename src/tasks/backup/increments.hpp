@@ -6,11 +6,13 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "backup/output.hpp"
 #include "backup/snapshots.hpp"
 #include "base/id.hpp"
 
@@ -32,18 +34,24 @@ struct Increment {
 };
 /// The oldest comes first.
 using Increments = std::vector<Increment>;
+using IncrementFilter = std::function<bool(const Increment&)>;
 
 /// Unlike the id, this name stays when restic changes a tag.
 std::string name_backup(const Snapshot& backup);
 
 std::string write_tags(const Increment& increment);
-/// Reads the output of `restic snapshots --json`.  Throws RefusedError.
-Increments parse_increments(std::string_view json);
+/// Reads the output of `restic snapshots --json` in pieces, because it has no limit.  Keeps only
+/// the increments that pass the filter, if there is one.  Throws RefusedError.
+Increments parse_increments(const Source& list, const IncrementFilter& filter = {});
 
+/// Returns the increments of the base with this name.
+using ListSeries = std::function<Increments(const std::string& base)>;
 /// Returns the increments that continue this backup, up to the end of `day` unless that is empty.
-/// The node goes on with the earlier base while a backup runs.  So these can belong to that base.
-Increments find_continuation(const Increments& all, const Snapshots& backups,
-                             const Snapshot& chosen, const std::string& day);
+/// The node goes on with the earlier base while a backup runs.  So these can belong to that base,
+/// or to `latest_base`, which is that of the newest increment.
+Increments find_continuation(const ListSeries& list, const std::string& latest_base,
+                             const Snapshots& backups, const Snapshot& chosen,
+                             const std::string& day);
 /// Returns the newest complete path without an increment that has one of these ids.
 Increments find_path(const Increments& series, const std::set<std::string>& damaged = {});
 /// Returns those whose base is not kept.  Of a base before the two newest, only the paths stay that

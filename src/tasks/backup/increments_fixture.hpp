@@ -14,6 +14,7 @@
 
 #include "backup/increment_restore.hpp"
 #include "backup/increment_writer.hpp"
+#include "backup/output_fixture.hpp"
 #include "backup/stream.hpp"
 #include "chain/test_network.hpp"
 #include "chain_store/block_records.hpp"
@@ -26,14 +27,6 @@
 #include "tests/support/temporary_folder.hpp"
 
 namespace backup {
-
-inline Source read_from(std::string_view text) {
-    return [text](std::size_t count) mutable {
-        std::string part{text.substr(0, count)};
-        text.remove_prefix(part.size());
-        return part;
-    };
-}
 
 class ContinuedBackup : public testing::Test {
   protected:

@@ -190,7 +190,10 @@ std::string join_names(const Increments& increments) {
 TEST(StoredIncrements, continue_a_backup_that_ran_meanwhile_but_not_that_of_a_restored_node) {
     const Increments all{make_increment(1, 5, "a"), make_increment(1, 86'405, "b", "a")};
     const auto find = [&all](const Snapshots& backups, const char* day = "") {
-        return join_names(find_continuation(all, backups, backups.back(), day));
+        const auto list = [&all](const std::string& base) {
+            return base == all[0].base ? all : Increments{};
+        };
+        return join_names(find_continuation(list, all[0].base, backups, backups.back(), day));
     };
     EXPECT_EQ(find({make_daily(1)}), "ab");
     EXPECT_EQ(find({make_daily(1)}, "1970-01-02"), "a");
@@ -211,8 +214,8 @@ TEST(StoredIncrements, are_no_backups) {
     for (const char one : write_tags(make_increment(1, 1, "a")))
         tags += one == ',' ? R"(",")" : std::string{one};
     const auto json = R"([{"id":")" + std::string(64, 'a') + R"(","tags":[")" + tags + R"("]}])";
-    EXPECT_EQ(join_names(parse_increments(json)), "a");
-    EXPECT_THAT(parse_snapshots(json), testing::IsEmpty());
+    EXPECT_EQ(join_names(parse_increments(read_from(json))), "a");
+    EXPECT_THAT(parse_snapshots(read_from(json)), testing::IsEmpty());
 }
 
 }  // namespace

@@ -8,9 +8,12 @@
 #include <cstdlib>
 #include <filesystem>
 #include <initializer_list>
+#include <optional>
+#include <set>
 #include <thread>
 #include <utility>
 
+#include "backup/scratch_folder.hpp"
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "os/own_program.hpp"
@@ -42,11 +45,24 @@ std::string find_program(const std::string& name, const std::string& package) {
     return *path;
 }
 
+bool has_room_for_restic(const std::string& folder) {
+    constexpr std::uintmax_t kFreeBytesMin = 32 << 20;
+    std::error_code ignored;
+    return std::filesystem::space(folder, ignored).available >= kFreeBytesMin;
+}
+
+/// restic writes each encrypted pack to a temporary file, and must also send from a full disk.
+std::string choose_temporary_folder() {
+    const char* chosen = std::getenv("TMPDIR");
+    const std::string folder = chosen != nullptr ? chosen : "/tmp";
+    return has_room_for_restic(folder) ? folder : "/dev/shm";
+}
+
 /// Other variables could choose another repository, or a command that restic runs.
 std::vector<std::string> list_harmless_variables() {
-    std::vector<std::string> variables;
-    for (const char* name : {"PATH", "TMPDIR", "SSL_CERT_FILE", "SSL_CERT_DIR", "HTTPS_PROXY",
-                             "https_proxy", "HTTP_PROXY", "http_proxy", "NO_PROXY", "no_proxy"})
+    std::vector<std::string> variables{"TMPDIR=" + choose_temporary_folder()};
+    for (const char* name : {"PATH", "SSL_CERT_FILE", "SSL_CERT_DIR", "HTTPS_PROXY", "https_proxy",
+                             "HTTP_PROXY", "http_proxy", "NO_PROXY", "no_proxy"})
         if (const char* value = std::getenv(name))
             variables.push_back(std::string{name} + '=' + value);
     return variables;
@@ -135,7 +151,8 @@ Repository Repository::relocate(const std::string& folder) const {
 
 ChildProcess::Call Repository::make_call(std::vector<std::string> arguments,
                                          const std::string& password) const {
-    arguments.insert(arguments.end(), {"--no-cache", "--quiet"});
+    arguments.insert(arguments.end(),
+                     {cache_.empty() ? "--no-cache" : "--cache-dir=" + cache_, "--quiet"});
     if (place_.kind() == Place::Kind::sftp)
         arguments.insert(arguments.end(), {"-o", "sftp.command=" + make_ssh_command(place_)});
     ChildProcess::Call call{find_program("restic", "restic"),
@@ -156,19 +173,23 @@ ChildProcess::Call Repository::make_call(std::vector<std::string> arguments,
 }
 
 std::string Repository::ask(std::vector<std::string> arguments, const std::string& password,
-                            std::string_view input, std::chrono::seconds time_max) const try {
+                            std::string_view input) const try {
     auto call = make_call(std::move(arguments), password);
-    call.patience = std::min(patience_, time_max);
+    call.patience = std::min(patience_, kAnswerTimeMax);
     ChildProcess restic{std::move(call)};
     restic.write(input);
     return restic.finish();
 } catch (const ProgramError& error) {
+    explain(error);
+}
+
+void Repository::explain(const ProgramError& error) const {
     const std::string message = error.what();
     if (message.contains("wrong password")) throw WrongPasswordError{place_};
     const bool is_denied = message.contains("Permission denied (");
     if (place_.kind() != Place::Kind::sftp ||
         (!is_denied && !message.contains("unable to start the sftp session")))
-        throw;
+        throw error;
     // restic can end before it has passed on the reason of ssh.
     const auto cause = is_denied
                            ? "The server does not accept the key of this node. Add"
@@ -210,25 +231,75 @@ void Repository::open_or_create(const std::vector<std::string>& earlier) const t
     ask({"init"}, password_);
 }
 
-/// restic reads all snapshots for this, and there can be thousands of increments.
-std::string Repository::list_tagged(const char* tag) const {
-    return ask({"snapshots", "--json", "--no-lock", "--tag", tag}, password_, {}, patience_);
+void Repository::read_with_cache(const std::function<void(const Repository&)>& read) const {
+    require_answer();
+    auto reader = *this;
+    reader.patience_ *= kSilentWorkFactor;  // it first reads two files for each increment
+    std::optional<ScratchFolder> cache;
+    try {
+        reader.cache_ = std::filesystem::absolute(cache.emplace().path());
+    } catch (const std::system_error&) {
+        return read(reader);
+    }
+    try {
+        if (has_room_for_restic(reader.cache_)) return read(reader);
+    } catch (const std::runtime_error&) {
+        if (has_room_for_restic(reader.cache_)) throw;
+    }
+    cache.reset();
+    reader.cache_.clear();
+    read(reader);
 }
 
-Snapshots Repository::list() const { return parse_snapshots(list_tagged(kSnapshotTag)); }
+/// restic can leave out the snapshots that do not fit into its cache, and still succeed.
+void Repository::require_room_in_cache() const {
+    if (!cache_.empty() && !has_room_for_restic(cache_))
+        throw RefusedError{"TMPDIR has no room for the cache of restic."};
+}
 
-Increments Repository::list_increments() const {
-    return parse_increments(list_tagged(kIncrementTag));
+void Repository::require_answer() const {
+    require_room_in_cache();
+    ask({"cat", "config", "--no-lock"}, password_);
+}
+
+/// restic reads all snapshots for this, and there can be a million increments.
+Source Repository::open_list(std::vector<std::string> options) const {
+    options.insert(options.begin(), {"snapshots", "--json", "--no-lock"});
+    return [this, restic = std::make_shared<ChildProcess>(
+                      make_call(std::move(options), password_))](std::size_t count) {
+        try {
+            auto piece = restic->read(count);
+            require_room_in_cache();
+            return piece;
+        } catch (const ProgramError& error) {
+            explain(error);
+        }
+    };
+}
+
+Snapshots Repository::list() const { return parse_snapshots(open_list({"--tag", kSnapshotTag})); }
+
+Increments Repository::list_series(const std::string& base) const {
+    std::set<std::string> names;
+    return parse_increments(
+        open_list({"--tag", kIncrementTag + (",base=" + base)}),
+        [&names](const Increment& one) { return names.insert(one.name).second; });
+}
+
+Increment Repository::find_latest_increment() const {
+    const auto of_each_host =
+        parse_increments(open_list({"--tag", kIncrementTag, "--latest", "1"}));
+    return of_each_host.empty() ? Increment{} : of_each_host.back();
 }
 
 /// Each increment adds a snapshot and a file to the index.  With `--force`, restic reads none of
 /// the snapshots.  With a cache, it does not download the index again.
 void Repository::store_increment(const Increment& increment, const Output::Fill& fill) const {
-    auto call = make_call({"backup", "--stdin", "--stdin-filename", kStreamName, "--force",
-                           "--cache-dir", kCacheFolder, "--tag", write_tags(increment)},
-                          password_);
-    std::erase(call.arguments, "--no-cache");
-    ChildProcess restic{std::move(call)};
+    auto writer = *this;
+    if (has_room_for_restic(home_)) writer.cache_ = kCacheFolder;
+    ChildProcess restic{writer.make_call({"backup", "--stdin", "--stdin-filename", kStreamName,
+                                          "--force", "--tag", write_tags(increment)},
+                                         password_)};
     fill([&restic](std::string_view bytes) { restic.write(bytes); });
     restic.finish();
 }
@@ -288,7 +359,9 @@ void Repository::forget(const Snapshots& snapshots) const {
 
 bool Repository::forget_increments(const Snapshots& kept) const {
     Snapshots needless;
-    for (const auto& one : find_needless(list_increments(), kept)) needless.push_back({one.id});
+    for (const auto& one :
+         find_needless(parse_increments(open_list({"--tag", kIncrementTag})), kept))
+        needless.push_back({one.id});
     forget(needless);
     return !needless.empty();
 }

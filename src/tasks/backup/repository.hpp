@@ -50,9 +50,19 @@ class Repository {
     void open(const std::vector<std::string>& earlier) const;
     /// Does the same, and creates the repository if there is none.
     void open_or_create(const std::vector<std::string>& earlier) const;
-    /// Writes nothing, not even a lock.
+    /// Calls `read` with a copy of this object for which restic downloads its index and its
+    /// snapshots only once.  If TMPDIR has no room for them, calls it again without that cache.
+    void read_with_cache(const std::function<void(const Repository&)>& read) const;
+
+    // These write nothing, not even a lock.
+
+    /// Makes a few requests, and throws unless they succeed.
+    void require_answer() const;
     [[nodiscard]] Snapshots list() const;
-    [[nodiscard]] Increments list_increments() const;
+    /// Returns the increments of one base.  Of copies of a snapshot, it returns only one.
+    [[nodiscard]] Increments list_series(const std::string& base) const;
+    /// Returns an empty one if there is none.
+    [[nodiscard]] Increment find_latest_increment() const;
 
     /// The input of the result becomes a snapshot.
     [[nodiscard]] std::unique_ptr<ChildProcess> begin_backup(const Snapshot& snapshot) const;
@@ -88,9 +98,11 @@ class Repository {
                                                const std::string& password) const;
     /// For a command that needs only a few requests.
     std::string ask(std::vector<std::string> arguments, const std::string& password,
-                    std::string_view input = {},
-                    std::chrono::seconds time_max = kAnswerTimeMax) const;
-    [[nodiscard]] std::string list_tagged(const char* tag) const;
+                    std::string_view input = {}) const;
+    void require_room_in_cache() const;
+    [[noreturn]] void explain(const ProgramError& error) const;
+    /// Returns the output of `restic snapshots` with these options.
+    [[nodiscard]] Source open_list(std::vector<std::string> options) const;
     /// For a command that shows no progress, and needs the repository alone.
     void work(std::vector<std::string> arguments) const;
     void run_check(const std::string& option) const;
@@ -100,6 +112,7 @@ class Repository {
     std::string password_;
     std::chrono::seconds patience_;
     std::stop_token stop_;
+    std::string cache_;  // a folder, or empty
 };
 
 }  // namespace backup

@@ -199,14 +199,17 @@ void refuse_if_damaged(bool is_damaged) {
 
 BackupManifest restore_and_discard(const Repository& repository, const Snapshots& all,
                                    const Snapshot& snapshot) try {
-    const ScratchFolder folder;
-    RestoredHome restored{folder.path()};
-    auto [manifest, is_damaged, lost] =
-        unpack_backup(repository, all, snapshot, {}, restored.output());
-    refuse_if_damaged(is_damaged);  // it can be an earlier backup than `snapshot`
-    if (lost) throw RefusedError{describe_lost_increments(*lost) + " Run `jotchain backups run`."};
-    restored.complete(manifest, manifest.contains("wallet.jwe"));
-    return manifest;
+    UnpackedBackup result;
+    repository.read_with_cache([&](const Repository& reader) {
+        const ScratchFolder folder;
+        RestoredHome restored{folder.path()};
+        result = unpack_backup(reader, all, snapshot, {}, restored.output());
+        restored.complete(result.manifest, result.manifest.contains("wallet.jwe"));
+    });
+    refuse_if_damaged(result.is_damaged);  // it can be an earlier backup than `snapshot`
+    if (!result.warning.empty())
+        throw RefusedError{result.warning + " Run `jotchain backups run`."};
+    return result.manifest;
 } catch (const RefusedError&) {
     repository.check_all();  // tells damage from a bad connection
     throw;

@@ -43,6 +43,21 @@ Restored complete_restore(RestoredHome& restored, const std::string& name, std::
     return result;
 }
 
+Restored restore_from_repository(const Repository& repository, const std::string& home,
+                                 std::string_view code, const std::string& day) {
+    const auto snapshots = repository.list();
+    const auto chosen = choose_snapshot(snapshots, name_sheet(derive_password(code)), day);
+    auto place = repository.place();
+    place.days = std::min(snapshots.back().days, kDaysMax);
+    place.writer = make_writer_name();
+    place.since = client::now();
+    RestoredHome restored{home};
+    const auto [manifest, is_damaged, warning] =
+        unpack_backup(repository, snapshots, chosen, day, restored.output());
+    return complete_restore(restored, "the backup at " + place.location, code,
+                            {manifest, nullptr, place, is_damaged, warning}, day.empty());
+}
+
 Restored restore_from_place(Place place, const std::string& home, std::string_view code,
                             const std::string& day) {
     ask_for_login(place);
@@ -50,20 +65,11 @@ Restored restore_from_place(Place place, const std::string& home, std::string_vi
     // ssh uses files of the data directory.  A local repository may belong to a lost account.
     std::optional<client::ActingAsOwner> owner;
     const auto own = place.kind() == Place::Kind::local ? home : owner.emplace(home).home();
-    const auto password = derive_password(code);
-    const Repository repository{own, place, password};
-    const auto snapshots = repository.list();
-    const auto chosen = choose_snapshot(snapshots, name_sheet(password), day);
-    place.days = std::min(snapshots.back().days, kDaysMax);
-    place.writer = make_writer_name();
-    place.since = client::now();
-    RestoredHome restored{own};
-    const auto [manifest, is_damaged, lost] =
-        unpack_backup(repository, snapshots, chosen, day, restored.output());
-    return complete_restore(
-        restored, "the backup at " + place.location, code,
-        {manifest, nullptr, place, is_damaged, lost ? describe_lost_increments(*lost) : ""},
-        day.empty());
+    Restored result;
+    Repository{own, place, derive_password(code)}.read_with_cache([&](const Repository& reader) {
+        result = restore_from_repository(reader, own, code, day);
+    });
+    return result;
 }
 
 }  // namespace

@@ -37,10 +37,32 @@ std::int64_t find_number_tag(const std::vector<std::string>& tags, const std::st
 
 std::string name_day(base::Time time) { return base::utc_text(time).substr(0, 10); }
 
-base::Json parse_restic_list(std::string_view json) {
-    auto list = base::parse_json(json);
-    if (!list) throw client::RefusedError{"The list of snapshots from restic cannot be read."};
-    return std::move(*list);
+void visit_restic_list(const Source& list, const std::function<void(const base::Json&)>& visit) {
+    constexpr std::size_t kPieceBytes = 64 << 10;
+    constexpr std::size_t kItemBytesMax = 1 << 20;
+    const auto refuse = [] {
+        throw client::RefusedError{"The list of snapshots from restic cannot be read."};
+    };
+    std::string item;
+    int depth = 0;
+    bool is_in_string = false;
+    bool is_escaped = false;
+    for (auto piece = list(kPieceBytes); !piece.empty(); piece = list(kPieceBytes))
+        for (const char letter : piece) {
+            if (depth == 0 && letter != '{') continue;
+            item += letter;
+            if (item.size() > kItemBytesMax) refuse();
+            if (std::exchange(is_escaped, false)) continue;
+            is_escaped = letter == '\\';
+            if (letter == '"') is_in_string = !is_in_string;
+            if (is_in_string) continue;
+            if (letter == '{') ++depth;
+            if (letter != '}' || --depth > 0) continue;
+            const auto json = base::parse_json(std::exchange(item, {}));
+            if (!json) refuse();
+            visit(*json);
+        }
+    if (depth > 0) refuse();
 }
 
 std::string write_tags(const Snapshot& snapshot) {
@@ -49,10 +71,9 @@ std::string write_tags(const Snapshot& snapshot) {
            ",writer=" + snapshot.writer + ",days=" + std::to_string(snapshot.days);
 }
 
-Snapshots parse_snapshots(std::string_view json) {
-    const auto list = parse_restic_list(json);
+Snapshots parse_snapshots(const Source& list) {
     Snapshots snapshots;
-    for (const auto& item : base::loose::items_or_none(list)) {
+    visit_restic_list(list, [&](const base::Json& item) {
         const auto tags = base::loose::list_texts(item, "tags");
         const Snapshot snapshot{base::loose::text_or_empty(item, "id"),
                                 find_number_tag(tags, "number"),
@@ -64,7 +85,7 @@ Snapshots parse_snapshots(std::string_view json) {
         if (std::ranges::count(tags, kSnapshotTag) > 0 && base::hash_from_hex(snapshot.id) &&
             snapshot.number >= 0 && snapshot.time.seconds >= 0 && snapshot.days >= 0)
             snapshots.push_back(snapshot);
-    }
+    });
     std::ranges::stable_sort(snapshots, {}, &Snapshot::number);
     return snapshots;
 }

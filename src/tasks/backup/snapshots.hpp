@@ -2,10 +2,12 @@
 // The backups in a repository, which restic calls snapshots, and the decisions about them.
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "backup/output.hpp"
 #include "base/id.hpp"
 #include "base/json.hpp"
 
@@ -27,8 +29,8 @@ struct Snapshot {
 /// The oldest comes first.
 using Snapshots = std::vector<Snapshot>;
 
-/// Throws RefusedError.
-base::Json parse_restic_list(std::string_view json);
+/// Visits the objects of a JSON list, and keeps only one in memory.  Throws RefusedError.
+void visit_restic_list(const Source& list, const std::function<void(const base::Json&)>& visit);
 /// These return the value of the tag NAME=VALUE, or else an empty text and -1.
 std::string find_tag(const std::vector<std::string>& tags, const std::string& name);
 std::int64_t find_number_tag(const std::vector<std::string>& tags, const std::string& name);
@@ -39,7 +41,7 @@ std::string name_day(base::Time time);
 std::string write_tags(const Snapshot& snapshot);
 /// Reads the output of `restic snapshots --json`.  Leaves out those of other programs.  Throws
 /// RefusedError.
-Snapshots parse_snapshots(std::string_view json);
+Snapshots parse_snapshots(const Source& list);
 
 /// Returns those that are older than `days`, except for the three newest undamaged ones.  So a
 /// clock that jumps, or a long outage, does not leave a single backup.

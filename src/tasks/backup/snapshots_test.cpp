@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "backup/output_fixture.hpp"
 #include "client/errors.hpp"
 
 namespace backup {
@@ -63,14 +64,28 @@ TEST(Snapshots, never_restore_an_older_one_silently) {
     EXPECT_THROW(choose_snapshot({}, "B", ""), client::RefusedError);
 }
 
+TEST(Snapshots, are_read_one_by_one_whatever_their_texts_contain) {
+    const std::string item = R"({"a":"}\"{\\","b":{"c":[{}]}})";
+    std::string list = "[" + item;
+    for (int copies = 1; copies < 3'000; ++copies) list += ',' + item;
+    int found = 0;
+    const auto count = [&](const base::Json& one) {
+        found += base::write_json(one) == item ? 1 : 0;
+    };
+    visit_restic_list(read_from(list + "]\n"), count);
+    visit_restic_list(read_from("null\n"), count);
+    EXPECT_EQ(found, 3'000);
+    EXPECT_THROW(visit_restic_list(read_from(list.substr(0, 40)), count), client::RefusedError);
+}
+
 TEST(Snapshots, are_ordered_by_number_and_leave_out_foreign_ones) {
     const auto item = [](const std::string& tags) {
         return R"({"id":")" + std::string(64, 'a') + R"(","tags":[)" + tags + "]}";
     };
     const auto all = parse_snapshots(
-        '[' + item(R"("jotchain","number=2","time=5","days=7","damaged")") + ',' +
-        item(R"("jotchain","number=1","time=9","days=7")") + ',' + item(R"("jotchain")") + ',' +
-        item(R"("number=3","time=9","days=7")") + ']');
+        read_from('[' + item(R"("jotchain","number=2","time=5","days=7","damaged")") + ',' +
+                  item(R"("jotchain","number=1","time=9","days=7")") + ',' + item(R"("jotchain")") +
+                  ',' + item(R"("number=3","time=9","days=7")") + ']'));
     ASSERT_EQ(all.size(), 2U);
     EXPECT_EQ(all.front().time.seconds, 9);
     EXPECT_TRUE(all.back().is_damaged);
