@@ -49,8 +49,8 @@ set(share_4
     lint_catches)
 
 # These try more cases if JOT_LONG_TESTS is set.
-set(more_cases bad_days_lone bad_days_short libraries_install plain_api snapshot_join statement_falsified store_killed
-    sign_on_students store_power_cut verify_file)
+set(more_cases backups_many bad_days_lone bad_days_short libraries_install plain_api snapshot_join statement_falsified
+    store_killed sign_on_students store_power_cut verify_file)
 
 set_property(TEST ${first_tier} APPEND PROPERTY LABELS first)
 foreach(label share_1 share_2 share_3 share_4 more_cases)

@@ -1,6 +1,7 @@
 """Home warns of an old backup.  An admin downloads one, which counts only if it is complete.  The sheet opens it."""
 # Threat: backup-download
 import json
+import tempfile
 
 from browser.devtools import Browser
 from browser.office import ANNA, IVO, PASSPHRASE, Page, create_office
@@ -39,3 +40,9 @@ restored.cli("restore", saved, "--old-node-is-gone", "--save-passphrase", FOLDER
              "--code-file", write_line("code", find_recovery_code((FOLDER / "sheet").read_text())))
 assert (FOLDER / "passphrase").read_text() == PASSPHRASE
 assert (restored.home / "wallet.jwe").read_text() == (node.home / "wallet.jwe").read_text()
+
+# As after a restore, the place has no daily backup that the node could continue.
+with tempfile.TemporaryDirectory(prefix="jotchain_test_", dir="/dev/shm") as place:
+    node.cli("backups", "set", place, "--code-file", FOLDER / "code")
+    page.see("Nothing is being sent to the backups.")
+    page.check_accessibility("nothing_sent")

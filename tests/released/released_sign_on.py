@@ -29,6 +29,7 @@ def check_data_directory(services, recorded):
 def check_backup(services, recorded):
     start(services, "--only-member")
     assert services.person(recorded["login"], "clerks").sign_in().id == recorded["wallet"]
+    services.node.cli("mail", "confirm")
     mail = services.mail.take(MAILBOX)
     assert mail["Subject"].startswith("Zu erledigen") and "Rowers: 4" in mail.get_content(), mail
 

@@ -1,7 +1,6 @@
 """The only node of an organisation in a closed network, with a place for its backups on another file system."""
 import atexit
 import contextlib
-import json
 import pathlib
 import shutil
 import tempfile
@@ -10,7 +9,7 @@ from typing import Any
 from harness import FOLDER, Node, wait_for
 from jotchain import Client
 from keyfiles import find_recovery_code, write_line
-from restic_keys import make_key_cheap
+from restic_keys import make_key_cheap, read_password
 from wallets import Key
 
 
@@ -34,7 +33,7 @@ class LoneServer:
         self.node.cli("backups", "set", self.place, "--code-file", self.code)
 
     def speed_up_restic(self) -> None:
-        make_key_cheap(self.place, json.loads((self.node.home / "backup.key").read_text())["password"])
+        make_key_cheap(self.place, read_password(self.node))
 
     def start(self, *options: str) -> None:
         self.node.start("--alone", "--api-rate=0", *options)

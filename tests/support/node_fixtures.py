@@ -8,6 +8,7 @@ from unittest.mock import patch
 
 import pytest
 
+from file_table import list_files_without_row
 from harness import ENV, FOLDER, NODES, Node, print_last_lines
 from terminals import NodeTerminal
 from usual_register import start_usual_register
@@ -22,6 +23,8 @@ def isolate(folder: pathlib.Path) -> Iterator[None]:
           patch.dict(ENV, HOME=str(folder), XDG_CONFIG_HOME=str(folder / ".config"))):
         try:
             yield
+            unknown = [name for node in NODES[node_count:] for name in list_files_without_row(node.home)]
+            assert not unknown, "Add a row to src/platform/store/node_files.def."
         finally:
             print_last_lines()  # pytest shows them only after a failure
             while len(NODES) > node_count:

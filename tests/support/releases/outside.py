@@ -14,10 +14,10 @@ LATE_MEMBER = "M016"  # its city and its file are only in an increment
 LATE_CITY, LATE_SCAN, ERASED_PHONE = "Tromsø", "%PDF-1.4\nA late application", "+44 20 7946 0016"
 
 
-def pay_once(node: Node, key: str) -> tuple[int, Any]:
+def pay_once(node: Node, key: str, order: str = "order-1") -> tuple[int, Any]:
     """The table has running numbers, so a write that applies twice gives two rows."""
     payment = {"member": CORRECTED, "paid": "2025-03-17T10:00:00Z", "amount": 7}
-    headers = {"Authorization": f"Bearer {key}", "Content-Type": "application/json", "Idempotency-Key": "order-1"}
+    headers = {"Authorization": f"Bearer {key}", "Content-Type": "application/json", "Idempotency-Key": order}
     status, answer = fetch(node.api + "/v1/tables/payments", json.dumps(payment).encode(), headers)
     return status, json.loads(answer)
 

@@ -17,7 +17,7 @@ from keyfiles import write_line
 from releases.outside import LATE_CITY, LATE_MEMBER, LATE_SCAN, PLAIN_READS, SWITCH, pay_once, read_published
 from releases.recorded import ask
 from releases.register import CORRECTED, open_register, wait_until_readable
-from restic_keys import make_key_cheap
+from restic_keys import set_quick_place
 from service_accounts import add_account
 from signin import Wallet, call
 
@@ -60,8 +60,7 @@ def write_backups(node: Node) -> None:
     shutil.rmtree("place")
     with tempfile.TemporaryDirectory(dir="/dev/shm") as other_disk:
         place = pathlib.Path(other_disk, "place")
-        node.cli("backups", "set", place, "--code-file", "recovery_code")
-        make_key_cheap(place, json.loads((node.home / "backup.key").read_text())["password"])
+        set_quick_place(node, place, "recovery_code")
         node.cli("backups", "run")
         send_increment(node, "update_member", f"id={LATE_MEMBER}", f"city={LATE_CITY}", "reason=Has moved",
                        f"application=@{write_line('late.pdf', LATE_SCAN)}")
