@@ -416,7 +416,8 @@ std::vector<Metric> backup_metrics() {
          "When the last backup began that has left the machine. Absent if there is none.",
          read_backup_time},
         {"jotchain_backup_failing", gauge,
-         "1 if the last backup has failed or is old, if an expected one is missing, or if changes are not sent.",
+         "1 if the last backup has failed or is old, if an expected one is missing, or if "
+         "changes are not sent.",
          read_backup_problem},
     };
 }
