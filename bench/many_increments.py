@@ -9,16 +9,15 @@ import sys
 import time
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
-from harness import ENV, FOLDER, JOTCHAIN, wait_for
-from releases.register import open_register, wait_until_readable
+from harness import ENV, JOTCHAIN, wait_for
+from releases.outside import open_outside
 from restic_keys import read_password, run_restic
 from restic_places import INCREMENTS_PER_DAY, LIST_INCREMENTS, RestServer, copy_increment
-from usual_register import RELEASE
 
 
 def measure_restore(count: int, per_series: int) -> int:
     """Returns the peak of jotchain's own process in KiB."""
-    node, facts = open_register(RELEASE, "outside", FOLDER / f"increments_{count}")
+    node, facts = open_outside(f"increments_{count}")
     place = pathlib.Path("place").absolute()
     copy_increment(place, read_password(node), count, per_series=per_series)
     listed, peak = len(run_restic(place, read_password(node), *LIST_INCREMENTS)), 0
@@ -37,11 +36,11 @@ def measure_restore(count: int, per_series: int) -> int:
 
 def count_requests() -> int:
     """Counts those of the third increment, because the first one fills restic's cache."""
-    node, _ = open_register(RELEASE, "outside", FOLDER / "requests")
+    node, _ = open_outside("requests")
     server = RestServer(pathlib.Path("place").absolute())
     ENV.update(RESTIC_REST_USERNAME="office", RESTIC_REST_PASSWORD="unchecked")
     node.cli("backups", "set", server.location, "--code-file", "recovery_code")
-    wait_until_readable(node.start("--alone"))
+    node.start("--alone")
     node.cli("backups", "run")
     for city in "Oulu", "Pori", "Vaasa":
         server.requests.clear()

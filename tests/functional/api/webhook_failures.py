@@ -123,6 +123,9 @@ bad.answer_with(204)
 node = Node("restored")
 node.cli("restore", FOLDER / "backup", "--old-node-is-gone")
 node.start("--alone")
+wait_for_problem("was restored", "bad")
+for name in "bad", "good":
+    webhook("confirm", name)
 bad.wait_for("C006")
 assert bad.keys()[-2:] == ["C005", "C006"]
 

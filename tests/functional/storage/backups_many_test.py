@@ -7,11 +7,10 @@ import subprocess
 
 import pytest
 
-from harness import ENV, FOLDER, JOTCHAIN, cache_passphrase_keys
-from releases.register import open_register
+from harness import ENV, JOTCHAIN, cache_passphrase_keys
+from releases.outside import open_outside
 from restic_keys import read_password, run_restic
 from restic_places import LIST_INCREMENTS, RestServer, copy_increment
-from usual_register import RELEASE
 
 cache_passphrase_keys()
 PLACE = pathlib.Path("place")
@@ -20,7 +19,7 @@ PLACE = pathlib.Path("place")
 @pytest.fixture
 def recorded(tmp_path):
     """Returns the password of PLACE, and the height of its last increment."""
-    node, facts = open_register(RELEASE, "outside", FOLDER / tmp_path.name)
+    node, facts = open_outside(tmp_path.name)
     ENV["TMPDIR"] = str(tmp_path)
     return read_password(node), facts["head"]["height"]
 

@@ -7,12 +7,11 @@ import sqlite3
 import pytest
 
 from full_disks import keep_full, move_to_small_disk
-from harness import FOLDER, cache_passphrase_keys, fetch
+from harness import cache_passphrase_keys, fetch
 from netns.namespaces import isolate_mounts
-from releases.outside import PUBLISHED, SWITCH
-from releases.register import open_register, wait_until_readable
+from releases.outside import PUBLISHED, SWITCH, open_outside
+from releases.register import wait_until_readable
 from signin import Wallet, call
-from usual_register import RELEASE
 
 isolate_mounts()
 cache_passphrase_keys()
@@ -21,8 +20,7 @@ cache_passphrase_keys()
 @pytest.fixture
 def office(tmp_path):
     """The node is not started yet."""
-    node, _ = open_register(RELEASE, "outside", FOLDER / tmp_path.name)
-    node.cli("backups", "set", "--off")
+    node, _ = open_outside(tmp_path.name)
     with move_to_small_disk(node.home, 60):
         yield node
 

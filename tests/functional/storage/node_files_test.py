@@ -12,16 +12,15 @@ import pytest
 from file_table import NODE_FILES, find_row, list_files, list_files_without_row
 from foreign import npm
 from full_disks import keep_full, move_to_small_disk
-from harness import FOLDER, Node, cache_passphrase_keys, fetch, read_files, use_private_network, wait_for
+from harness import Node, cache_passphrase_keys, fetch, read_files, use_private_network, wait_for
 from netns.namespaces import isolate_mounts
 from receivers import Receiver
-from releases.outside import PLAIN_READS, PUBLISHED, SWITCH, pay_once
-from releases.register import open_register, wait_until_readable
+from releases.outside import PLAIN_READS, PUBLISHED, SWITCH, open_outside, pay_once
+from releases.register import wait_until_readable
 from releases.services import Services
 from restic_keys import set_quick_place
 from service_accounts import add_account
 from signin import Wallet, call
-from usual_register import RELEASE
 
 npm.install()
 isolate_mounts()
@@ -177,8 +176,7 @@ def check_restored_node(services, place, receiver, key, payment):
 
 @pytest.fixture
 def services(tmp_path):
-    node, _ = open_register(RELEASE, "outside", FOLDER / tmp_path.name)
-    node.cli("backups", "set", "--off")
+    node, _ = open_outside(tmp_path.name)
     with move_to_small_disk(node.home, 80), Services(node) as started:
         yield started
 

@@ -3,8 +3,9 @@ share."""
 import json
 from typing import Any
 
-from harness import Node, fetch
-from releases.register import CORRECTED
+from harness import FOLDER, Node, fetch
+from releases.register import CORRECTED, open_register
+from usual_register import RELEASE
 
 PUBLISHED = "/published/members/Public"
 SWITCH = {"collection": "members", "view": "Public", "version": 3, "on": True}
@@ -12,6 +13,13 @@ PUBLISHED_QUERIES = "?format=csv", "?format=json&sort=-city"
 PLAIN_READS = f"/v1/tables/members/{CORRECTED}", "/v1/tables/members?limit=5", "/v1/tables/payments"
 LATE_MEMBER = "M016"  # its city and its file are only in an increment
 LATE_CITY, LATE_SCAN, ERASED_PHONE = "Tromsø", "%PDF-1.4\nA late application", "+44 20 7946 0016"
+
+
+def open_outside(name: str) -> tuple[Node, dict[str, Any]]:
+    """Returns the stopped node of the last release, and its facts.  Its former destination is the folder `place`."""
+    node, facts = open_register(RELEASE, "outside", FOLDER / name)
+    node.cli("backups", "set", "--off")
+    return node, facts
 
 
 def pay_once(node: Node, key: str, order: str = "order-1") -> tuple[int, Any]:
