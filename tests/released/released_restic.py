@@ -9,7 +9,9 @@ from releases.register import check_register, open_registers, restore_with_sheet
 
 for node, facts in open_registers("small_register"):
     backups = node.start("--member", "--alone", mine=False).status()["backups"]
-    assert backups["has_key"] and backups["has_place"] and backups["last"] and "problem" not in backups, backups
+    assert backups["has_key"] and backups["has_place"] and backups["last"], backups
+    # Release 0.4.0 had no increments, so they begin only with the next daily backup.
+    assert backups.get("problem") == ("not_sending" if facts["release"] == "62f6275" else None), backups
     node.kill()
 
     set_clock(facts["time"] + TEN_YEARS)
