@@ -235,6 +235,7 @@ void Repository::read_with_cache(const std::function<void(const Repository&)>& r
     require_answer();
     auto reader = *this;
     reader.patience_ *= kSilentWorkFactor;  // it first reads two files for each increment
+    if (place_.kind() == Place::Kind::local) return read(reader);  // the system has a cache
     std::optional<ScratchFolder> cache;
     try {
         reader.cache_ = std::filesystem::absolute(cache.emplace().path());

@@ -59,4 +59,4 @@ def test_a_restore_downloads_the_index_once_and_writes_nothing(recorded, tmp_pat
 
 def test_a_restore_works_without_a_cache(recorded):
     ENV["TMPDIR"] += "/missing"
-    assert restore(PLACE.absolute())[0] == recorded[1]
+    assert restore(RestServer(PLACE.absolute()).location)[0] == recorded[1]
