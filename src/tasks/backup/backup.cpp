@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "backup/output_folder.hpp"
+#include "backup/records.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/wallets/key_files.hpp"
@@ -64,7 +65,10 @@ BackupResult back_up(const std::string& home, const std::string& folder, bool wi
     contents.has_files = with_files;
     OutputFolder output{folder};
     auto result = write_backup(home, output, contents);
-    if (result.manifest.contains(kDataKeysFile)) note_backup_of_data_keys(home, begun);
+    if (result.manifest.contains(kDataKeysFile)) {
+        note_backup_of_data_keys(home, begun);
+        note_made_backup(home, result.manifest);
+    }
     return result;
 }
 

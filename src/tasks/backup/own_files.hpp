@@ -17,6 +17,8 @@ inline constexpr const char* kRunFile = "backup.run";
 inline constexpr const char* kCorruptFile = "backup.corrupt";
 /// A backup that a person keeps has all private values from before the time in this file.
 inline constexpr const char* kCopiedFile = "backup.copied";
+/// The hashes of the last manifests that `jotchain backup` has written for this directory.
+inline constexpr const char* kMadeFile = "backup.made";
 inline constexpr const char* kRunLockFile = "backup.lock";
 inline constexpr const char* kTurnLockFile = "backup.turn";
 inline constexpr const char* kCacheFolder = "backup.cache";

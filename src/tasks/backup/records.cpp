@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "backup/records.hpp"
 
+#include <algorithm>
 #include <filesystem>
 #include <system_error>
 
@@ -52,6 +53,23 @@ bool is_corrupt(const std::string& home, const Place& place) {
            place.location;
 }
 
+bool note_last_backup(const std::string& home, const BackupManifest& manifest) {
+    const bool has_data_keys = manifest.contains(client::kDataKeysFile);
+    if (!manifest.contains(store::kGenesisFile) ||
+        (!has_data_keys && std::filesystem::exists(home + '/' + client::kDataKeysFile)))
+        return false;
+    // A time in the future is from a wrong clock.
+    if (const auto last = read_last_backup(home);
+        last && *last > manifest.created && *last <= client::now())
+        return false;
+    write_own_json(home, store::kLastBackupFile, describe_last_backup(manifest));
+    return true;
+}
+
+std::string hash_manifest(const BackupManifest& manifest) {
+    return base::hex(base::sha256(write_manifest(manifest)));
+}
+
 }  // namespace
 
 std::optional<base::Time> read_last_backup(const std::string& home) {
@@ -87,16 +105,8 @@ Json describe_last_backup(const BackupManifest& manifest) {
 }
 
 bool note_backup_elsewhere(const std::string& home, const BackupManifest& manifest) {
-    const bool has_data_keys = manifest.contains(client::kDataKeysFile);
-    if (!manifest.contains(store::kGenesisFile) ||
-        (!has_data_keys && std::filesystem::exists(home + '/' + client::kDataKeysFile)))
-        return false;
-    // A time in the future is from a wrong clock.
-    if (const auto last = read_last_backup(home);
-        last && *last > manifest.created && *last <= client::now())
-        return false;
-    write_own_json(home, store::kLastBackupFile, describe_last_backup(manifest));
-    if (has_data_keys) note_backup_of_data_keys(home, manifest.created);
+    if (!note_last_backup(home, manifest)) return false;
+    if (manifest.contains(client::kDataKeysFile)) note_backup_of_data_keys(home, manifest.created);
     return true;
 }
 
@@ -116,7 +126,18 @@ base::Time update_copied_time(const std::string& home, base::Time now) try {
     return {};
 }
 
-void confirm_copied_backup(const std::string& home, const BackupManifest& manifest) {
+void note_made_backup(const std::string& home, const BackupManifest& manifest) try {
+    constexpr std::size_t kRememberedMax = 500;
+    const client::ActingAsOwner owner{home};
+    auto made = base::loose::list_texts(read_own_json(owner.home(), kMadeFile));
+    if (made.size() >= kRememberedMax) made.erase(made.begin());
+    made.push_back(hash_manifest(manifest));
+    write_own_json(owner.home(), kMadeFile, Json::Array(made.begin(), made.end()));
+} catch (const std::system_error&) {
+    return;  // `backups confirm` then says that it does not know this backup
+}
+
+bool confirm_copied_backup(const std::string& home, const BackupManifest& manifest) {
     const client::ActingAsOwner owner{home};
     if (!manifest.contains(store::kGenesisFile))
         throw client::RefusedError{"This backup has no network. Make a new one."};
@@ -124,7 +145,13 @@ void confirm_copied_backup(const std::string& home, const BackupManifest& manife
         if (find_listed_hash(manifest, name) != hash_own_file(owner.home(), name))
             throw client::RefusedError{"This backup does not have the present " +
                                        std::string{name} + " of " + home + ". Make a new one."};
-    note_copied_backup(owner.home(), manifest);
+    const auto made = base::loose::list_texts(read_own_json(owner.home(), kMadeFile));
+    const bool is_known = std::ranges::count(made, hash_manifest(manifest)) > 0;
+    if (is_known)
+        note_copied_backup(owner.home(), manifest);
+    else
+        note_last_backup(owner.home(), manifest);
+    return is_known || !manifest.contains(client::kDataKeysFile);
 }
 
 void note_corruption(const std::string& home) {

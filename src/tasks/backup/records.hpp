@@ -30,9 +30,12 @@ void note_copied_values(const std::string& home, base::Time before);
 /// Returns that time.  If the clock was set back, it lowers the time permanently, because the
 /// backup lacks the values from now on.  It does not throw.
 base::Time update_copied_time(const std::string& home, base::Time now);
-/// Does the same for a directory that the operator has copied.  Throws RefusedError if it is the
-/// backup of another node, or has earlier key files.
-void confirm_copied_backup(const std::string& home, const BackupManifest& manifest);
+/// Remembers that this data directory has made the backup, if the disk allows it.
+void note_made_backup(const std::string& home, const BackupManifest& manifest);
+/// Records a directory that the operator has copied.  Throws RefusedError if it is the backup of
+/// another node, or has earlier key files.  Returns false if it does not count for private values,
+/// because a restored copy of the node could have made it.
+bool confirm_copied_backup(const std::string& home, const BackupManifest& manifest);
 
 /// Records that the repository at the present place is damaged.
 void note_corruption(const std::string& home);

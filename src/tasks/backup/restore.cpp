@@ -10,6 +10,7 @@
 #include "backup/own_files.hpp"
 #include "backup/parts/attempt_lines.hpp"
 #include "backup/records.hpp"
+#include "backup/stream.hpp"
 #include "base/blocks_file.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
@@ -32,11 +33,11 @@ namespace fs = std::filesystem;
 constexpr const char* kRestoreFolder = "restore.new";
 
 /// Copies a file of the backup.  It checks the copy, because the original can change meanwhile.
-void restore_file(const std::string& folder, const BackupFile& listed, OutputFolder& output) {
+void restore_file(const std::string& folder, const BackupFile& listed, Output& output,
+                  const char* consequence = ". Nothing was restored. Use another backup.") {
     const auto path = fs::path{folder} / listed.name;
     const auto refuse = [&](const char* problem) {
-        return RefusedError{path.string() + problem +
-                            ". Nothing was restored. Use another backup."};
+        return RefusedError{path.string() + problem + consequence};
     };
     const auto status = fs::symlink_status(path);
     if (!fs::exists(status)) throw refuse(" is missing");
@@ -112,6 +113,12 @@ void RestoredHome::complete(const BackupManifest& manifest, bool has_node_wallet
     output_.keep();
     move_restored_files(home_);
     give_files_to_owner(home_);
+}
+
+void check_files(const std::string& folder, const BackupManifest& manifest) {
+    StreamOutput nowhere{[](std::string_view) {}};
+    for (const auto& file : manifest.files)
+        restore_file(folder, file, nowhere, ", so this backup does not count. Make a new one.");
 }
 
 void restore_files(const std::string& folder, const BackupManifest& manifest,

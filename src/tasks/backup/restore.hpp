@@ -27,6 +27,9 @@ class RestoredHome {
     OutputFolder output_;
 };
 
+/// Throws RefusedError if `restore_files` would refuse a file of this backup.
+void check_files(const std::string& folder, const BackupManifest& manifest);
+
 /// Makes the data directory `home` from the backup in `folder`.  Throws RefusedError, and has
 /// restored nothing, if a file is missing or does not match the manifest.
 ///

@@ -166,7 +166,7 @@ TEST_F(Download, is_no_copy_of_the_values_that_come_after_the_clock_was_set_back
     const base::Time earlier{created.seconds - 3'600};
     note_backup_elsewhere(home_.path(), manifest_);
     EXPECT_EQ(update_copied_time(home_.path(), created), base::Time{});
-    confirm_copied_backup(home_.path(), manifest_);
+    note_copied_backup(home_.path(), manifest_);
     EXPECT_EQ(update_copied_time(home_.path(), created), created);
     EXPECT_EQ(update_copied_time(home_.path(), earlier), earlier);
     EXPECT_EQ(update_copied_time(home_.path(), created), earlier);

@@ -1,8 +1,10 @@
 """A lone organisation copies its backups by hand.  A confirmed one is the second copy of the values that it has."""
+import pathlib
 import subprocess
 
 from harness import ENV, JOTCHAIN, TESTS, wait_for
 from lone_server import LoneServer
+from releases.register import restore
 from usual_register import restart
 
 
@@ -34,3 +36,13 @@ def test_a_confirmed_backup_counts_for_its_values_also_after_a_restore():
     restart(node, "notes", "--only-member", backup="tuesday")
     wait_for_lone_values(node, 0)
     wait_for_exit_status(node, 0)
+
+
+def test_neither_a_damaged_backup_counts_nor_that_of_a_trial(usual_register):
+    node = usual_register
+    node.cli("backup", "monday")
+    restore(node, "monday").cli("backup", "of_trial")
+    node.cli("backups", "confirm", "of_trial")
+    assert not (node.home / "backup.copied").exists()
+    pathlib.Path("monday/private.log").write_text("")
+    assert "does not match its checksum" in node.cli("backups", "confirm", "monday", code=1)
