@@ -3,7 +3,7 @@ jot_module(client
         log http os
     TESTS_USE testnet test_node)
 jot_module(backup
-    USES base jose text chain chain_store api store wallet log attachments client os private_data read_log
+    USES base disk jose text chain chain_store api store wallet log attachments client os private_data read_log
     TESTS_USE testnet)
 jot_module(tables
     USES base jose text csv sheets contract registers ledger api read_model log http client templates lang os archive

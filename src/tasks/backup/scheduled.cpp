@@ -20,9 +20,11 @@
 #include "backup/scratch_folder.hpp"
 #include "backup/sent_files.hpp"
 #include "backup/stream.hpp"
+#include "base/no_space.hpp"
 #include "client/clock.hpp"
 #include "client/errors.hpp"
 #include "client/home_owner.hpp"
+#include "disk/disk.hpp"
 #include "os/file.hpp"
 #include "store/data_format.hpp"
 #include "store/file_names.hpp"
@@ -171,7 +173,9 @@ RunResult take_to_place(const std::string& home, const Contents& contents,
         count_as_expired(overdue);
         result.backup = store_snapshot(home, repository, added, contents);
     }
-    note_base(home, place, added, result.backup);
+    if (!base::write_if_space([&] { note_base(home, place, added, result.backup); }))
+        throw disk::NoSpace{"The backup is stored, but the node cannot record that. Free space on "
+                            "its disk, and run the command again"};
     check_stored_data(home, repository, added.number);
     note_backup_elsewhere(home, result.backup.manifest);
     if (is_shared) result.problem = BackupProblem::shared;
@@ -276,6 +280,9 @@ std::optional<RunResult> run_backup(const std::string& home, const RunOptions& o
     const auto lock = options.only_if_due ? try_run_lock(own) : require_run_lock(own);
     const auto begun = client::now();
     if (options.only_if_due && (!lock.is_open() || !is_run_due(own, begun))) return std::nullopt;
+    // A run that cannot record itself stays due, and the timer would store a backup each minute.
+    if (options.only_if_due && std::filesystem::space(own).available == 0)
+        throw disk::NoSpace{home};
     try {
         auto result = take_to_place(own, contents, options.patience);
         note_run(own, result.problem, begun);

@@ -153,6 +153,14 @@ def restore_when_sent(node, place):
     return restored
 
 
+def check_unfinished_commands(node):
+    assert "run `jotchain revoke " in node.cli("service-account", "remove", "Unused", code=1)
+    assert "The backup is stored, but" in node.cli("backups", "run", code=3)
+    (node.home / "backup.run").rename(node.home / "backup.run.new")  # makes one due
+    assert "is stored" not in node.cli("backups", "run", "--if-due", code=3)
+    assert len(json.loads(node.cli("backups", "list", "--json"))["backups"]) == 2
+
+
 def check_restored_node(services, place, receiver, key, payment):
     node, stored, sent = services.node, read_files(place), len(receiver.requests)
     wait_for("the pauses", lambda: all(text in node.cli("status", code=1) for text in (
@@ -220,6 +228,8 @@ def test_changes_and_endings_last(services, place, is_full):
         assert not [name for name, has_ended in checks.items() if not has_ended(node)]
         restored = restore_when_sent(node, place)
         assert "was restored" not in str(node.status())
+        if is_full:
+            check_unfinished_commands(node)
         node.kill()
     assert not [name for name in list_files(node.home)
                 if find_row(name).secrecy == "secret" and (node.home / name).stat().st_mode & 0o077]

@@ -17,7 +17,14 @@ void remove_service_account(const ServiceAccountOptions& options) {
         manager.credential.post(path_of_service_account(account) + "/remove", base::Json::object());
     if (!options.common.json) print("Removed the service account. Its API keys no longer work.");
     if (!list_of(answer, "actions").empty()) {
-        manager.submit(base::Json::object({{"action", "staff.revoke"}, {"wallet", wallet}}));
+        try {
+            manager.submit(base::Json::object({{"action", "staff.revoke"}, {"wallet", wallet}}));
+        } catch (const std::runtime_error&) {
+            print_error("warning: The wallet of the account may still be active. When the node "
+                        "takes changes again, run `jotchain revoke " +
+                        wallet + "`.");
+            throw;
+        }
         if (!options.common.json) print("Revoked its wallet " + wallet + '.');
     }
     if (options.common.json) print_json(base::Json::object({{"removed", wallet}}));
