@@ -36,6 +36,7 @@ std::vector<api::WebhookInfo> WebhookService::info() const {
     for (const auto& [name, entry] : entries_)
         all.push_back(entry.delivery ? entry.delivery->info()
                                      : api::WebhookInfo{.name = name,
+                                                        .height = entry.height,
                                                         .problem = entry.problem,
                                                         .is_paused = entry.is_paused});
     return all;
@@ -57,10 +58,11 @@ void WebhookService::update(const std::string& name) {
     const auto found = entries_.find(name);
     const auto* running = found == entries_.end() ? nullptr : found->second.delivery.get();
     try {
-        if (files_.is_paused(name))
-            return replace(name, Entry{nullptr, describe_pause(name), true});
         const auto webhook = files_.read(name);
         if (!webhook) return replace(name, Entry{nullptr, describe_damage(name)});
+        if (files_.is_paused(name))
+            return replace(name, Entry{nullptr, describe_pause(name), true,
+                                       files_.read_progress(*webhook).position.height});
         if (running != nullptr && running->webhook() == *webhook) return;
         replace(name, std::nullopt);  // two deliveries would mix their changes
         replace(name, Entry{std::make_unique<Delivery>(*webhook, files_, chain_, log_)});

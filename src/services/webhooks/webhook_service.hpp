@@ -19,11 +19,12 @@ class WebhookService {
     [[nodiscard]] std::vector<api::WebhookInfo> info() const;
 
   private:
-    /// A webhook without a delivery has a problem with its files.
+    /// A webhook without a delivery is paused, or has a problem with its files.
     struct Entry {
         std::unique_ptr<Delivery> delivery;
         std::string problem = {};
         bool is_paused = false;
+        base::Height height = {};  // of a paused one
     };
 
     os::Worker::Pause read_files();

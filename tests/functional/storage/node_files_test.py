@@ -165,6 +165,7 @@ def check_restored_node(services, place, receiver, key, payment):
     node, stored, sent = services.node, read_files(place), len(receiver.requests)
     wait_for("the pauses", lambda: all(text in node.cli("status", code=1) for text in (
         "Nothing is sent to the backups until `jotchain backups run`", "webhook confirm erp", "mail confirm")))
+    assert [(one["paused"], one["height"] > 0) for one in node.status()["webhooks"]] == [(True, True)]
     assert "jotchain_backup_failing 1" in node.cli("metrics")
     post(node, "/v1/mail/subscribe", log_in(node), {"address": "bo@example.org", "language": "en"})
 

@@ -299,8 +299,9 @@ std::string describe_outsider(const Json& outsider) {
 }
 
 std::string describe_webhook_row(const Json& webhook) {
+    const char* trouble = webhook.find("paused") ? "; it is paused" : "; it fails now";
     return fmt::format("{}: at block {}{}", text_of(webhook, "name"), number_of(webhook, "height"),
-                       webhook.find("problem") ? "; it fails now" : "");
+                       webhook.find("problem") ? trouble : "");
 }
 
 std::string describe_mail(const Json& mail) {

@@ -13,6 +13,7 @@ base::Json webhooks_status(const NodeInfo& info) {
     for (const auto& webhook : info.webhooks) {
         auto item = base::Json::object({{"height", webhook.height.value}, {"name", webhook.name}});
         if (!webhook.problem.empty()) item.set("problem", webhook.problem);
+        if (webhook.is_paused) item.set("paused", true);
         list.push_back(std::move(item));
     }
     return list;
