@@ -166,10 +166,12 @@ export const toReadRows = ({reads}: ReadLog): Row<Read>[] =>
 function describeGaps({gaps, lacking, offset}: ReadLog): string[] {
   const write = (time: number): string => makeTimeFormat().format(toZone(time, offset));
   return [
-    ...gaps.map(({from, until, cause}) =>
-      from === undefined
-        ? t.reads.gapUntil(write(until), t.reads.gapCauses[cause])
-        : t.reads.gapBetween(write(from), write(until), t.reads.gapCauses[cause]),
+    ...new Set(
+      gaps.map(({from, until, cause}) =>
+        from === undefined
+          ? t.reads.gapUntil(write(until), t.reads.gapCauses[cause])
+          : t.reads.gapBetween(write(from), write(until), t.reads.gapCauses[cause]),
+      ),
     ),
     ...(lacking > 0 ? [t.reads.lacking(formatNumber(lacking))] : []),
   ];

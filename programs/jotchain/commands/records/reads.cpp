@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -102,13 +103,13 @@ void show_reads(const ReadsOptions& options) {
     Json page;
     std::int64_t count = 0;
     std::int64_t lacking = 0;
-    std::vector<std::string> gaps;
+    std::set<std::string> gaps;  // a disk that is nearly full can cause several in one second
     for_each_page([&](const std::string& after) {
         page = node.get_signed_in(path + after);
         lacking += number_of(page, "unrecorded") + number_of(page, "damaged");
         if (page.find("gaps") != nullptr)
             for (const auto& gap : list_of(page, "gaps"))
-                gaps.push_back(describe_log_gap(gap, read_zone(page)));
+                gaps.insert(describe_log_gap(gap, read_zone(page)));
         for (const auto& read : list_of(page, "reads")) {
             ++count;
             if (options.common.json)
