@@ -74,8 +74,8 @@ QUESTION = "can it never start again? (yes/no) "
 assert "Nothing was restored" in run(restore, (QUESTION, "no"), code=1) and not office.home.exists()
 run(restore, (QUESTION, "yes"))
 assert "the settings of the office" in (office.home / "jotchain.toml").read_text()
-assert "restored from a backup" in run(start)
-final = check_final(run(submit), final)
+assert "restored from a backup" in (output := run(start + submit))
+final = check_final(output, final)
 assert set(peer.records("courses")) == {"C001", "C100"}
 wait_for("the name, which only the backup had",
          lambda: json.loads(office.cli("state", "students", "S001"))["name"] == "Zoë")
