@@ -9,6 +9,7 @@
 
 #include "api/status/backup_status.hpp"
 #include "api/status/protocol_advice.hpp"
+#include "backup/records.hpp"
 #include "base/no_space.hpp"
 #include "chain/genesis.hpp"
 #include "node/command_event.hpp"
@@ -315,7 +316,11 @@ void Loop::check_clock() {
 void Loop::update_circumstances() {
     if (!exchange_) return;
     const auto info = node_.api.info();
-    const auto backups = info && info->backups ? *info->backups : api::BackupInfo{};
+    // The first check of the copies comes before the services have started.
+    const auto backups = info && info->backups
+                             ? *info->backups
+                             : api::BackupInfo{.copied_before = backup::update_copied_time(
+                                                   node_.options.home, wall_clock())};
     const auto& sent = backups.sent;
     exchange_->set_circumstances({node_.disk.exists(store::kBackedUpFile), !abandoned_file_.empty(),
                                   read_backup_time(node_.options.home),

@@ -33,6 +33,8 @@ def test_a_confirmed_backup_counts_for_its_values_also_after_a_restore():
     node.cli("backup", "tuesday")
     node.cli("backups", "confirm", "tuesday")
     wait_for_exit_status(node, 0)
+    restart(node, "notes")
+    assert node.status()["private"]["only_here"] == 0
     restart(node, "notes", "--only-member", backup="tuesday")
     wait_for_lone_values(node, 0)
     wait_for_exit_status(node, 0)
