@@ -51,7 +51,6 @@ struct Node::Impl {
     void run(const wire::Magnet* link) {
         manager.set_status("Starting");
         store::write_data_format(options.home);  // before any file of that format
-        store::prepare_spare_files(options.home);
         end_restored_sessions(dir, options.home);
         if (options.full) dir.write_file(kFullSyncFile, "", 0600);
         const bool is_missing = !dir.read_file(store::kGenesisFile, kGenesisBytesMax) &&
@@ -67,6 +66,7 @@ struct Node::Impl {
         if (link != nullptr) accept_link(*link, torrent, *first_blocks.genesis);
         if (options.only_join) return;
         store::adopt_first_log(options.home);
+        store::prepare_spare_files(options.home);
         const bool is_closed = chain::is_closed(*first_blocks.genesis);
         if (is_closed && !signers.key_id()) throw WalletNeeded{};
         if (!is_closed && !options.mirror.empty())
