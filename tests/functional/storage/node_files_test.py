@@ -120,7 +120,8 @@ def test_each_row_with_a_promise_has_a_case():
 
 
 def change_other_small_files(home):
-    for row in NODE_FILES:
+    """The last of these changes causes an increment."""
+    for row in reversed(NODE_FILES):
         if row.copying in REPLACED and row.names not in ENDINGS:
             file = home / row.names.split()[0].replace("*", "sample")
             file.touch(0o600)
@@ -197,8 +198,9 @@ def place():
 
 
 def start(services, *options):
+    """restic gets its temporary files on the same disk, as on most servers."""
     node = services.node
-    node.start(*services.options, "--disk-reserve", 8, *options, environment={"TMPDIR": str(node.home)})
+    node.start(*services.options, "--disk-reserve", 8, *options, environment={"TMPDIR": f"{node.home}/spare"})
     wait_until_readable(node)
     wait_for("single sign-on", lambda: node.status()["sign_on"]["state"] == "ready")
 
