@@ -170,7 +170,7 @@ def check_restored_node(services, place, receiver, key, payment):
     assert "jotchain_backup_failing 1" in node.cli("metrics")
     post(node, "/v1/mail/subscribe", log_in(node), {"address": "bo@example.org", "language": "en"})
 
-    node.cli("service-account", "confirm", "Later")
+    assert "last used: no use recorded" in node.cli("service-account", "confirm", "Later")
     wait_for("the node to mine", lambda: not (node.home / "restored.json").exists())
     assert pay_once(node, key)[1]["no"] == payment["no"]
     assert pay_once(node, key, "order-2")[1]["no"] == payment["no"] + 1

@@ -87,9 +87,8 @@ void print_service_account(const Json& account) {
         print(fmt::format("  key {}  {}  created: {}  expires: {}  last used: {}",
                           text_of(key, "id"), text_of(key, "state"),
                           describe_key_time(key, "created"), describe_key_time(key, "expires"),
-                          text_of(key, "state") == "unconfirmed"
-                              ? "unknown"
-                              : describe_key_time(key, "last_used")));
+                          key.find("last_used") == nullptr ? "no use recorded"
+                                                           : describe_key_time(key, "last_used")));
 }
 
 void print_new_api_key(const Node& node, const Json& account) {
