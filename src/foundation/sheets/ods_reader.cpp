@@ -132,7 +132,7 @@ class OdsReader : public XmlHandler {
                name == "body" || name == "spreadsheet" || name.ends_with("-group") ||
                name.ends_with("-rows") || name.ends_with("-columns") ||
                name == "content-validations" || name == "named-expressions" ||
-               name == "conditional-formats";
+               name == "conditional-formats" || name == "database-ranges";
     }
     void add_text(std::string_view piece) override {
         if (is_in_cell_ && builder_.needs_rows()) cell_.add_text(piece);
@@ -163,10 +163,19 @@ class OdsReader : public XmlHandler {
         if (name == "conditional-format") builder_.add_extra(Extra::conditional_format);
         if (name == "named-range")
             builder_.name_range(tag.get("name"), tag.get("cell-range-address"));
+        if (name == "database-range") declare_table(tag);
         if (name == "content-validation" && conditions_.size() < kNamesMax)
             conditions_.emplace(tag.get("name").substr(0, 100),
                                 tag.get("condition").substr(0, 2 * kListSourceBytesMax));
     }
+    /// LibreOffice keeps the range that was last sorted or filtered under a name with underscores.
+    void declare_table(const XmlTag& tag) {
+        const auto cells = parse_reference(tag.get("target-range-address"));
+        if (cells && !tag.get("name").starts_with("__"))
+            builder_.declare_table(cells->sheet, {std::string{tag.get("name")}, cells->range,
+                                                  !tag.has("contains-header", "false")});
+    }
+
     void note_validation(std::string_view name) {
         constexpr std::string_view kList = "of:cell-content-is-in-list(";
         const auto found = conditions_.find(std::string{name});

@@ -66,11 +66,24 @@ TEST(OdsReader, finds_totals_drop_downs_comments_and_links) {
 }
 
 TEST(OdsReader, keeps_the_first_formulas_of_a_column) {
-    const auto rows = repeat(row(cell("1") + cell("2", "table:formula='of:=[.A1]*2'")), 20);
+    const auto rows = repeat(row(cell("1") + cell("2", "table:formula='of:=[.A1]*2'")), 70);
     const auto formulas = read_sheet(make_ods(table(rows))).value().formulas;
     ASSERT_EQ(formulas.size(), 1U);
     ASSERT_EQ(formulas.at(1).size(), kColumnFormulasMax);
-    EXPECT_THAT(formulas.at(1)[1], testing::FieldsAre(2, "of:=[.A1]*2"));
+    EXPECT_THAT(formulas.at(1)[1], testing::FieldsAre(2, "of:=[.A1]*2", ElementsAre(2)));
+}
+
+TEST(OdsReader, takes_a_named_database_range_as_a_table) {
+    const auto rows = table(row(cell("Id")));
+    const auto declare = [name = read_sheet(make_ods(rows)).value().name](const std::string& id) {
+        return "<table:database-range table:name='" + id + "' table:target-range-address='" + name +
+               ".A1:" + name + ".B3'/>";
+    };
+    const auto file =
+        make_ods(rows + "<table:database-ranges>" + declare("__Anonymous_Sheet_DB__0") +
+                 declare("Boats") + "</table:database-ranges>");
+    EXPECT_THAT(read_sheet(file).value().tables,
+                ElementsAre(testing::FieldsAre("Boats", CellRange{1, 3, 0, 1}, true, false)));
 }
 
 TEST(OdsReader, reads_what_a_cell_shows_and_its_value) {

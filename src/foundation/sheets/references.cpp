@@ -3,8 +3,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <charconv>
 #include <cstddef>
+#include <set>
+#include <vector>
 
 namespace sheets {
 
@@ -49,6 +52,69 @@ std::string unquote_sheet_name(std::string_view text) {
     return name;
 }
 
+/// A cell, or one end of a range, in the text of a formula.
+struct FormulaCorner {
+    std::string_view text;
+    CellRange cells;
+    bool is_in_other_sheet = false;
+};
+
+bool is_in_formula_word(char c) {
+    const auto byte = static_cast<unsigned char>(c);
+    return std::isalnum(byte) != 0 || byte >= 0x80 || c == '$' || c == '_';
+}
+
+std::vector<FormulaCorner> list_formula_corners(std::string_view formula) {
+    const bool is_ods = take_prefix(formula, "of:=");
+    const auto at = [formula](std::size_t index) {
+        return index < formula.size() ? formula[index] : ' ';
+    };
+    std::vector<FormulaCorner> corners;
+    for (std::size_t begin = 0, end = 0; begin < formula.size(); begin = std::max(end, begin + 1)) {
+        const char c = formula[begin];
+        if (c == '"' || c == '\'' || (c == '[' && !is_ods)) {
+            end = std::min(formula.find(c == '[' ? ']' : c, begin + 1), formula.size()) + 1;
+            continue;
+        }
+        for (end = begin; is_in_formula_word(at(end));) ++end;
+        const auto word = formula.substr(begin, end - begin);
+        const auto cells = parse_corner(word);
+        if (!cells || std::string_view{"(![."}.contains(at(end))) continue;
+        const char before = at(begin - (is_ods ? 2 : 1));  // .ods writes `[.A1]`
+        const bool ends_range = before == ':' && !corners.empty();
+        if (cells->first_row != cells->last_row && !ends_range && at(end) != ':') continue;
+        const bool has_sheet = is_ods ? before != '[' : before == '!';
+        corners.push_back(
+            {word, *cells, ends_range ? corners.back().is_in_other_sheet : has_sheet});
+    }
+    return corners;
+}
+
+std::string move_corner(const FormulaCorner& corner, std::int64_t rows, std::int64_t columns) {
+    const bool has_fixed_column = corner.text.starts_with('$');
+    const bool has_fixed_row = corner.text.substr(1).contains('$');
+    const auto column =
+        static_cast<std::int64_t>(corner.cells.first_column) + (has_fixed_column ? 0 : columns);
+    const auto row = static_cast<std::int64_t>(corner.cells.first_row) + (has_fixed_row ? 0 : rows);
+    const bool is_whole_column = corner.cells.first_row != corner.cells.last_row;
+    if (column < 0 || (row < 1 && !is_whole_column)) return "#REF!";
+    return (has_fixed_column ? "$" : "") + write_column_letters(static_cast<std::size_t>(column)) +
+           (has_fixed_row ? "$" : "") + (is_whole_column ? "" : std::to_string(row));
+}
+
+bool reads_only_other_rows(std::string_view formula, std::uint64_t row) {
+    std::set<std::uint64_t> rows;
+    for (const auto& corner : list_formula_corners(formula)) {
+        if (corner.is_in_other_sheet) continue;
+        if (corner.cells.last_row == row) return false;
+        rows.insert({corner.cells.first_row, corner.cells.last_row});
+    }
+    // `Table1[Fee]` is a whole column.
+    const bool names_columns = !formula.starts_with("of:") && formula.contains("])");
+    return !formula.contains('@') && !formula.contains("[#This Row]") &&
+           (rows.size() > 1 || names_columns);
+}
+
 /// `1000-SUM(C2:C4)` is no total, but a last instalment.
 bool is_column_total(std::string_view formula, std::uint64_t row, std::uint64_t column) {
     take_prefix(formula, "of:=");
@@ -89,11 +155,28 @@ std::string write_address(std::uint64_t row, std::uint64_t column) {
     return write_column_letters(column) + std::to_string(row);
 }
 
+std::string write_range(const CellRange& range) {
+    const auto first = write_address(range.first_row, range.first_column);
+    const auto last = write_address(range.last_row, range.last_column);
+    return first == last ? first : first + ':' + last;
+}
+
+std::string move_formula(std::string_view formula, std::int64_t rows, std::int64_t columns) {
+    std::string moved;
+    const auto* rest = formula.begin();
+    for (const auto& corner : list_formula_corners(formula)) {
+        moved.append(rest, corner.text.begin()).append(move_corner(corner, rows, columns));
+        rest = corner.text.end();
+    }
+    return moved.append(rest, formula.end());
+}
+
 CellOrigin classify_formula(std::string_view formula, CellType result, std::uint64_t row,
                             std::uint64_t column) {
     if (result == CellType::text && (formula.contains('!') || formula.contains("[$")))
         return CellOrigin::fetched;
-    return is_column_total(formula, row, column) ? CellOrigin::total : CellOrigin::formula;
+    if (is_column_total(formula, row, column)) return CellOrigin::total;
+    return reads_only_other_rows(formula, row) ? CellOrigin::summary : CellOrigin::formula;
 }
 
 }  // namespace sheets

@@ -25,7 +25,8 @@ enum class CellOrigin : std::uint8_t {
     entered,
     fetched,  // a text that a formula takes from another sheet
     formula,
-    total,  // the sum or the average of cells above it
+    total,    // the sum or the average of cells above it
+    summary,  // another formula that reads several other rows of its sheet, and not its own
 };
 
 /// Both texts are UTF-8 without U+0000.  They are neither normalised nor trimmed, except that CSV

@@ -52,10 +52,20 @@ struct SheetChoice {
 /// The formula of a cell as the file has it: `C2+365` in .xlsx, and `of:=[.C2]+365` in .ods.
 struct CellFormula {
     int row = 0;
-    std::string text;  // cut to kFormulaBytesMax
+    std::string text;            // cut to kFormulaBytesMax
+    std::vector<int> rows = {};  // `row`, and those below it that have a copy of the formula
 };
 inline constexpr std::size_t kFormulaBytesMax = 1'000;
-inline constexpr std::size_t kColumnFormulasMax = 16;
+inline constexpr std::size_t kColumnFormulasMax = 64;
+
+/// A table of Excel, or a named database range of LibreOffice.
+struct DeclaredTable {
+    std::string name;
+    CellRange range;  // with the header and the row of totals
+    bool has_header = true;
+    bool has_totals = false;
+};
+inline constexpr std::size_t kDeclaredTablesMax = 32;  // of a sheet; further ones are ignored
 
 /// What a workbook has beside the values and the formulas of its cells.
 enum class Extra : std::uint8_t { comment, link, drawing, validation, conditional_format };
@@ -107,7 +117,8 @@ struct Sheet {
     std::vector<std::size_t> hidden_columns;  // from 0; their cells are in `rows`
     /// The rows that got a value from a merged cell which begins above them.
     std::vector<int> merged_rows;
-    /// The first kColumnFormulasMax of each column.  Cells that share a formula have it only once.
+    std::vector<DeclaredTable> tables;
+    /// The first kColumnFormulasMax different ones of each column.
     std::map<std::size_t, std::vector<CellFormula>> formulas;
     std::map<Extra, ExtraPlaces> extras;
     /// The first kColumnDropDownsMax different ones of each column.

@@ -128,8 +128,18 @@ void SheetBuilder::add_formula(std::uint64_t row, std::uint64_t column, std::str
     if (text.empty() || current_.rank == 0 || column >= kColumnsMax || row > kRowNumberMax) return;
     if (const auto address = find_linked_address(text); !address.empty())
         return add_link({row, row, column, column}, address);
-    if (auto& known = current_.formulas[column]; known.size() < kColumnFormulasMax)
-        known.push_back({static_cast<int>(row), cut_for_choice(text, kFormulaBytesMax)});
+    auto cut = cut_for_choice(text, kFormulaBytesMax);
+    std::pair key{column, move_formula(cut, static_cast<std::int64_t>(kRowNumberMax - row), 0)};
+    auto& known = current_.formulas[column];
+    const auto number = static_cast<int>(row);
+    if (const auto same = current_.formula_indexes.find(key);
+        same != current_.formula_indexes.end()) {
+        auto& rows = known[same->second].rows;
+        if (number > rows.back() && rows.size() < kRowsMax + kOtherRowsMax) rows.push_back(number);
+    } else if (known.size() < kColumnFormulasMax) {
+        current_.formula_indexes.emplace(std::move(key), known.size());
+        known.push_back({number, std::move(cut), {number}});
+    }
 }
 
 void SheetBuilder::end_row(bool is_hidden) {
@@ -200,6 +210,15 @@ void SheetBuilder::end_sheet() {
     current_ = {};
 }
 
+void SheetBuilder::declare_table(std::string_view sheet, DeclaredTable table) {
+    auto& range = table.range;
+    range.last_column = std::min<std::uint64_t>(range.last_column, kColumnsMax - 1);
+    table.name = cut_for_choice(table.name, 400);
+    if (sheet == best_.choice.name && best_.tables.size() < kDeclaredTablesMax &&
+        range.first_row <= range.last_row && range.first_column <= range.last_column)
+        best_.tables.push_back(std::move(table));
+}
+
 Sheet SheetBuilder::finish() {
     if (best_.refusal) throw Refusal{*best_.refusal};
     if (!best_.has_first_row && !sheet_.sheets.empty()) {
@@ -215,6 +234,7 @@ Sheet SheetBuilder::finish() {
         wanted_.empty() && std::ranges::count(sheet_.sheets, false, &SheetChoice::is_hidden) != 1;
     sheet_.rows = std::move(best_.rows);
     sheet_.formulas = std::move(best_.formulas);
+    sheet_.tables = std::move(best_.tables);
     sheet_.extras = std::move(best_.extras);
     sheet_.drop_downs = std::move(best_.drop_downs);
     sheet_.links = std::move(best_.links);

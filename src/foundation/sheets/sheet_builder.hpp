@@ -41,6 +41,8 @@ class SheetBuilder {
     void add_link(const CellRange& range, std::string_view address);
     void add_drop_down(const CellRange& range, std::string_view source);
     void end_sheet();
+    /// Requires: the sheet with this name has ended.
+    void declare_table(std::string_view sheet, DeclaredTable table);
     /// A drop-down can have the name as its source.  A name with several meanings has none.
     void name_range(std::string_view name, std::string_view reference);
 
@@ -56,6 +58,9 @@ class SheetBuilder {
         std::bitset<kColumnsMax> hidden_columns{};
         std::vector<CellRange> merges{};
         std::map<std::size_t, std::vector<CellFormula>> formulas{};
+        /// The index in `formulas`, by the column and by the text of a copy in the last row.
+        std::map<std::pair<std::size_t, std::string>, std::size_t> formula_indexes{};
+        std::vector<DeclaredTable> tables{};
         std::map<Extra, ExtraPlaces> extras{};
         std::map<std::size_t, std::vector<DropDown>> drop_downs{};
         std::map<std::pair<int, std::size_t>, std::string> links{};

@@ -45,7 +45,8 @@ struct XlsxParts {
     std::string styles{};
     std::string settings{};
     char hidden_sheet = 0;
-    std::string comments{};  // of the sheet A, which then also has the link `web`
+    std::string comments{};             // of the sheet A, which then also has the link `web`
+    std::vector<std::string> tables{};  // of the sheet A; each has the attributes of a table
 };
 
 inline std::string make_xlsx(const XlsxParts& parts) {
@@ -68,13 +69,20 @@ inline std::string make_xlsx(const XlsxParts& parts) {
         files.emplace_back("xl/" + name + ".xml", "<worksheet>" + sheet + "</worksheet>");
         ++name[0];
     }
+    std::string own_links;
+    for (const auto& table : parts.tables) {
+        const auto part = "table" + std::to_string(files.size());
+        own_links += link(part, "table", part);
+        files.emplace_back("xl/" + part, "<table " + table + "/>");
+    }
     if (!parts.comments.empty()) {
-        files.emplace_back("xl/_rels/A.xml.rels",
-                           "<Relationships>" + link("1", "comments", "notes.xml") +
-                               link("web", "hyperlink", "https://example.org/a") +
-                               "</Relationships>");
+        own_links +=
+            link("1", "comments", "notes.xml") + link("web", "hyperlink", "https://example.org/a");
         files.emplace_back("xl/notes.xml", "<comments>" + parts.comments + "</comments>");
     }
+    if (!own_links.empty())
+        files.emplace_back("xl/_rels/A.xml.rels",
+                           "<Relationships>" + own_links + "</Relationships>");
     files.emplace_back("xl/_rels/book.xml.rels", "<Relationships>" + links + "</Relationships>");
     files.emplace_back("xl/book.xml",
                        "<workbook>" + parts.settings + "<sheets>" + list + "</sheets></workbook>");

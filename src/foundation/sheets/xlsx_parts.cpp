@@ -36,6 +36,14 @@ class XlsxLinks : public XmlHandler {
         return {};
     }
 
+    [[nodiscard]] std::vector<std::string> list_tables() const {
+        std::vector<std::string> parts;
+        for (const auto& link : links_)
+            if (link.type == "table" && parts.size() < kDeclaredTablesMax)
+                parts.push_back(link.part);
+        return parts;
+    }
+
     [[nodiscard]] const std::map<std::string, std::string>& addresses() const { return addresses_; }
 
     bool open(const XmlTag& tag) final {
@@ -142,6 +150,18 @@ class XlsxStrings : public XmlHandler {
     bool is_in_text_ = false;
 };
 
+struct XlsxTable : XmlHandler {
+    bool open(const XmlTag& tag) override {
+        const auto name = tag.get(tag.get("displayName").empty() ? "name" : "displayName");
+        if (const auto cells = parse_reference(tag.get("ref")))
+            table = {std::string{name}, cells->range, !tag.has("headerRowCount", "0"),
+                     tag.has("totalsRowCount", "1")};
+        return false;
+    }
+
+    std::optional<DeclaredTable> table;
+};
+
 class XlsxStyles : public XmlHandler {
   public:
     explicit XlsxStyles(XlsxWorkbook& book) : book_{book} {}
@@ -197,7 +217,16 @@ XlsxSheetRelations read_sheet_relations(ZipReader& zip, const XlsxSheet& sheet) 
     const XlsxLinks links{zip, sheet.part};
     std::vector parts{links.find("comments"), links.find("drawing")};
     std::erase_if(parts, [&zip](const std::string& part) { return !zip.contains(part); });
-    return {parts, links.addresses()};
+    return {parts, links.addresses(), links.list_tables()};
+}
+
+std::optional<DeclaredTable> read_table_part(ZipReader& zip, const std::string& part) try {
+    XlsxTable reader;
+    read_xml(zip, part, reader);
+    return reader.table;
+} catch (const Refusal& refusal) {
+    if (refusal.code != "damaged") throw;
+    return std::nullopt;  // the cells do not depend on it
 }
 
 bool starts_with_xlsx_escape(std::string_view text) {

@@ -3,12 +3,14 @@
 #pragma once
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 #include "sheets/number_format.hpp"
+#include "sheets/sheet.hpp"
 #include "sheets/zip_file.hpp"
 
 namespace sheets {
@@ -41,9 +43,13 @@ XlsxWorkbook read_xlsx_parts(ZipReader& zip);
 struct XlsxSheetRelations {
     std::vector<std::string> extra_parts;          // with its comments and drawings
     std::map<std::string, std::string> addresses;  // of its links, by their ids
+    std::vector<std::string> table_parts;
 };
 /// Throws `Refusal`.
 XlsxSheetRelations read_sheet_relations(ZipReader& zip, const XlsxSheet& sheet);
+
+/// Returns nothing if the part does not say which cells the table has.
+std::optional<DeclaredTable> read_table_part(ZipReader& zip, const std::string& part);
 
 /// Returns true if the text begins with an escaped UTF-16 unit, such as _x000D_.
 bool starts_with_xlsx_escape(std::string_view text);

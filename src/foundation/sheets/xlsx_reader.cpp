@@ -2,6 +2,7 @@
 #include "sheets/xlsx_reader.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "sheets/refusals.hpp"
@@ -29,6 +30,27 @@ CellAddress parse_cell_address(std::string_view text) {
     return {parse_count(text.substr(size)), column - 1};
 }
 
+/// Of the cells that share a formula, only the first has its text.
+class SharedFormulas {
+  public:
+    /// Remembers a formula, or fills in an empty one.  Beyond the limits, it stays empty.
+    void complete(const std::string& id, CellAddress cell, std::string& formula) {
+        if (bytes_ > kTextBytesMax) return;
+        if (!formula.empty()) {
+            if (first_cells_.size() < kRowsMax) first_cells_[id] = {cell, formula};
+        } else if (const auto found = first_cells_.find(id); found != first_cells_.end()) {
+            const auto& [first, text] = found->second;
+            formula = move_formula(text, static_cast<std::int64_t>(cell.row - first.row),
+                                   static_cast<std::int64_t>(cell.column - first.column));
+        }
+        bytes_ += formula.size();
+    }
+
+  private:
+    std::map<std::string, std::pair<CellAddress, std::string>> first_cells_;
+    std::size_t bytes_ = 0;
+};
+
 class XlsxSheetReader : public XmlHandler {
   public:
     XlsxSheetReader(const XlsxWorkbook& book, SheetBuilder& builder, XlsxExtrasReader& extras)
@@ -45,6 +67,7 @@ class XlsxSheetReader : public XmlHandler {
             has_value_ = name == "v";
         } else if (is_in_formula_) {
             has_formula_ = true;
+            shared_id_ = tag.get("si").substr(0, 10);
         } else if (name == "c") {
             open_cell(tag);
         } else if (name == "row") {
@@ -86,6 +109,7 @@ class XlsxSheetReader : public XmlHandler {
         has_formula_ = has_value_ = false;
     }
     void close_cell() {
+        if (has_formula_ && !shared_id_.empty()) shared_.complete(shared_id_, address_, formula_);
         builder_.add_formula(address_.row, address_.column, formula_);
         if (type_ != "s" || text_.empty()) {
             auto cell = make_cell();
@@ -140,6 +164,8 @@ class XlsxSheetReader : public XmlHandler {
     std::uint32_t style_ = 0;
     std::string text_;
     std::string formula_;
+    std::string shared_id_;
+    SharedFormulas shared_;
     bool is_in_text_ = false;
     bool is_in_formula_ = false;
     bool has_value_ = false;
@@ -158,9 +184,14 @@ Sheet read_xlsx(ZipReader& zip, const std::string& wanted) {
         XlsxExtrasReader extras{builder, relations};
         XlsxSheetReader reader{book, builder, extras};
         if (!sheet.part.empty()) read_xml(zip, sheet.part, reader);
-        if (builder.needs_rows())
+        const bool is_wanted = builder.needs_rows();
+        if (is_wanted)
             for (const auto& part : relations.extra_parts) read_xml(zip, part, extras);
         builder.end_sheet();
+        if (!is_wanted) continue;
+        for (const auto& part : relations.table_parts)
+            if (auto table = read_table_part(zip, part))
+                builder.declare_table(sheet.name, std::move(*table));
     }
     return builder.finish();
 }
