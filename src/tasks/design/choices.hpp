@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "lang/utc_offset.hpp"
@@ -29,7 +30,11 @@ struct SheetChoices {
     std::string decimal_mark = {};
     std::map<std::size_t, ColumnChoices> columns = {};  // by index
     std::optional<bool> has_number = {};                // the key is a running number
-    std::string role = {};  // that may write, instead of that of the register
+    std::string role = {};   // that may write, instead of that of the register
+    std::string range = {};  // such as A1:D40
+    bool lacks_header = false;
+    std::set<int> kept_rows = {};     // they are records, even if they are odd
+    std::set<int> omitted_rows = {};  // they are none, even if they look so
 
     [[nodiscard]] ColumnChoices of(std::size_t column) const {
         const auto found = columns.find(column);

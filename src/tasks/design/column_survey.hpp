@@ -75,7 +75,7 @@ struct ColumnSurvey {
     bool has_time_of_day = false;
     std::string unit = {};  // or the currency that the format of its numbers shows
     std::optional<ColumnDropDown> drop_down = {};
-    std::vector<sheets::CellFormula> formulas = {};  // of the first rows of data that have one
+    std::vector<sheets::CellFormula> formulas = {};  // each different one of the records
     bool counts_percent = false;                     // see tables::kPercentLabel
 
     [[nodiscard]] std::size_t count(Kind kind) const {

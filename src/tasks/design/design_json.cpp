@@ -96,7 +96,24 @@ Json describe_import_options(const tables::ImportChoices& choices) {
                          {"encoding", choices.encoding},
                          {"header_row", choices.header_row},
                          {"maps", to_json_list(choices.maps)},
+                         {"no_header", choices.lacks_header},
+                         {"omit_rows", choices.omitted_rows},
+                         {"range", choices.range},
                          {"sheet", choices.sheet}});
+}
+
+void describe_block(const SheetSurvey& survey, Json& described) {
+    Json::Array odd_rows;
+    for (const auto& [row, cells, remark, is_kept] : survey.odd_rows)
+        odd_rows.push_back(Json::object({{"cells", to_json_list(cells)},
+                                         {"kept", is_kept},
+                                         {"remark", tables::describe_remark(remark)},
+                                         {"row", row}}));
+    Json::Array sample;
+    for (const auto& cells : survey.sample) sample.push_back(to_json_list(cells));
+    described.set("odd_rows", std::move(odd_rows));
+    described.set("sample", std::move(sample));
+    described.set("range", survey.range.first_row > 0 ? sheets::write_range(survey.range) : "");
 }
 
 Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& sheet) {
@@ -123,6 +140,7 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
                       {"number", sheet.number.has_value()},
                       {"questions", std::move(questions)},
                       {"rows", to_json_count(survey.rows)}});
+    describe_block(survey, described);
     if (!survey.list_of.empty()) described.set("list_of", survey.list_of);
     if (survey.why_left_out)
         described.set("why_left_out", tables::describe_remark(*survey.why_left_out));
@@ -131,6 +149,17 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
     if (sheet.missed_key) fault.set("column", to_json_count(*sheet.missed_key));
     described.set("key_fault", std::move(fault));
     return described;
+}
+
+std::set<int> parse_row_numbers(std::span<const Json> list) {
+    std::set<int> rows;
+    for (const Json& item : list) {
+        const auto* row = item.integer();
+        if (row == nullptr || *row < 1 || *row > kSheetRowNumberMax)
+            throw client::RefusedError{"A number is out of range."};
+        rows.insert(static_cast<int>(*row));
+    }
+    return rows;
 }
 
 SignOffChoices parse_sign_off_choices(const Json& json) {
@@ -196,14 +225,19 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
     }
     for (const Json& item : all.list("sheets")) {
         const OptionalMembers sheet{item,
-                                    {"columns", "date_order", "decimal_mark", "header_row", "label",
-                                     "left_out", "name", "number", "role"}};
+                                    {"columns", "date_order", "decimal_mark", "header_row",
+                                     "keep_rows", "label", "left_out", "name", "no_header",
+                                     "number", "omit_rows", "range", "role"}};
         auto& chosen = choices.sheets[sheet.text("name")];
         chosen = {sheet.text("label"), sheet.flag("left_out"),
                   static_cast<int>(sheet.number("header_row", kSheetRowNumberMax)),
                   sheet.text("date_order"), sheet.text("decimal_mark")};
         chosen.has_number = sheet.flag("number");
         chosen.role = sheet.text("role");
+        chosen.range = sheet.text("range");
+        chosen.lacks_header = sheet.flag("no_header") == true;
+        chosen.kept_rows = parse_row_numbers(sheet.list("keep_rows"));
+        chosen.omitted_rows = parse_row_numbers(sheet.list("omit_rows"));
         for (const Json& inner : sheet.list("columns")) {
             const OptionalMembers column{
                 inner,

@@ -107,13 +107,16 @@ bool wants_list_table(const ColumnSurvey& column, const ColumnChoices& chosen,
 
 SheetSurvey survey_list_table(const SheetSurvey& sheet, std::size_t column,
                               const std::vector<std::string>& values) {
-    SheetSurvey table{.name = tables::name_list_sheet(sheet.name, column),
+    SheetSurvey table{.name = tables::name_list_sheet(sheet.sheet, column),
                       .header_row = sheet.header_row,
                       .rows = values.size(),
                       .columns = {survey_list(tables::kListHeader, values)},
                       .row_numbers = std::vector<int>(values.size()),
                       .list_of = make_label(sheet.columns[column].header)};
+    table.import = {.sheet = table.name, .header_row = table.header_row};
     if (table.list_of.empty()) table.list_of = tables::kListHeader;
+    for (const auto& value : values)
+        if (table.sample.size() < kSampleRowsMax) table.sample.push_back({value});
     std::iota(table.row_numbers.begin(), table.row_numbers.end(), sheet.header_row + 1);
     return table;
 }

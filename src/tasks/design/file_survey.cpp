@@ -4,39 +4,24 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
+#include <span>
 #include <utility>
 
+#include "design/blocks/block_records.hpp"
 #include "design/drop_downs.hpp"
 #include "design/keys.hpp"
 #include "sheets/drop_downs.hpp"
+#include "tables/cell_checks.hpp"
 #include "tables/layout/drop_down_lists.hpp"
-#include "tables/layout/link_columns.hpp"
 #include "tables/layout/sheet_extras.hpp"
-#include "tables/layout/sheet_header.hpp"
 #include "tables/sheet_choice.hpp"
 
 namespace design {
 
-using base::Json;
-
 namespace {
 
 constexpr std::size_t kPrivateColumnsMax = 64;  // of a collection
-
-/// Returns an action with a required text for each column, since the true one does not exist yet.
-client::ArgumentFields make_provisional_fields(std::size_t columns) {
-    auto properties = Json::object();
-    Json::Array required;
-    for (std::size_t column = 0; column < columns; ++column) {
-        required.emplace_back(fmt::format("c{:03}", column));
-        properties.set(*required.back().string(),
-                       Json::object({{"maxLength", 10'000}, {"type", "string"}}));
-    }
-    return {"create", Json::object({{"additionalProperties", false},
-                                    {"properties", std::move(properties)},
-                                    {"required", std::move(required)},
-                                    {"type", "object"}})};
-}
 
 template <class Enum>
 std::optional<Enum> parse_spelling(const char* option, const std::string& value,
@@ -48,61 +33,56 @@ std::optional<Enum> parse_spelling(const char* option, const std::string& value,
     return static_cast<Enum>(found - names.begin());
 }
 
-/// Empty rows also part the groups of one table, so the rows after them stay records.  But they may
-/// be another table if they follow a total, or begin with a heading.
-void note_second_table(const sheets::Sheet& sheet, const std::vector<std::size_t>& body,
-                       SheetSurvey& survey) {
-    for (std::size_t at = 1; at < body.size() && survey.columns.size() > 1; ++at) {
-        const auto row = sheet.rows[body[at]];
-        if (sheet.rows[body[at] - 1].number() + 1 == row.number()) continue;
-        const auto cells = row.to_texts();
-        const bool is_heading = std::ranges::count(cells, "") + 1 == std::ssize(cells);
-        if (!is_heading && body[at - 1] + 1 == body[at]) continue;
-        survey.notes.push_back(
-            {row.number(),
-             {"second_table", "Another table may begin here. Its rows become "
-                              "records unless you move it to a sheet of its own."}});
-        return;
-    }
+/// Keeps what the records have of a formula.
+std::optional<sheets::CellFormula> limit_to_records(const sheets::CellFormula& formula,
+                                                    const std::vector<int>& records) {
+    std::vector<int> rows;
+    for (const int row : formula.rows)
+        if (std::ranges::binary_search(records, row)) rows.push_back(row);
+    if (rows.empty()) return std::nullopt;
+    return sheets::CellFormula{rows[0],
+                               sheets::move_formula(formula.text, rows[0] - formula.row, 0), rows};
 }
 
-/// Finds the header and the rows of data, and returns the latter.
-std::vector<sheets::Row> survey_layout(sheets::Sheet& sheet, int header_row, SheetSurvey& survey) {
-    const auto header = header_row == 0
-                            ? tables::guess_header_index(sheet.rows)
-                            : tables::find_header(sheet.rows, make_provisional_fields(1),
-                                                  {.header_row = header_row})
-                                  .index;
-    survey.header_row = sheet.rows[header].number();
-    tables::add_link_columns(sheet, header, [](const std::string&, std::size_t) { return true; });
-    survey.link_columns = sheet.link_columns;
-    const auto names = tables::list_column_names(sheet.rows[header]);
-    tables::ImportChoices choices;
-    for (const auto& name : names) {
-        choices.maps.push_back(
-            fmt::format("#{}=c{:03}", choices.maps.size() + 1, choices.maps.size()));
-        survey.columns.push_back({name});
-    }
-    const tables::ImportColumns columns{make_provisional_fields(names.size()), sheet.rows, header,
-                                        choices};
-    const tables::SheetLayout layout{sheet, header, columns};
-    using enum sheets::Extra;
-    survey.notes = tables::describe_extras(
-        sheet, survey.header_row, {comment, link, drawing, validation, conditional_format});
-    note_second_table(sheet, layout.body(), survey);
-    survey.notes.insert(survey.notes.end(), layout.notes().begin(), layout.notes().end());
-    std::vector<sheets::Row> body;
-    for (const auto index : layout.body()) {
-        const auto row = sheet.rows[index];
-        if (auto fault = layout.find_fault(row)) {
-            survey.notes.push_back({row.number(), std::move(*fault)});
-            if (!survey.first_fault) survey.first_fault = survey.notes.back();
-        } else {
-            body.push_back(row);
-            survey.row_numbers.push_back(row.number());
-        }
-    }
-    return body;
+std::size_t count_own_columns(const SheetSurvey& survey) {
+    return survey.columns.size() -
+           std::min<std::size_t>(survey.columns.size(), survey.range.first_column);
+}
+
+/// A block beside a table often has only labels, and figures that are computed from that table.
+bool is_calculation(const SheetSurvey& survey) {
+    const auto is_entered = [&survey](const ColumnSurvey& column) {
+        std::size_t computed = 0;
+        for (const auto& formula : column.formulas) computed += formula.rows.size();
+        return column.filled * 2 > survey.rows && computed * 2 < column.filled;
+    };
+    return survey.rows < 2 || std::ranges::count_if(survey.columns, is_entered) < 2;
+}
+
+/// Excel calls a table `Table1`, which says less than the name of its first column.
+std::string choose_block_title(const SheetSurvey& survey) {
+    const auto& declared = survey.declared_name;
+    if (!declared.empty() && !tables::has_only_digits({&declared.back(), 1})) return declared;
+    for (const auto& column : survey.columns)
+        if (!column.header.empty() && !survey.import.lacks_header) return column.header;
+    return survey.sheet;
+}
+
+void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why) {
+    survey = {.name = survey.name,
+              .is_left_out = true,
+              .why_left_out = std::move(why),
+              .sheet = survey.sheet,
+              .range = survey.range};
+}
+
+tables::Remark describe_sheet_limit() {
+    return {"too_many_sheets", "A register can have 15 sheets."};
+}
+
+tables::Remark describe_side_block() {
+    return {"side_block",
+            "It stands beside a table, and may be a note, a list of choices or a calculation."};
 }
 
 /// An index has a column with the names of other sheets, and notes are one column of sentences.
@@ -118,7 +98,7 @@ bool is_about_workbook(const SheetSurvey& survey, const std::vector<sheets::Shee
         const bool is_index = survey.rows <= all.size() && examples.size() > 1 &&
                               std::ranges::all_of(examples, names_sheet);
         return is_index ||
-               (survey.columns.size() == 1 &&
+               (count_own_columns(survey) == 1 &&
                 std::ranges::count_if(examples, is_sentence) * 2 > std::ssize(examples));
     });
 }
@@ -134,33 +114,19 @@ class FileSurveyor {
 
     std::vector<SheetSurvey> run() {
         std::vector<SheetSurvey> surveys;
-        std::size_t included = 0;
-        const auto all = list_sheets();
-        for (const auto& sheet : all) {
-            auto& survey = surveys.emplace_back(SheetSurvey{sheet.name});
-            survey.is_left_out =
-                choices_.of(sheet.name)
-                    .is_left_out.value_or(sheet.is_hidden || included == kSheetsMax);
-            if (survey.is_left_out && !choices_.of(sheet.name).is_left_out)
-                survey.why_left_out =
-                    sheet.is_hidden
-                        ? tables::Remark{"hidden_sheet", "It is hidden."}
-                        : tables::Remark{"too_many_sheets", "A register can have 15 sheets."};
-            if (survey.is_left_out) continue;
-            if (++included > kSheetsMax)
-                refuse("too_many_sheets",
-                       fmt::format("A register can have {} sheets. Leave some out.", kSheetsMax));
-            if (all.size() == 1 || choices_.of(sheet.name).is_left_out.has_value())
-                survey_sheet(survey);
+        surveys.reserve(sheets_.size());
+        for (const auto& sheet : sheets_) surveys.push_back(survey_sheet(sheet));
+        for (auto& block : blocks_) {
+            if (block.is_left_out) continue;
+            if (included_ >= kSheetsMax && choices_.of(block.name).is_left_out != false)
+                leave_out(block, describe_sheet_limit());
             else
-                survey.why_left_out = survey_if_table(survey, all);
-            if (survey.why_left_out) --included;
+                count_table();
         }
         for (auto& survey : surveys) {
             if (!survey.why_left_out || survey.is_left_out) continue;
-            if (included > 0) {
-                survey = {
-                    .name = survey.name, .is_left_out = true, .why_left_out = survey.why_left_out};
+            if (included_ > 0) {
+                leave_out(survey, survey.why_left_out);
                 continue;
             }
             // No sheet is a table, so the user must see what each one lacks.
@@ -168,31 +134,15 @@ class FileSurveyor {
                 throw tables::ImportError{*survey.why_left_out};
             survey.why_left_out.reset();
         }
+        std::ranges::move(blocks_, std::back_inserter(surveys));
         return surveys;
     }
 
   private:
-    /// Returns why the sheet is no table.
-    std::optional<tables::Remark> survey_if_table(SheetSurvey& survey,
-                                                  const std::vector<sheets::SheetChoice>& all) {
-        try {
-            survey_sheet(survey);
-        } catch (const tables::ImportError& error) {
-            if (!is_unreadable(error.remark())) throw;
-            return error.remark();
-        }
-        const auto& chosen = choices_.of(survey.name);
-        if (survey.rows == 0 && (survey.first_fault || survey.columns.size() < 2))
-            return tables::Remark{"no_table",
-                                  "It has no rows below a row with the names of columns."};
-        if (chosen.columns.empty() && is_about_workbook(survey, all))
-            return tables::Remark{"no_table", "It looks like an index or like notes."};
-        if (chosen.columns.empty() && survey.columns.size() > kPrivateColumnsMax)
-            return tables::Remark{"too_many_columns", "It has more than 64 columns."};
-        const bool may_get_number = choices_.has_protocol_3 && survey.columns.size() > 1;
-        if (chosen.columns.empty() && !may_get_number && find_key(survey, chosen).empty())
-            return tables::Remark{"no_key", "No columns tell its rows apart."};
-        return std::nullopt;
+    void count_table() {
+        if (++included_ > kSheetsMax)
+            refuse("too_many_sheets",
+                   fmt::format("A register can have {} sheets. Leave some out.", kSheetsMax));
     }
 
     /// If the file is unreadable, `survey_sheet` says why.
@@ -202,50 +152,126 @@ class FileSurveyor {
         return std::vector<sheets::SheetChoice>(1);
     }
 
-    void survey_sheet(SheetSurvey& survey) {
+    /// Returns its main table.  If that is none, it has the reason, but is not yet left out.
+    SheetSurvey survey_sheet(const sheets::SheetChoice& sheet) {
+        SheetSurvey survey{.name = sheet.name, .sheet = sheet.name};
+        const auto is_left_out = choices_.of(sheet.name).is_left_out;
+        survey.is_left_out = is_left_out.value_or(sheet.is_hidden || included_ == kSheetsMax);
+        if (survey.is_left_out && !is_left_out)
+            survey.why_left_out = sheet.is_hidden ? tables::Remark{"hidden_sheet", "It is hidden."}
+                                                  : describe_sheet_limit();
+        // The user may want only another block of a sheet.
+        const bool is_named = std::ranges::any_of(choices_.sheets, [&sheet](const auto& one) {
+            return one.first == sheet.name || names_block_of(one.first, sheet.name);
+        });
+        if (survey.is_left_out && !is_named) return survey;
+        const bool is_wanted =
+            !survey.is_left_out && (sheets_.size() == 1 || is_left_out.has_value());
+        try {
+            survey_blocks(survey);
+            if (!is_wanted && !survey.is_left_out) survey.why_left_out = find_obstacle(survey);
+        } catch (const tables::ImportError& error) {
+            if (is_wanted || !is_unreadable(error.remark())) throw;
+            survey.why_left_out = error.remark();
+        }
+        if (!survey.is_left_out && !survey.why_left_out) count_table();
+        return survey;
+    }
+
+    void survey_blocks(SheetSurvey& main) {
         tick_();
+        auto whole =
+            tables::read_whole_sheet(bytes_, {.sheet = main.name, .encoding = choices_.encoding});
+        const auto blocks = name_blocks(whole.sheet, choices_);
+        if (!main.is_left_out) {
+            main.questions = std::move(whole.questions);
+            if (blocks.outside) main.notes.push_back(*blocks.outside);
+            survey_records(whole.sheet, blocks.named[0], blocks.has_only_titles, main);
+            using enum sheets::Extra;
+            const auto extras =
+                tables::describe_extras(*main.cells, main.header_row,
+                                        {comment, link, drawing, validation, conditional_format});
+            main.notes.insert(main.notes.begin(), extras.begin(), extras.end());
+            survey_columns(whole.sheet, main);
+        }
+        for (const auto& named : std::span{blocks.named}.subspan(1))
+            blocks_.push_back(survey_other_block(whole.sheet, named, main.is_left_out));
+    }
+
+    SheetSurvey survey_other_block(const sheets::Sheet& sheet, const NamedBlock& named,
+                                   bool is_sheet_left_out) {
+        SheetSurvey survey{.name = named.name, .sheet = sheet.name, .range = named.block.range};
+        const auto is_left_out = named.choices.is_left_out;
+        if (is_left_out.value_or(is_sheet_left_out)) {
+            leave_out(survey, std::nullopt);
+        } else if (!is_left_out && !is_clearly_table(named.block)) {
+            leave_out(survey, describe_side_block());
+        } else {
+            survey_records(sheet, named, false, survey);
+            survey_columns(sheet, survey);
+            survey.title = choose_block_title(survey);
+            const auto obstacle = !named.block.declared && is_calculation(survey)
+                                      ? describe_side_block()
+                                      : find_obstacle(survey);
+            if (!is_left_out && obstacle) leave_out(survey, obstacle);
+        }
+        return survey;
+    }
+
+    /// Returns why the block is no table.
+    [[nodiscard]] std::optional<tables::Remark> find_obstacle(const SheetSurvey& survey) const {
+        const auto& chosen = choices_.of(survey.name);
+        const auto columns = count_own_columns(survey);
+        if (survey.rows == 0 && (survey.first_fault || columns < 2))
+            return tables::Remark{"no_table",
+                                  "It has no rows below a row with the names of columns."};
+        if (chosen.columns.empty() && is_about_workbook(survey, sheets_))
+            return tables::Remark{"no_table", "It looks like an index or like notes."};
+        if (chosen.columns.empty() && columns > kPrivateColumnsMax)
+            return tables::Remark{"too_many_columns", "It has more than 64 columns."};
+        const bool may_get_number = choices_.has_protocol_3 && columns > 1;
+        if (chosen.columns.empty() && !may_get_number && find_key(survey, chosen).empty())
+            return tables::Remark{"no_key", "No columns tell its rows apart."};
+        return std::nullopt;
+    }
+
+    void survey_columns(const sheets::Sheet& whole, SheetSurvey& survey) {
         const auto& choices = choices_.of(survey.name);
         const auto spellings = parse_spellings(choices.date_order, choices.decimal_mark);
-        auto chosen = tables::choose_sheet(bytes_, make_provisional_fields(1),
-                                           {.sheet = survey.name,
-                                            .encoding = choices_.encoding,
-                                            .header_row = choices.header_row});
-        survey.questions = std::move(chosen.questions);
-        const auto sheet = std::make_shared<sheets::Sheet>(std::move(chosen.sheet));
-        auto body = survey_layout(*sheet, choices.header_row, survey);
-        survey.rows = body.size();
-        const auto count = body.size() * survey.columns.size();
-        if (body.size() > sheets::kRowsMax || cells_ + count > kSurveyedCellsMax)
+        const auto count = survey.rows * survey.columns.size();
+        if (survey.rows > sheets::kRowsMax || cells_ + count > kSurveyedCellsMax)
             refuse("too_many_cells", "A sheet can have 100,000 rows, and all sheets 10 million "
                                      "cells. Design the register from a part of the file.");
         cells_ += count;
-        std::vector<sheets::Cell> cells(body.size());
+        std::vector<sheets::Cell> cells(survey.rows);
         for (std::size_t index = 0; auto& column : survey.columns) {
             tick_();
-            std::ranges::transform(body, cells.begin(), [index](auto row) { return row[index]; });
+            std::ranges::transform(survey.body, cells.begin(),
+                                   [index](auto row) { return row[index]; });
             column = survey_column(std::move(column.header), cells, spellings);
             ++index;
         }
-        for (const auto& [index, formulas] : sheet->formulas)
+        for (const auto& [index, formulas] : whole.formulas)
             for (const auto& formula : formulas)
-                if (index < survey.columns.size() &&
-                    std::ranges::binary_search(survey.row_numbers, formula.row))
-                    survey.columns[index].formulas.push_back(formula);
-        survey_drop_downs(*sheet, survey);
-        if (sheet->format == sheets::Format::csv ||
-            kept_bytes_ + sheet->rows.text_bytes() > kKeptTextBytesMax)
+                if (auto own = survey.has_column(index)
+                                   ? limit_to_records(formula, survey.row_numbers)
+                                   : std::nullopt)
+                    survey.columns[index].formulas.push_back(std::move(*own));
+        survey_drop_downs(whole, survey);
+        const auto bytes = survey.cells->rows.text_bytes();
+        if (whole.format != sheets::Format::csv && kept_bytes_ + bytes <= kKeptTextBytesMax) {
+            kept_bytes_ += bytes;
             return;
-        kept_bytes_ += sheet->rows.text_bytes();
-        survey.cells = sheet;
-        survey.body = std::move(body);
+        }
+        survey.body.clear();
+        survey.cells.reset();
     }
 
     void survey_drop_downs(const sheets::Sheet& sheet, SheetSurvey& survey) {
         for (const auto& [index, lists] : sheet.drop_downs) {
             tick_();
             const auto last = std::ranges::max(lists, {}, &sheets::DropDown::last_row).last_row;
-            if (index >= survey.columns.size() || std::cmp_less_equal(last, survey.header_row))
-                continue;
+            if (!survey.has_column(index) || std::cmp_less_equal(last, survey.header_row)) continue;
             ColumnDropDown found{
                 tables::list_offered_values(drop_downs_, sheet, index, survey.header_row)};
             for (const auto& list : lists)
@@ -259,6 +285,9 @@ class FileSurveyor {
     const Choices& choices_;
     const std::function<void()>& tick_;
     sheets::DropDownReader drop_downs_{bytes_};
+    std::vector<sheets::SheetChoice> sheets_ = list_sheets();
+    std::vector<SheetSurvey> blocks_;  // other than the main tables
+    std::size_t included_ = 0;
     std::size_t cells_ = 0;
     std::size_t kept_bytes_ = 0;
 };

@@ -20,14 +20,29 @@ inline constexpr std::size_t kSheetsMax = 15;
 inline constexpr std::size_t kSurveyedCellsMax = 10'000'000;
 inline constexpr std::size_t kKeptTextBytesMax = 64 << 20;
 
+inline constexpr std::size_t kSampleRowsMax = 5;
+inline constexpr std::size_t kShownOddRowsMax = 1'000;
+
+/// A row that does not look like the records of its table.
+struct SurveyedOddRow {
+    int row = 0;
+    std::vector<std::string> cells;  // each is cut
+    tables::Remark remark;
+    bool is_kept = false;
+};
+
+/// One block of a sheet.  The columns have the indexes of the sheet, so those to its left are
+/// empty.
 struct SheetSurvey {
-    std::string name;  // empty for CSV
+    /// That of the sheet for its main table, so it is empty for CSV.  Another block is
+    /// `Boats!A7:C9`.
+    std::string name;
     bool is_left_out = false;
     int header_row = 0;
     std::size_t rows = 0;  // of data, without those that have a note
     std::vector<ColumnSurvey> columns = {};
     std::vector<tables::RowNote> notes = {};       // what is left behind, and faulty rows
-    std::vector<tables::Question> questions = {};  // about the encoding
+    std::vector<tables::Question> questions = {};  // about the encoding, the header and the range
     std::vector<int> row_numbers = {};  // of the rows of data, as a spreadsheet program shows them
     std::optional<tables::RowNote> first_fault = {};  // it is among the notes
     std::optional<tables::Remark> why_left_out = {};  // if it cannot become a collection
@@ -36,11 +51,23 @@ struct SheetSurvey {
     /// For the formulas of a workbook, as far as kKeptTextBytesMax allows.
     std::shared_ptr<const sheets::Sheet> cells = {};
     std::vector<sheets::Row> body = {};  // its rows of data
+    std::string sheet = {};
+    std::string title = {};  // for the label of a block other than the main one
+    std::string declared_name = {};
+    sheets::CellRange range = {};
+    tables::ImportChoices import = {};  // they select the records
+    std::vector<SurveyedOddRow> odd_rows = {};
+    std::vector<std::vector<std::string>> sample = {};  // the first records; each cell is cut
 
+    /// Whether this column of the sheet is one of the block.
+    [[nodiscard]] bool has_column(std::size_t index) const {
+        return index >= range.first_column && index + link_columns < columns.size();
+    }
     /// Returns the number of the first row whose index satisfies the condition, or 0.
     [[nodiscard]] int find_row(const std::function<bool(std::size_t)>& condition) const;
 };
 
+/// Returns the main table of each sheet, and then the other blocks.
 /// Hidden sheets, and those after the first kSheetsMax, are left out unless the user chooses them.
 /// So is a sheet that cannot be read, is too large, can get no key, or is an index or notes, if
 /// another one is a table.  It calls `tick` for each column, which may throw to stop it.  Throws

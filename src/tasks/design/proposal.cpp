@@ -185,8 +185,8 @@ class Proposer {
     void name_sheet(std::size_t index) {
         auto& sheet = sheets_[index];
         const auto& list_of = surveys_[index].list_of;
-        for (const auto* label :
-             {&choices_of(index).label, &list_of, &surveys_[index].name, &choices_.title})
+        for (const auto* label : {&choices_of(index).label, &list_of, &surveys_[index].title,
+                                  &surveys_[index].name, &choices_.title})
             if (sheet.label.empty()) sheet.label = make_label(*label);
         sheet.role = choices_of(index).role.empty() ? choices_.role : choices_of(index).role;
         check_role(sheet.role);
@@ -503,8 +503,10 @@ class Proposer {
         auto& sheet = sheets_[index];
         const auto& survey = surveys_[index];
         sheet.questions = survey.questions;
-        sheet.import = {survey.name, choices_.encoding, choices_of(index).date_order,
-                        choices_of(index).decimal_mark, survey.header_row};
+        sheet.import = survey.import;
+        sheet.import.encoding = choices_.encoding;
+        sheet.import.date_order = choices_of(index).date_order;
+        sheet.import.decimal_mark = choices_of(index).decimal_mark;
         Names names;  // a parameter cannot have the name of a collection
         for (const auto& other : sheets_) names.reserve(other.collection);
         for (std::size_t column = 0; column < survey.columns.size(); ++column)

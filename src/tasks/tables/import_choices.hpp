@@ -25,6 +25,11 @@ struct ImportChoices {
     /// The zone of times that name none, as text::find_time_zone takes it.
     std::string time_zone = {};
     std::string own_time_zone = {};  // of the user; it is proposed if `time_zone` is empty
+    /// The cells of the table, such as A1:D40.  Its first row is the header, unless `header_row`
+    /// names another.  All rows below the header are then records, whatever they look like.
+    std::string range = {};
+    std::string omitted_rows = {};  // such as 2,8-10; unlike `left_out`, they are not read at all
+    bool lacks_header = false;      // the columns are then called `Column 1` and so on
 };
 
 }  // namespace tables

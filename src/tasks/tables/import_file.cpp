@@ -13,6 +13,7 @@
 #include "registers/cell.hpp"
 #include "registers/schema.hpp"
 #include "tables/layout/link_columns.hpp"
+#include "tables/layout/odd_rows.hpp"
 #include "tables/layout/sheet_extras.hpp"
 #include "tables/registers/row_sealer.hpp"
 #include "tables/sheet_choice.hpp"
@@ -137,7 +138,7 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
       choices_{std::move(choices)},
       header_index_{find_header(sheet_.rows, fields, choices_).index},
       columns_{fields, sheet_.rows, header_index_, choices_},
-      layout_{sheet_, header_index_, columns_},
+      layout_{sheet_, header_index_, columns_, choices_},
       erasable_fields_{
           fields.action(),
           make_absent_fields_optional(
@@ -148,6 +149,7 @@ ImportFile::ImportFile(ChosenSheet chosen, const client::ArgumentFields& fields,
       notes_{
           describe_extras(sheet_, header_row(),
                           {sheets::Extra::comment, sheets::Extra::link, sheets::Extra::drawing})} {
+    notes_.insert(notes_.end(), chosen.notes.begin(), chosen.notes.end());
     notes_.insert(notes_.end(), layout_.notes().begin(), layout_.notes().end());
     if (size() > sheets::kRowsMax)
         throw ImportError{
@@ -282,6 +284,7 @@ std::vector<ImportRow> ImportFile::read_rows(client::NormalTexts& texts,
         warn_of_shape(source_row, rows[i]);
         read_computed_cells(source_row, rows[i]);
     }
+    warn_of_odd_rows(rows);
     merge_frequent_warnings(rows);
     return rows;
 }
@@ -360,6 +363,20 @@ void ImportFile::read_computed_cells(sheets::Row source_row, ImportRow& row) con
             row.computed.push_back({reader.field().steps.back(), columns[0],
                                     reader.field().parse(*read).value_or(Json{*read})});
     }
+}
+
+/// In a range the user has chosen the rows, and an export has only records.
+void ImportFile::warn_of_odd_rows(std::vector<ImportRow>& rows) const {
+    if (!choices_.range.empty() || columns_.is_export()) return;
+    std::vector<sheets::Row> body;
+    for (const auto index : layout_.body()) body.push_back(sheet_.rows[index]);
+    Grid grid{body, 0, header().size()};
+    // A new record has no running number.
+    if (const auto* first = grid.end > 0 ? columns_.fields().find(columns_.paths()[0]) : nullptr)
+        grid.begin = first->about.is_number ? 1 : 0;
+    for (const auto& odd : find_odd_rows(grid, sheet_.rows[header_index_]))
+        std::ranges::lower_bound(rows, odd.row.number(), {}, &ImportRow::number)
+            ->warnings.push_back(describe_oddity(odd.oddity));
 }
 
 void ImportFile::warn_of_shape(sheets::Row source_row, ImportRow& row) const {

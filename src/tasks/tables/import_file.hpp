@@ -82,6 +82,7 @@ class ImportFile {
                                                     client::PartyNames* parties,
                                                     ImportRow& row) const;
     void read_computed_cells(sheets::Row source_row, ImportRow& row) const;
+    void warn_of_odd_rows(std::vector<ImportRow>& rows) const;
     void warn_of_shape(sheets::Row source_row, ImportRow& row) const;
 
     sheets::Sheet sheet_;

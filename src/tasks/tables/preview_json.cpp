@@ -39,6 +39,9 @@ PreviewOptions read_preview_options(const Json& json) {
     choices.time_zone = text("time_zone");
     choices.own_time_zone = text("own_time_zone");
     if (const Json* row = json.find("header_row")) choices.header_row = read_preview_number(*row);
+    choices.range = text("range");
+    choices.omitted_rows = text("omit_rows");
+    choices.lacks_header = flag("no_header");
     if (json.find("maps")) choices.maps = client::texts_of(json, "maps");
     if (json.find("joins")) choices.joins = client::texts_of(json, "joins");
     if (std::max(choices.maps.size(), choices.joins.size()) > sheets::kColumnsMax)
@@ -99,11 +102,11 @@ Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
 
 std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json ||
-        !base::has_members(*json, {},
-                           {"add_unnumbered", "allow_revert", "check", "date_order", "decimal_mark",
-                            "edits", "encoding", "header_row", "joins", "left_out", "maps",
-                            "own_time_zone", "restore_erased", "sheet", "time_zone"}))
+    if (!json || !base::has_members(*json, {},
+                                    {"add_unnumbered", "allow_revert", "check", "date_order",
+                                     "decimal_mark", "edits", "encoding", "header_row", "joins",
+                                     "left_out", "maps", "no_header", "omit_rows", "own_time_zone",
+                                     "range", "restore_erased", "sheet", "time_zone"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);

@@ -21,6 +21,11 @@ struct Remark {
     std::optional<std::size_t> column = {};  // index of the cell that is meant
 };
 
+struct RowNote {
+    int row = 0;
+    Remark remark;
+};
+
 /// Something that the file does not decide.
 struct Question {
     struct Choice {

@@ -8,7 +8,7 @@
 
 #include "tables/exports/report.hpp"
 #include "tables/layout/drop_down_lists.hpp"
-#include "tables/layout/sheet_header.hpp"
+#include "tables/layout/table_selection.hpp"
 #include "tables/sheet_layout.hpp"
 
 namespace tables {
@@ -18,16 +18,6 @@ using base::Json;
 namespace {
 
 constexpr std::ptrdiff_t kComparedSheetsMax = 5;  // the file is read once for each
-
-std::expected<sheets::Sheet, sheets::Refusal> read_with_one_header(
-    std::string_view bytes, const sheets::ReadOptions& options, int header_row) try {
-    if (auto list = read_list_sheet(bytes, options.sheet, header_row)) return std::move(*list);
-    auto sheet = sheets::read_sheet(bytes, options);
-    if (sheet) join_header_rows(sheet->rows, header_row);
-    return sheet;
-} catch (const sheets::Refusal& refusal) {
-    return std::unexpected{refusal};
-}
 
 Question ask_for_encoding(const sheets::Sheet& sheet) {
     const bool is_western = sheet.encoding_certainty == sheets::Certainty::western;
@@ -46,19 +36,25 @@ Question ask_for_encoding(const sheets::Sheet& sheet) {
 
 /// Replaces `sheet` by the only visible one that fits the action.  Returns false if there is none.
 bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fields,
-                        ImportChoices choices, sheets::Sheet& sheet) {
+                        const ImportChoices& choices, sheets::Sheet& sheet) {
     const auto all = sheet.sheets;
     if (std::ranges::count(all, false, &sheets::SheetChoice::is_hidden) > kComparedSheetsMax)
         return false;
-    const int header_row = std::exchange(choices.header_row, 0);
-    const auto fits = [&](const sheets::Sheet& one) {
-        return find_header(one.rows, fields, choices).is_complete;
+    const auto fits = [&](sheets::Sheet one) {
+        try {
+            select_table(one, choices);
+        } catch (const ImportError&) {
+            return false;
+        }
+        auto any_row = choices;
+        any_row.header_row = 0;
+        return find_header(one.rows, fields, any_row).is_complete;
     };
     bool is_found = fits(sheet);
     const auto first = sheet.name;
     for (const auto& other : all) {
         if (other.is_hidden || other.name == first) continue;
-        auto read = read_with_one_header(bytes, {.sheet = other.name}, header_row);
+        auto read = sheets::read_sheet(bytes, {.sheet = other.name});
         if (!read || (is_found && fits(*read))) return false;
         if (is_found || !fits(*read)) continue;
         sheet = std::move(*read);
@@ -76,17 +72,23 @@ bool is_report(const sheets::Sheet& sheet) {
 
 }  // namespace
 
+ChosenSheet read_whole_sheet(std::string_view bytes, const ImportChoices& choices) try {
+    if (auto list = read_list_sheet(bytes, choices.sheet, choices.header_row))
+        return {std::move(*list)};
+    auto read = sheets::read_sheet(bytes, {.encoding = choices.encoding, .sheet = choices.sheet});
+    if (!read) refuse_unreadable(read.error());
+    ChosenSheet chosen{std::move(*read)};
+    if (chosen.sheet.encoding_certainty != sheets::Certainty::certain)
+        chosen.questions.push_back(ask_for_encoding(chosen.sheet));
+    return chosen;
+} catch (const sheets::Refusal& refusal) {
+    refuse_unreadable(refusal);
+}
+
 ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& fields,
                          const ImportChoices& choices) {
-    auto read = read_with_one_header(bytes, {.encoding = choices.encoding, .sheet = choices.sheet},
-                                     choices.header_row);
-    if (!read)
-        throw ImportError{
-            {"unreadable", read.error().message, Json::object({{"reason", read.error().code}})}};
-    ChosenSheet chosen{std::move(*read)};
+    auto chosen = read_whole_sheet(bytes, choices);
     auto& sheet = chosen.sheet;
-    if (sheet.encoding_certainty != sheets::Certainty::certain)
-        chosen.questions.push_back(ask_for_encoding(sheet));
     if (sheet.is_sheet_guess && !is_report(sheet)) {
         Question question{{"sheet", "The workbook has several sheets. Choose one with --sheet."},
                           "sheet"};
@@ -98,6 +100,7 @@ ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& f
         }
         chosen.questions.push_back(std::move(question));
     }
+    chosen.notes = select_table(sheet, choices);
     return chosen;
 }
 

@@ -14,10 +14,14 @@ namespace tables {
 struct ChosenSheet {
     sheets::Sheet sheet;
     std::vector<Question> questions = {};
+    std::vector<RowNote> notes = {};
 };
 
+/// Reads all cells of the sheet that `choices` name.  Throws ImportError.
+ChosenSheet read_whole_sheet(std::string_view bytes, const ImportChoices& choices);
+
 /// Of several sheets, it proposes the only one that has columns for all required fields.
-/// A header of two rows becomes one row.  Throws ImportError.
+/// It has the cells that `select_table` keeps.  Throws ImportError.
 ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& fields,
                          const ImportChoices& choices);
 

@@ -11,6 +11,7 @@
 #include "client/files/file_arguments.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/layout/sheet_header.hpp"
+#include "tables/layout/total_words.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -66,12 +67,6 @@ bool looks_like_sentence(std::string_view cell) {
            cell.find_first_of(",;\t") == std::string_view::npos;
 }
 
-/// Returns true for `* Part time` and `Source: registry`.
-bool begins_like_remark(const std::string& cell) {
-    return cell.starts_with('*') || cell.starts_with("# ") || cell.contains(": ") ||
-           cell.ends_with(':');
-}
-
 bool is_column_hint(const std::string& cell) {
     constexpr std::array kHints{"required", "optional", "text",     "number",  "date",
                                 "yyyymmdd", "ddmmyyyy", "mmddyyyy", "ttmmjjjj"};
@@ -101,6 +96,8 @@ HeaderPosition find_header(const sheets::Rows& rows, const client::ArgumentField
             {"bad_choice", fmt::format("Row {} is empty. Correct --header-row.", number),
              Json::object({{"option", "header-row"}, {"value", std::to_string(number)}})}};
     }
+    if (!choices.range.empty() || choices.lacks_header)
+        return {0, is_complete(list_named_fields(rows[0], names, choices))};
     HeaderPosition best;
     std::pair<std::size_t, std::size_t> best_score;
     for (std::size_t index = 0; index < std::min(rows.size(), kTitleRowsMax); ++index) {
@@ -118,7 +115,7 @@ HeaderPosition find_header(const sheets::Rows& rows, const client::ArgumentField
 }
 
 SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
-                         const ImportColumns& columns)
+                         const ImportColumns& columns, const ImportChoices& choices)
     : sheet_{sheet},
       header_index_{header_index},
       columns_{columns},
@@ -128,20 +125,11 @@ SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
     for (const auto& field : columns.fields().fields())
         if (const auto own = columns.columns_of(field.path); field.is_required && !own.empty())
             required_columns_.push_back(own[0]);
-    find_legend();
-    find_usual_columns();
-    TotalRows totals{width_};
-    for (std::size_t index = 0; index < sheet.rows.size(); ++index)
-        if (index != header_index) classify(index, totals);
-    if (!idle_rows_.empty())
-        notes_.push_back(
-            {idle_rows_[0],
-             {"formula_rows",
-              fmt::format("Rows that have only formulas are left out: {} from here on.",
-                          idle_rows_.size()),
-              Json::object({{"count", static_cast<std::int64_t>(idle_rows_.size())}})}});
-    remove_footnotes();
-    find_footnotes_with_separators();
+    if (choices.range.empty())
+        skip_other_rows();
+    else
+        for (auto index = header_index + 1; index < sheet.rows.size(); ++index)
+            body_.push_back(index);
     allow_trailing_separators();
     for (const auto index : body_)
         if (!lacks_required_cell(sheet.rows[index]))
@@ -151,6 +139,28 @@ SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
                           {"no_rows", "The file has no rows below the names of the columns, so "
                                       "there is nothing to save."}});
     std::ranges::stable_sort(notes_, {}, &RowNote::row);
+}
+
+bool SheetLayout::takes_all_rows() const {
+    return header_index_ + 1 + body_.size() == sheet_.rows.size() && summary_rows_.empty() &&
+           other_header_row_ == 0;
+}
+
+void SheetLayout::skip_other_rows() {
+    find_legend();
+    find_usual_columns();
+    TotalRows totals{width_};
+    for (std::size_t index = 0; index < sheet_.rows.size(); ++index)
+        if (index != header_index_) classify(index, totals);
+    if (!idle_rows_.empty())
+        notes_.push_back(
+            {idle_rows_[0],
+             {"formula_rows",
+              fmt::format("Rows that have only formulas are left out: {} from here on.",
+                          idle_rows_.size()),
+              Json::object({{"count", static_cast<std::int64_t>(idle_rows_.size())}})}});
+    remove_footnotes();
+    find_footnotes_with_separators();
 }
 
 /// A legend has no names in the header, and an empty column parts it from the table.

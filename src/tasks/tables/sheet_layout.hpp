@@ -4,8 +4,8 @@
 // A row is skipped only if it cannot be a row of data, and each skipped row gets a note.  A row
 // that may be data, but cannot be trusted, becomes faulty.
 //
-// The cells alone decide whether a title, a total or a footnote is left out, so that a proposal and
-// its import have the same records.  The fields only decide whether it is skipped or faulty.
+// Scripts rely on the rows that an import takes, so the rules that skip a row are frozen.  They do
+// not apply in a chosen range.  A proposal chooses its rows with layout/odd_rows.hpp instead.
 #pragma once
 #include <cstddef>
 #include <optional>
@@ -19,11 +19,6 @@
 
 namespace tables {
 
-struct RowNote {
-    int row = 0;
-    Remark remark;
-};
-
 struct HeaderPosition {
     std::size_t index = 0;     // in the rows
     bool is_complete = false;  // it names all required fields
@@ -36,11 +31,15 @@ HeaderPosition find_header(const sheets::Rows& rows, const client::ArgumentField
 class SheetLayout {
   public:
     /// The arguments must outlive the object.
-    SheetLayout(const sheets::Sheet& sheet, std::size_t header_index, const ImportColumns& columns);
+    SheetLayout(const sheets::Sheet& sheet, std::size_t header_index, const ImportColumns& columns,
+                const ImportChoices& choices);
 
     /// Returns the indexes of the rows of data.
     [[nodiscard]] const std::vector<std::size_t>& body() const { return body_; }
     [[nodiscard]] const std::vector<RowNote>& notes() const { return notes_; }
+    /// Whether no row below the header is skipped, or is faulty because it may be no data.
+    [[nodiscard]] bool takes_all_rows() const;
+
     /// Says why the cells of a row of data may not belong to their columns.
     [[nodiscard]] std::optional<Remark> find_fault(sheets::Row row) const;
     /// Finds a row such as `S1,Berg, Anna,Physics` that fits under the header only because it lacks
@@ -50,6 +49,7 @@ class SheetLayout {
     [[nodiscard]] bool may_hide_rows(sheets::Row row, std::size_t column) const;
 
   private:
+    void skip_other_rows();
     void find_legend();
     void find_usual_columns();
     void classify(std::size_t index, TotalRows& totals);

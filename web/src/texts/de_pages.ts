@@ -150,9 +150,24 @@ const texts: PageTexts = {
       left_validations: ({places}) => `Gültigkeitsregeln werden nicht übernommen: ${places}.`,
       left_formats: ({places}) => `Bedingte Formate werden nicht übernommen: ${places}.`,
       left_drop_downs: ({columns}) => `Diese Auswahllisten werden nicht übernommen: ${columns}.`,
-      second_table: ({row}) =>
-        `In Zeile ${row} beginnt vielleicht eine andere Tabelle. ` +
-        "Ihre Zeilen werden Einträge, wenn Sie sie nicht in ein eigenes Blatt verschieben.",
+      odd_row: () => "Die Zeile sieht nicht wie die anderen Zeilen aus.",
+      odd_total: () => "Die Zeile sieht wie eine Summe anderer Zeilen aus.",
+      odd_header: () => "Die Zeile wiederholt die Namen der Spalten.",
+      odd_heading: () => "Die Zeile sieht wie eine Überschrift oder eine Notiz aus.",
+      odd_rows: ({rows}) =>
+        `Diese Zeilen sehen nicht wie Einträge aus und werden weggelassen: ${rows}.`,
+      prepared_rows: ({rows}) =>
+        `Diese Zeilen haben nur Formeln oder eine Kennung und werden weggelassen: ${rows}.`,
+      omitted_rows: ({rows}) => `Diese Zeilen werden wie gewählt weggelassen: ${rows}.`,
+      outside_table: ({cells}) =>
+        `Diese Zellen liegen außerhalb der Tabelle und werden weggelassen: ${cells}.`,
+      below_range: ({row}) =>
+        `Die Zeilen ab ${row} liegen unter der Tabelle und werden weggelassen.`,
+      doubtful_header: ({row}) =>
+        `Zeile ${row} sieht wie ein Eintrag aus. Enthält sie die Namen der Spalten?`,
+      side_by_side: ({range}) => `Gehören die Spalten neben ${range} zu dieser Tabelle?`,
+      side_block: () =>
+        "Diese Zellen sind vielleicht eine Notiz, eine Auswahlliste oder eine Rechnung.",
       further_rows: ({count}) =>
         `${count} weitere Zeilen werden übersprungen oder sind fehlerhaft. Der Import nennt sie.`,
       number_taken: ({key}) =>

@@ -128,9 +128,23 @@ const texts = {
       left_validations: ({places}: Values) => `Validation rules are left behind: ${places}.`,
       left_formats: ({places}: Values) => `Conditional formats are left behind: ${places}.`,
       left_drop_downs: ({columns}: Values) => `These drop-downs are left behind: ${columns}.`,
-      second_table: ({row}: Values) =>
-        `Another table may begin in row ${row}. ` +
-        "Its rows become records unless you move it to a sheet of its own.",
+      odd_row: () => "The row does not look like the other rows.",
+      odd_total: () => "The row looks like a total of other rows.",
+      odd_header: () => "The row repeats the names of the columns.",
+      odd_heading: () => "The row looks like a heading or a note.",
+      odd_rows: ({rows}: Values) =>
+        `These rows do not look like the records, and are left out: ${rows}.`,
+      prepared_rows: ({rows}: Values) =>
+        `These rows have only formulas or an ID, and are left out: ${rows}.`,
+      omitted_rows: ({rows}: Values) => `These rows are left out, as chosen: ${rows}.`,
+      outside_table: ({cells}: Values) =>
+        `These cells are outside the table, and are left out: ${cells}.`,
+      below_range: ({row}: Values) =>
+        `The rows from ${row} on are below the table, and are left out.`,
+      doubtful_header: ({row}: Values) =>
+        `Row ${row} looks like a record. Does it name the columns?`,
+      side_by_side: ({range}: Values) => `Do the columns beside ${range} belong to this table?`,
+      side_block: () => "These cells may be a note, a list of choices or a calculation.",
       further_rows: ({count}: Values) =>
         `${count} further rows are skipped or faulty. The import names them.`,
       number_taken: ({key}: Values) =>

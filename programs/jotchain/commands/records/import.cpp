@@ -23,6 +23,7 @@
 #include "programs/jotchain/cli/list_options.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
 #include "registers/reader_sources.hpp"
+#include "tables/layout/table_selection.hpp"
 #include "tables/private_file.hpp"
 
 namespace programs {
@@ -35,7 +36,7 @@ struct TableImportOptions {
     cli::CommonOptions common;
     tables::ImportSettings settings;
     tables::ImportChoices choices;
-    std::optional<std::int64_t> header_row;
+    std::string header_row;
     std::string file;
     std::string result;
     std::vector<std::string> reasons;  // a list, so that an empty reason differs from none
@@ -231,8 +232,14 @@ void add_import(cli::CommandLine& line) {
                      "mark before decimals: point or comma");
     command.add_text("--time-zone ZONE", options.choices.time_zone,
                      "zone of the times that name none, such as Europe/Berlin, UTC or +01:00");
-    command.add_number("--header-row NUMBER", options.header_row, {1, 1'048'576},
-                       "row that names the columns (default: the first that names the fields)");
+    command.add_text(
+        "--header-row NUMBER", options.header_row,
+        "row that names the columns, or none (default: the first that names the fields)");
+    command.add_text(
+        "--range CELLS", options.choices.range,
+        "cells of the table, such as A3:D40; each row after the first is then a record");
+    command.add_text("--omit-rows ROWS", options.choices.omitted_rows,
+                     "rows that are no records, such as 2,8-10");
     command.add_text(
         "--correct-with NAME", options.settings.correction,
         "action for rows that exist with other values (default: update_X for register_X or add_X)");
@@ -256,7 +263,10 @@ void add_import(cli::CommandLine& line) {
                        "maximum time to wait for a block, and for its finality");
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] {
-        options.choices.header_row = static_cast<int>(options.header_row.value_or(0));
+        if (!options.header_row.empty()) {
+            options.choices.header_row = tables::parse_header_row(options.header_row);
+            options.choices.lacks_header = options.choices.header_row == 0;
+        }
         options.settings.readers = options.readers.choice().further;
         if (options.reasons.size() > 1) throw UsageError{"Pass --reason only once."};
         if (!options.reasons.empty()) options.settings.reason = options.reasons.front();

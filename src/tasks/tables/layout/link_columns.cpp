@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "tables/layout/sheet_header.hpp"
-#include "tables/remark.hpp"
+#include "tables/layout/table_selection.hpp"
 #include "text/normal_form.hpp"
 
 namespace tables {
@@ -91,8 +91,7 @@ void add_link_columns(sheets::Sheet& sheet, std::size_t header_index,
     sheet.drop_downs.erase(sheet.drop_downs.lower_bound(width), sheet.drop_downs.end());
     std::erase_if(sheet.hidden_columns, [width](std::size_t column) { return column >= width; });
 } catch (const sheets::Refusal& refusal) {
-    throw ImportError{
-        {"unreadable", refusal.message, base::Json::object({{"reason", refusal.code}})}};
+    refuse_unreadable(refusal);
 }
 
 }  // namespace tables

@@ -23,53 +23,8 @@ struct ColumnBlock {
     std::size_t end = sheets::kColumnsMax;
 };
 
-/// A line such as `Date:,2027-03-01` counts as one cell.
-std::size_t measure_width(sheets::Row row, ColumnBlock block = {}) {
-    std::vector<std::string> cells;
-    for (auto column = block.begin; column < std::min(block.end, row.size()); ++column)
-        if (auto cell = text::clean(row[column].shown); !cell.empty())
-            cells.push_back(std::move(cell));
-    return cells.size() == 2 && cells[0].ends_with(':') && !cells[1].ends_with(':') ? 1
-                                                                                    : cells.size();
-}
-
-/// Empty columns part the blocks.  Returns the one with most cells in the first `count` rows.
-ColumnBlock find_main_block(const sheets::Rows& rows, std::size_t count) {
-    ColumnBlock best{0, 0};
-    std::size_t most = 0;
-    for (std::size_t column = 0, begin = 0, cells = 0; column < sheets::kColumnsMax; ++column) {
-        const auto before = cells;
-        for (std::size_t index = 0; index < count; ++index)
-            if (!rows[index][column].shown.empty()) ++cells;
-        if (cells == before) {
-            begin = column + 1;
-            cells = 0;
-        } else if (cells > most) {
-            best = {begin, column + 1};
-            most = cells;
-        }
-    }
-    return best;
-}
-
 bool is_followed_directly(const sheets::Rows& rows, std::size_t index) {
     return index + 1 < rows.size() && rows[index + 1].number() == rows[index].number() + 1;
-}
-
-/// A row that begins with `K1`, above one with `K2`, is a record.  Returns the row above the
-/// records if it can be their header, and otherwise `index`.
-std::size_t climb_above_records(const sheets::Rows& rows, std::size_t index, std::size_t column) {
-    const auto shape_of = [&](std::size_t at) {
-        std::string shape{rows[at][column].shown};
-        std::ranges::replace_if(shape, [](char c) { return c >= '0' && c <= '9'; }, '0');
-        return shape;
-    };
-    const auto shape = shape_of(index);
-    if (!shape.contains('0') || index + 1 == rows.size() || shape != shape_of(index + 1))
-        return index;
-    auto above = index;
-    while (above > 0 && shape_of(above).contains('0')) --above;
-    return !shape_of(above).contains('0') && measure_width(rows[above]) > 1 ? above : index;
 }
 
 /// Each cell of the upper row heads the columns up to the next one.
@@ -136,20 +91,14 @@ sheets::Rows replace_header_rows(const sheets::Rows& rows, std::size_t upper,
 }  // namespace
 
 std::size_t guess_header_index(const sheets::Rows& rows) {
-    const auto count = std::min(rows.size(), kTitleRowsMax);
-    std::size_t widest = 0;
-    for (std::size_t index = 0; index < count; ++index)
-        widest = std::max(widest, measure_width(rows[index]));
-    // A title has fewer cells than the table, but a legend can make a record the widest row.
-    const auto block = find_main_block(rows, count);
-    for (std::size_t index = 0; index < count; ++index) {
-        const auto inside = measure_width(rows[index], block);
-        if (inside > 0 && measure_width(rows[index]) * 2 > widest)
-            return climb_above_records(rows, index, block.begin);
-        if (inside > 1 && inside == block.end - block.begin && is_followed_directly(rows, index))
-            return index;
-    }
-    return 0;
+    std::vector<sheets::Row> first;
+    while (first.size() < std::min(rows.size(), 2 * kTitleRowsMax))
+        first.push_back(rows[first.size()]);
+    return guess_header({first}).index;
+}
+
+bool begins_header_of_two_rows(const sheets::Rows& rows, std::size_t index) {
+    return !join_names(rows, index).empty();
 }
 
 void join_header_rows(sheets::Rows& rows, int chosen_row) {

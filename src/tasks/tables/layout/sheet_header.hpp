@@ -6,13 +6,14 @@
 #include <vector>
 
 #include "sheets/rows.hpp"
+#include "tables/layout/header_guess.hpp"
 
 namespace tables {
 
-inline constexpr std::size_t kTitleRowsMax = 100;
-
 /// Returns the index of the likeliest header.  Requires: there is a row.
 std::size_t guess_header_index(const sheets::Rows& rows);
+
+bool begins_header_of_two_rows(const sheets::Rows& rows, std::size_t index);
 
 /// Makes one row of a header of two, with the number of the lower one.  `Sender` above `Name` gives
 /// `Sender Name` if another group has a `Name` too.  `chosen_row` is the user's header, or 0; if it

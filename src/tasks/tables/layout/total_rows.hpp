@@ -2,14 +2,11 @@
 #pragma once
 #include <cstddef>
 #include <cstdint>
-#include <map>
 #include <span>
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "sheets/rows.hpp"
-#include "tables/local_numbers.hpp"
+#include "tables/layout/column_sums.hpp"
 
 namespace tables {
 
@@ -26,21 +23,13 @@ class TotalRows {
     Verdict classify(sheets::Row row, std::span<const std::string> cells, bool has_gap);
 
   private:
-    struct Sum {
-        std::size_t records = 0;  // that were added
-        double all = 0;
-        double before_section = 0;
-    };
     [[nodiscard]] Verdict classify_by_formula(sheets::Row row) const;
     Verdict classify_by_text(sheets::Row row, std::span<const std::string> cells, bool has_gap);
     /// Counts the cells that are the sum of all records, or of those since the last total.
     std::size_t count_sums(sheets::Row row);
-    bool is_sum(sheets::Row row, std::size_t column, DecimalMark mark);
 
-    std::vector<sheets::Row> records_;
     std::size_t width_;
-    std::size_t section_ = 0;  // the number of records before the last total
-    std::map<std::pair<std::size_t, DecimalMark>, Sum> sums_;  // by column
+    ColumnSums sums_{{.rows = {}, .end = width_}};
 };
 
 }  // namespace tables

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/blocks/block_records.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "design/names.hpp"
+#include "tables/layout/link_columns.hpp"
+#include "tables/layout/odd_rows.hpp"
+#include "tables/layout/sheet_header.hpp"
+#include "tables/layout/table_selection.hpp"
+
+namespace design {
+
+namespace {
+
+using base::Json;
+
+/// Returns an action with a required text for each column, since the true one does not exist yet.
+client::ArgumentFields make_provisional_fields(std::size_t columns) {
+    auto properties = Json::object();
+    Json::Array required;
+    for (std::size_t column = 0; column < columns; ++column) {
+        required.emplace_back(fmt::format("c{:03}", column));
+        properties.set(*required.back().string(),
+                       Json::object({{"maxLength", 10'000}, {"type", "string"}}));
+    }
+    return {"create", Json::object({{"additionalProperties", false},
+                                    {"properties", std::move(properties)},
+                                    {"required", std::move(required)},
+                                    {"type", "object"}})};
+}
+
+/// The cells outside the columns of the range are empty.
+std::vector<std::string> list_shown_cells(sheets::Row row, const sheets::CellRange& range) {
+    std::vector<std::string> cells(std::min<std::size_t>(row.size(), range.last_column + 1));
+    for (auto column = range.first_column; column < cells.size(); ++column)
+        cells[column] = make_label(row[column].shown);
+    return cells;
+}
+
+tables::Question::Choice offer_cells(std::string value, sheets::Row row,
+                                     const sheets::CellRange& range) {
+    auto cells = list_shown_cells(row, range);
+    std::erase(cells, "");
+    return {std::move(value), std::move(cells)};
+}
+
+tables::Question ask_for_header(sheets::Row row, const sheets::CellRange& range) {
+    const int number = row.number();
+    return {
+        {"doubtful_header",
+         fmt::format(
+             "Row {0} looks like a record, and the names of columns become public. For "
+             "--header-row, choose {0} if the row names the columns, or none if it is a record.",
+             number),
+         Json::object({{"row", number}})},
+        "header-row",
+        {offer_cells(std::to_string(number), row, range), offer_cells("none", row, range)}};
+}
+
+tables::Question ask_for_range(sheets::Row header, const sheets::CellRange& own,
+                               const sheets::CellRange& joined) {
+    const auto one = sheets::write_range(own);
+    const auto both = sheets::write_range(joined);
+    return {
+        {"side_by_side",
+         fmt::format(
+             "An empty column parts {} from the cells beside it, so it is a table of its own. If "
+             "they are one table, choose {} with --range.",
+             one, both),
+         Json::object({{"joined", both}, {"range", one}})},
+        "range",
+        {offer_cells(one, header, own), offer_cells(both, header, joined)},
+        one};
+}
+
+void note_rows(const std::set<int>& rows, const char* code, const char* sentence,
+               SheetSurvey& survey) {
+    if (rows.empty()) return;
+    const auto list = tables::describe_row_list(rows);
+    survey.notes.push_back(
+        {*rows.begin(),
+         {code, fmt::format("{}: {}.", sentence, list), Json::object({{"rows", list}})}});
+}
+
+/// Returns the rows below the header that are no records.
+std::set<int> choose_omitted_rows(const tables::Area& area, const NamedBlock& named,
+                                  SheetSurvey& survey) {
+    const auto& choices = named.choices;
+    const auto first =
+        std::ranges::upper_bound(area.rows, survey.import.header_row, {}, &sheets::Row::number);
+    const auto body = area.grid().slice(static_cast<std::size_t>(first - area.rows.begin()));
+    auto found = tables::find_odd_rows(body, first == area.rows.begin() ? std::nullopt
+                                                                        : std::optional{first[-1]});
+    if (const auto& declared = named.block.declared;
+        declared && declared->has_totals && !body.rows.empty() &&
+        std::cmp_equal(body.rows.back().number(), declared->range.last_row) &&
+        (found.empty() || found.back().row.number() != body.rows.back().number()))
+        found.push_back({body.rows.back(), tables::Oddity::total});
+    std::set<int> odd;
+    std::set<int> prepared;
+    std::set<int> omitted;
+    for (const auto row : body.rows)
+        if (choices.omitted_rows.contains(row.number())) omitted.insert(row.number());
+    for (const auto& [row, oddity] : found) {
+        const bool is_omitted = omitted.contains(row.number());
+        const bool is_kept = choices.kept_rows.contains(row.number()) && !is_omitted;
+        const bool is_prepared = oddity == tables::Oddity::prepared;
+        if (!is_kept && !is_omitted) (is_prepared ? prepared : odd).insert(row.number());
+        if (!is_prepared && survey.odd_rows.size() < kShownOddRowsMax)
+            survey.odd_rows.push_back({row.number(), list_shown_cells(row, area.range),
+                                       tables::describe_oddity(oddity), is_kept});
+    }
+    note_rows(odd, "odd_rows", "These rows do not look like the records, and are left out", survey);
+    note_rows(prepared, "prepared_rows", "These rows have only formulas or an id, and are left out",
+              survey);
+    note_rows(omitted, "omitted_rows", "These rows are left out, as chosen", survey);
+    omitted.merge(odd);
+    omitted.merge(prepared);
+    return omitted;
+}
+
+/// Reads the selected cells as the import will.  Returns whether it needs a range for these rows.
+bool read_selected_rows(sheets::Sheet& table, SheetSurvey& survey) {
+    const auto header =
+        tables::find_header(table.rows, make_provisional_fields(1), survey.import).index;
+    survey.header_row = table.rows[header].number();
+    tables::add_link_columns(table, header, [](const std::string&, std::size_t) { return true; });
+    survey.link_columns = table.link_columns;
+    const auto names = tables::list_column_names(table.rows[header]);
+    tables::ImportChoices choices;
+    for (const auto& name : names) {
+        choices.maps.push_back(
+            fmt::format("#{}=c{:03}", choices.maps.size() + 1, choices.maps.size()));
+        survey.columns.push_back({name});
+    }
+    const tables::ImportColumns columns{make_provisional_fields(names.size()), table.rows, header,
+                                        choices};
+    const tables::SheetLayout layout{table, header, columns, survey.import};
+    survey.notes.insert(survey.notes.end(), layout.notes().begin(), layout.notes().end());
+    for (const auto index : layout.body()) {
+        const auto row = table.rows[index];
+        if (auto fault = layout.find_fault(row)) {
+            survey.notes.push_back({row.number(), std::move(*fault)});
+            if (!survey.first_fault) survey.first_fault = survey.notes.back();
+            continue;
+        }
+        survey.body.push_back(row);
+        survey.row_numbers.push_back(row.number());
+        if (survey.sample.size() < kSampleRowsMax)
+            survey.sample.push_back(list_shown_cells(row, tables::kWholeSheet));
+    }
+    survey.rows = survey.body.size();
+    return !tables::SheetLayout{table, header, columns, {}}.takes_all_rows();
+}
+
+}  // namespace
+
+void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is_alone,
+                    SheetSurvey& survey) {
+    const auto& [name, block, choices] = named;
+    const tables::Area area{sheet.rows, block.range};
+    survey.range = block.range;
+    if (block.declared) survey.declared_name = block.declared->name;
+    auto& import = survey.import;
+    import.sheet = sheet.name;
+    import.range = sheets::write_range(block.range);
+    // Until the user has answered, no cell of a possible record becomes a name.
+    const bool is_open =
+        block.has_doubtful_header && choices.header_row == 0 && !choices.lacks_header;
+    if (!is_open && !choices.lacks_header)
+        import.header_row = choices.header_row != 0 ? choices.header_row : block.header_row;
+    import.lacks_header = import.header_row == 0;
+    import.omitted_rows = tables::write_row_list(choose_omitted_rows(area, named, survey));
+    const auto table = std::make_shared<sheets::Sheet>(sheet);
+    tables::select_table(*table, import);
+    const bool needs_range = read_selected_rows(*table, survey);
+    survey.cells = table;
+    const auto header = *std::ranges::lower_bound(
+        area.rows, is_open ? block.header_row : import.header_row, {}, &sheets::Row::number);
+    if (is_open) survey.questions.push_back(ask_for_header(header, block.range));
+    if (block.joined) survey.questions.push_back(ask_for_range(header, block.range, *block.joined));
+    const bool has_all_names =
+        tables::list_column_names(header).size() + survey.link_columns == survey.columns.size();
+    if (is_alone && !needs_range && has_all_names && !import.lacks_header &&
+        import.omitted_rows.empty())
+        import.range.clear();
+}
+
+}  // namespace design

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/blocks/sheet_blocks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <span>
+#include <tuple>
+#include <utility>
+
+#include "design/file_survey.hpp"
+#include "tables/layout/sheet_header.hpp"
+#include "tables/layout/table_selection.hpp"
+
+namespace design {
+
+namespace {
+
+constexpr std::size_t kNamedBlocksMax = 20;  // of a sheet
+constexpr std::size_t kNotedRangesMax = 30;
+
+std::uint64_t count_block_rows(const tables::Block& block) {
+    return block.range.last_row - block.range.first_row + 1;
+}
+
+/// The main table is the largest one.  If the user has chosen a header, it is the next one from
+/// there.
+std::size_t find_main_block(std::span<const tables::Block> blocks, std::uint64_t header_row) {
+    const auto rank = [header_row](const tables::Block& one) {
+        const auto top = header_row == 0 ? 0 : std::max(one.range.first_row, header_row);
+        return std::tuple{!one.is_titles,
+                          one.range.last_row > std::max(one.range.first_row, header_row),
+                          sheets::kRowNumberMax - top, one.cells};
+    };
+    return static_cast<std::size_t>(std::ranges::max_element(blocks, {}, rank) - blocks.begin());
+}
+
+/// Returns the range of a block if it begins with another header.
+sheets::CellRange move_top(const sheets::Rows& rows, sheets::CellRange range,
+                           std::uint64_t header_row) {
+    const tables::Area header{rows, {header_row, header_row, 0, sheets::kColumnsMax - 1}};
+    while (range.first_column > 0 && header.columns[range.first_column - 1]) --range.first_column;
+    while (range.last_column + 1 < sheets::kColumnsMax && header.columns[range.last_column + 1])
+        ++range.last_column;
+    const tables::Area top{rows,
+                           {header_row - 1, header_row + 1, range.first_column, range.last_column}};
+    const bool has_two_rows = !top.rows.empty() && top.range.first_row < header_row &&
+                              tables::begins_header_of_two_rows(tables::copy_cells(top.grid()), 0);
+    range.first_row = header_row - (has_two_rows ? 1 : 0);
+    range.last_row = std::max(range.last_row, header_row);
+    return range;
+}
+
+SheetChoices find_block_choices(const Choices& choices, const std::string& name) {
+    const auto& all = choices.of(name);
+    if (choices.sheets.contains(name) || !names_other_block(name)) return all;
+    return {.is_left_out = all.is_left_out,
+            .date_order = all.date_order,
+            .decimal_mark = all.decimal_mark};
+}
+
+tables::RowNote note_outside_cells(const std::vector<sheets::CellRange>& ranges) {
+    std::vector<std::string> names;
+    for (const auto& range : ranges)
+        if (names.size() < kNotedRangesMax) names.push_back(sheets::write_range(range));
+    if (names.size() < ranges.size()) names.push_back(fmt::format("… ({})", ranges.size()));
+    const auto cells = fmt::format("{}", fmt::join(names, ", "));
+    return {static_cast<int>(ranges[0].first_row),
+            {"outside_table", "These cells are outside the table, and are left out: " + cells + '.',
+             base::Json::object({{"cells", cells}})}};
+}
+
+}  // namespace
+
+bool names_other_block(const std::string& name) { return name.contains('!') && name.contains(':'); }
+
+bool names_block_of(const std::string& name, const std::string& sheet) {
+    return name.starts_with(sheet + '!') && names_other_block(name);
+}
+
+SheetChoices& choose_block(Choices& choices, const std::string& name) {
+    return choices.sheets.try_emplace(name, find_block_choices(choices, name)).first->second;
+}
+
+SheetBlocks name_blocks(const sheets::Sheet& sheet, const Choices& choices) {
+    const auto& own = choices.of(sheet.name);
+    std::vector<std::string> names;  // of the chosen ranges
+    std::vector<sheets::CellRange> ranges;
+    for (const auto& [name, chosen] : choices.sheets)
+        if (names_block_of(name, sheet.name) && !chosen.range.empty() &&
+            names.size() < kNamedBlocksMax) {
+            names.push_back(name);
+            ranges.push_back(tables::parse_range(chosen.range));
+        }
+    if (!own.range.empty()) ranges.push_back(tables::parse_range(own.range));
+    auto blocks = tables::find_blocks(sheet, ranges);
+    if (blocks.size() == names.size())
+        refuse("unreadable", "The sheet has no cells for its main table.");
+    auto main = names.size();
+    if (const auto header_row = static_cast<std::uint64_t>(own.header_row); own.range.empty()) {
+        main += find_main_block(std::span{blocks}.subspan(main), header_row);
+        if (header_row != 0 && own.header_row != blocks[main].header_row) {
+            ranges.push_back(move_top(sheet.rows, blocks[main].range, header_row));
+            blocks = tables::find_blocks(sheet, ranges);
+            main = names.size();
+        }
+    }
+    SheetBlocks found{{{sheet.name, blocks[main], own}}, {}};
+    std::vector<sheets::CellRange> outside;
+    for (std::size_t index = 0; index < blocks.size(); ++index) {
+        if (index == main) continue;
+        auto& block = blocks[index];
+        if (block.range.last_row >= blocks[main].range.first_row || !block.is_titles)
+            found.has_only_titles = false;
+        const bool may_be_table =
+            !block.is_titles && count_block_rows(block) > (block.has_clear_header ? 1U : 2U);
+        if (index >= names.size() && (!may_be_table || found.named.size() > kNamedBlocksMax)) {
+            outside.push_back(block.range);
+            continue;
+        }
+        for (const auto& other : found.named)
+            if (other.block.joined == block.joined) block.joined.reset();  // one of them asks
+        const auto name = index < names.size()
+                              ? names[index]
+                              : sheet.name + '!' + sheets::write_range(block.range);
+        found.named.push_back({name, block, find_block_choices(choices, name)});
+    }
+    if (!outside.empty()) found.outside = note_outside_cells(outside);
+    return found;
+}
+
+bool is_clearly_table(const tables::Block& block) {
+    return block.declared ||
+           (block.has_clear_header && !block.has_doubtful_header &&
+            block.range.last_column > block.range.first_column && count_block_rows(block) > 2);
+}
+
+}  // namespace design

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/layout/blocks.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <span>
+#include <utility>
+
+#include "tables/layout/block_borders.hpp"
+#include "tables/layout/sheet_header.hpp"
+#include "tables/layout/table_selection.hpp"
+
+namespace tables {
+
+namespace {
+
+using sheets::CellRange;
+
+constexpr int kSplitDepthMax = 6;
+
+bool overlap(const CellRange& one, const CellRange& other) {
+    return one.first_row <= other.last_row && other.first_row <= one.last_row &&
+           one.first_column <= other.last_column && other.first_column <= one.last_column;
+}
+
+class BlockFinder {
+  public:
+    explicit BlockFinder(const sheets::Sheet& sheet) : sheet_{sheet} {}
+
+    std::vector<Block> run(std::span<const CellRange> chosen) {
+        for (const auto& range : chosen) {
+            if (!is_free(range))
+                throw ImportError{{"bad_choice", "Two tables have the same cells. Correct --range.",
+                                   base::Json::object({{"option", "range"},
+                                                       {"value", sheets::write_range(range)}})}};
+            blocks_.push_back(make_table(Area{sheet_.rows, range}, 0));
+            blocks_.back().range = range;
+        }
+        for (const auto& table : sheet_.tables) add_declared(table);
+        for (auto& block : std::span{blocks_}.subspan(chosen.size())) grow(block);
+        std::vector rest{kWholeSheet};
+        for (const auto& block : blocks_) rest = subtract(rest, block.range);
+        for (const auto& range : rest) split(range, 0, false);
+        const auto others = std::span{blocks_}.subspan(chosen.size());
+        std::ranges::sort(others, {}, [](const Block& one) {
+            return std::pair{one.range.first_row, one.range.first_column};
+        });
+        return std::move(blocks_);
+    }
+
+  private:
+    [[nodiscard]] bool has_cells(const CellRange& range) const {
+        return Area{sheet_.rows, range}.cells > 0;
+    }
+
+    [[nodiscard]] bool is_free(const CellRange& range) const {
+        return std::ranges::none_of(blocks_,
+                                    [&](const Block& one) { return overlap(one.range, range); });
+    }
+
+    void add_declared(const sheets::DeclaredTable& table) {
+        const Area area{sheet_.rows, table.range};
+        for (auto& block : blocks_)
+            if (block.range == area.range) block.declared = table;
+        if (area.rows.empty() || !is_free(table.range)) return;
+        blocks_.push_back({.range = area.range,
+                           .cells = area.cells,
+                           .header_row = table.has_header ? area.rows[0].number() : 0,
+                           .has_clear_header = true,
+                           .declared = table});
+    }
+
+    /// People type below and beside a declared table, and their program does not always extend it.
+    void grow(Block& block) const {
+        auto& [top, bottom, left, right] = block.range;
+        const auto belongs = [this](const CellRange& range) {
+            return is_free(range) && has_cells(range);
+        };
+        while (right + 1 < sheets::kColumnsMax && belongs({top, top, right + 1, right + 1}) &&
+               is_free({top, bottom, right + 1, right + 1}))
+            ++right;
+        while (left > 0 && belongs({top, top, left - 1, left - 1}) &&
+               is_free({top, bottom, left - 1, left - 1}))
+            --left;
+        while (!block.declared->has_totals && belongs({bottom + 1, bottom + 1, left, right}))
+            ++bottom;
+    }
+
+    /// The cuts are vertical if there are cells beside the hole, and otherwise horizontal.
+    [[nodiscard]] std::vector<CellRange> subtract(const std::vector<CellRange>& ranges,
+                                                  const CellRange& hole) const {
+        std::vector<CellRange> rest;
+        for (auto range : ranges) {
+            auto& [top, bottom, left, right] = range;
+            if (!overlap(range, hole)) {
+                rest.push_back(range);
+                continue;
+            }
+            if (left < hole.first_column &&
+                has_cells({hole.first_row, hole.last_row, left, hole.first_column - 1}))
+                rest.push_back(
+                    {top, bottom, std::exchange(left, hole.first_column), hole.first_column - 1});
+            if (right > hole.last_column &&
+                has_cells({hole.first_row, hole.last_row, hole.last_column + 1, right}))
+                rest.push_back(
+                    {top, bottom, hole.last_column + 1, std::exchange(right, hole.last_column)});
+            if (top < hole.first_row) rest.push_back({top, hole.first_row - 1, left, right});
+            if (bottom > hole.last_row) rest.push_back({hole.last_row + 1, bottom, left, right});
+        }
+        return rest;
+    }
+
+    void split(const CellRange& range, int depth, bool is_doubtful) {
+        const Area area{sheet_.rows, range};
+        if (area.rows.empty()) return;
+        if (depth < kSplitDepthMax &&
+            (split_parts(split_by_columns(sheet_.rows, area), depth, is_doubtful) ||
+             split_parts(split_by_rows(area), depth, is_doubtful)))
+            return;
+        auto table = make_table(area, guess_header(area.grid()).index);
+        if (table.range.first_row > area.range.first_row) {
+            auto above = area.range;
+            above.last_row = table.range.first_row - 1;
+            blocks_.push_back({.range = Area{sheet_.rows, above}.range, .is_titles = true});
+            // A title can hide the empty column between two tables.
+            const Area below{sheet_.rows, table.range};
+            if (depth < kSplitDepthMax &&
+                split_parts(split_by_columns(sheet_.rows, below), depth, is_doubtful))
+                return;
+            table.range = below.range;
+        }
+        if (is_doubtful) table.has_doubtful_header = true;
+        blocks_.push_back(std::move(table));
+    }
+
+    bool split_parts(const std::vector<AreaPart>& parts, int depth, bool is_doubtful) {
+        if (parts.size() < 2) return false;
+        for (const auto& part : parts) {
+            split(part.range, depth + 1, std::exchange(is_doubtful, false) || part.is_doubtful);
+            if (part.joined) blocks_.back().joined = part.joined;
+        }
+        return true;
+    }
+
+    /// Its range begins with the header.
+    static Block make_table(const Area& area, std::size_t header) {
+        Block block{area.range, area.cells};
+        if (area.rows.empty()) return block;
+        const auto guess = guess_header(area.grid().slice(header));
+        block.header_row = area.rows[header].number();
+        block.has_clear_header = guess.names > 0;
+        block.has_doubtful_header = guess.is_doubtful;
+        block.range.first_row = static_cast<std::uint64_t>(block.header_row);
+        for (auto upper = header - std::min<std::size_t>(header, 1); upper <= header; ++upper) {
+            if (!begins_header_of_two_rows(copy_cells(area.grid().slice(upper, 3)), 0)) continue;
+            block.range.first_row = static_cast<std::uint64_t>(area.rows[upper].number());
+            block.header_row = area.rows[upper + 1].number();
+            break;
+        }
+        return block;
+    }
+
+    const sheets::Sheet& sheet_;
+    std::vector<Block> blocks_;
+};
+
+}  // namespace
+
+std::vector<Block> find_blocks(const sheets::Sheet& sheet, std::span<const CellRange> chosen) {
+    return BlockFinder{sheet}.run(chosen);
+}
+
+}  // namespace tables

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tables/layout/total_words.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <string>
+
+#include "text/spellings.hpp"
+
+namespace tables {
+
+bool is_total_label(std::string_view cell) {
+    constexpr std::array kWords{
+        "total",          "totals",      "subtotal",     "grandtotal", "sum",    "count",
+        "average",        "summe",       "gesamt",       "insgesamt",  "anzahl", "totale",
+        "totaal",         "razem",       "итого",        "всего",      "合計",   "合计",
+        "gesamtergebnis", "gesamtsumme", "zwischensumme"};
+    return std::ranges::count(kWords, text::fold_name(cell)) > 0;
+}
+
+bool hints_at_total(std::string_view cell) {
+    const auto name = text::fold_name(cell);
+    return name.contains("total") || name.contains("gesamt") || name.ends_with("summe");
+}
+
+std::string_view remove_currency(std::string_view cell) {
+    for (const std::string_view sign : {"$", "€", "£", "¥", "CHF ", "EUR ", "USD ", " "})
+        if (cell.starts_with(sign)) cell.remove_prefix(sign.size());
+    return cell;
+}
+
+double read_figure(const sheets::Cell& cell, DecimalMark mark) {
+    const auto figure =
+        remove_currency(cell.shown.substr(0, cell.shown.find_last_of("0123456789") + 1));
+    const auto number = cell.type == sheets::CellType::number
+                            ? std::string{cell.value}
+                            : NumberColumn{mark}.read(figure).value_or("");
+    return std::strtod(number.c_str(), nullptr);
+}
+
+bool begins_like_total(std::string_view cell) {
+    return is_total_label(cell.substr(0, cell.find_first_of(" :")));
+}
+
+bool begins_like_remark(std::string_view cell) {
+    return cell.starts_with('*') || cell.starts_with("# ") || cell.contains(": ") ||
+           cell.ends_with(':');
+}
+
+}  // namespace tables
