@@ -9,12 +9,16 @@
 
 namespace programs {
 
-void require_yes(const std::string& question, const std::string& outcome,
-                 const std::string& advice) {
+bool ask_yes(const std::string& question, const std::string& outcome, const std::string& advice) {
     std::cerr << question << " [y/N] ";
     const auto answer = client::read_answer();
     if (!answer) throw client::UsageError{"There was no answer, so " + outcome + ". " + advice};
-    if (answer != "y" && answer != "Y" && answer != "yes")
+    return answer == "y" || answer == "Y" || answer == "yes";
+}
+
+void require_yes(const std::string& question, const std::string& outcome,
+                 const std::string& advice) {
+    if (!ask_yes(question, outcome, advice))
         throw client::RefusedError{"The answer was not yes, so " + outcome + '.'};
 }
 

@@ -6,6 +6,10 @@
 
 namespace programs {
 
+/// Asks on stderr.  Without an answer, it throws as `require_yes` does.
+bool ask_yes(const std::string& question, const std::string& outcome,
+             const std::string& advice = "In a script, pass --yes.");
+
 /// Asks on stderr, and throws unless the answer is yes.  The message then has the `outcome`, such
 /// as "nothing was saved", and the `advice` if there was no answer.
 void require_yes(const std::string& question, const std::string& outcome,

@@ -10,6 +10,7 @@
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/user_files.hpp"
+#include "design/blocks/sheet_blocks.hpp"
 #include "design/drop_downs.hpp"
 #include "design/names.hpp"
 #include "design/partition.hpp"
@@ -101,26 +102,28 @@ class ProposalCommand {
         choices_.audit = choose_audit(options);
         choices_.encoding = options.encoding;
         // A script that answers the question has not seen the lists that it would publish.
-        choices_.takes_drop_downs =
-            options.takes_drop_downs || (!options.yes && ::isatty(STDIN_FILENO) == 1);
+        choices_.takes_drop_downs = options.takes_drop_downs || is_at_terminal();
         // Without the option, scripts get the source that earlier releases wrote for a whole file.
         choices_.has_protocol_3 = options.protocol_version == 3;
         if (!options.numbered.empty() && !choices_.has_protocol_3)
             throw UsageError{"--number needs --protocol-version 3."};
-        choices_.other_sheets = {.header_row = static_cast<int>(options.header_row.value_or(0)),
-                                 .date_order = options.date_order,
+        choices_.other_sheets = {.date_order = options.date_order,
                                  .decimal_mark = options.decimal_mark};
         for (const auto& sheet : options.sheets)
-            (choices_.sheets[sheet] = choices_.other_sheets).is_left_out = false;
+            design::choose_block(choices_, sheet).is_left_out = false;
         if (!options.sheets.empty()) choices_.other_sheets.is_left_out = true;
+        apply_record_options(options.records, choices_);
     }
 
     void run() {
         survey_sheets();
+        check_record_options(options_.records, choices_, surveys_);
+        for (const auto ask : {ask_about_headers, ask_about_odd_rows})
+            if (is_at_terminal() && ask(surveys_, choices_)) survey_sheets();
         for (const auto& sheet : options_.sheets)
             if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
                 throw UsageError{"The file has no sheet " + sheet + ". Correct --sheet."};
-        if (surveys_.front().name.empty()) choices_.other_sheets.label = name_file();  // CSV
+        if (surveys_.front().name.empty()) choose_sheet(0).label = name_file();  // CSV
         propose();
         const auto path = choose_source_file(proposal_.contract);
         apply_column_options();
@@ -134,7 +137,8 @@ class ProposalCommand {
         check_column_options();
         for (const auto& survey : surveys_)
             if (survey.is_left_out)
-                print("The sheet " + survey.name + " is left out." +
+                print((design::names_other_block(survey.name) ? "The block " : "The sheet ") +
+                      survey.name + " is left out." +
                       (survey.why_left_out ? ' ' + survey.why_left_out->message +
                                                  " To use it nevertheless, pass --sheet."
                                            : ""));
@@ -156,6 +160,15 @@ class ProposalCommand {
   private:
     [[nodiscard]] std::string name_file() const {
         return std::filesystem::path{options_.file}.stem().string();
+    }
+
+    [[nodiscard]] bool is_at_terminal() const {
+        return !options_.yes && ::isatty(STDIN_FILENO) == 1;
+    }
+
+    /// Returns the name with which an option chooses a table, or nothing if it needs none.
+    [[nodiscard]] std::string name_for_options(std::size_t index) const {
+        return surveys_.size() > 1 ? surveys_[index].name : "";
     }
 
     void propose() {
@@ -203,8 +216,7 @@ class ProposalCommand {
     }
 
     design::SheetChoices& choose_sheet(std::size_t index) {
-        return choices_.sheets.try_emplace(surveys_[index].name, choices_.other_sheets)
-            .first->second;
+        return design::choose_block(choices_, surveys_[index].name);
     }
 
     design::SheetChoices& choose_collection(const std::string& name, const char* option) {
@@ -301,7 +313,7 @@ class ProposalCommand {
 
     void require_complete(std::size_t index) const {
         const auto& sheet = proposal_.sheets[index];
-        require_answers(sheet.questions);
+        require_answers(name_sheet_in(sheet.questions, name_for_options(index)));
         if (const auto& fault = surveys_[index].first_fault; fault && surveys_[index].rows == 0)
             throw UsageError{
                 fmt::format("Every row of {} is faulty, so nothing was written. Row {}: {}",
@@ -328,9 +340,10 @@ class ProposalCommand {
     void print_sheet(std::size_t index) const {
         const auto& sheet = proposal_.sheets[index];
         const auto& survey = surveys_[index];
-        const auto rows = survey.list_of.empty()
-                              ? fmt::format("rows below row {}", survey.header_row)
-                              : "values of the drop-down";
+        auto rows = survey.import.range.empty()
+                        ? fmt::format("rows below row {}", survey.header_row)
+                        : "rows of " + survey.import.range;
+        if (!survey.list_of.empty()) rows = "values of the drop-down";
         print(fmt::format("{}: {} {} become the collection {}.", sheet.label, survey.rows, rows,
                           sheet.collection));
         if (sheet.number) print(write_proposed_column({*sheet.number}));
@@ -338,8 +351,10 @@ class ProposalCommand {
             if (!column.is_left_out) print(write_proposed_column(column));
         if (sheet.key_faults.count > 0) print(' ' + write_key_fault(sheet));
         for (const auto& question : sheet.questions) print("  " + question.remark.message);
-        for (const auto& [row, remark] : sheet.notes)
+        for (const auto& [row, remark] : sheet.notes) {
             print(fmt::format("  row {}: {}", row, remark.message));
+            if (remark.code == "odd_rows") print_odd_rows(survey, name_for_options(index));
+        }
     }
 
     /// Returns false if no column has choices.
@@ -392,9 +407,11 @@ class ProposalCommand {
     }
 
     /// Has `--map` only if the importer does not find the fields by the names of the columns.
-    [[nodiscard]] std::string write_import_command(const design::ProposedSheet& sheet,
+    [[nodiscard]] std::string write_import_command(std::size_t index,
                                                    const lang::Contract& compiled,
                                                    const std::string& source) const {
+        const auto& sheet = proposal_.sheets[index];
+        const bool is_other_block = design::names_other_block(surveys_[index].name);
         const auto& action = *std::ranges::find(compiled.actions, "create_" + sheet.singular,
                                                 &lang::CompiledAction::name);
         const ArgumentFields fields{action.name,
@@ -415,6 +432,13 @@ class ProposalCommand {
         add("encoding", unguided.encoding);
         add("date-order", unguided.date_order);
         add("decimal-mark", unguided.decimal_mark);
+        add("range", unguided.range);
+        add("omit-rows", unguided.omitted_rows);
+        if (unguided.lacks_header) add("header-row", "none");
+        // The tables of one sheet would have the same file for their receipts.
+        if (is_other_block)
+            add("result", std::filesystem::path{options_.file}.replace_extension(sheet.collection +
+                                                                                 ".result.csv"));
         if (guessed.header_row() != guided.header_row())
             add("header-row", std::to_string(guided.header_row()));
         if (guessed.has_open_questions() || guessed.columns().paths() != guided.columns().paths())
@@ -445,7 +469,7 @@ class ProposalCommand {
         for (const auto& one : contracts) {
             const auto compiled = lang::compile(one.source).value();
             for (const auto index : one.sheets)
-                print("  " + write_import_command(proposal_.sheets[index], compiled, one.source));
+                print("  " + write_import_command(index, compiled, one.source));
         }
     }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "design/choices.hpp"
+#include "programs/jotchain/commands/development/record_choice.hpp"
 
 namespace programs {
 
@@ -24,7 +25,7 @@ struct ProposalOptions {
     std::string encoding;
     std::string date_order;
     std::string decimal_mark;
-    std::optional<std::int64_t> header_row;
+    RecordOptions records;
     std::optional<std::int64_t> history_years;
     std::optional<std::int64_t> protocol_version;
     bool keeps_history = false;

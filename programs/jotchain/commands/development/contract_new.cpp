@@ -83,7 +83,8 @@ void add_contract_new(cli::CommandLine& line) {
         "name", options.name,
         "name of the contract; its file is NAME.jot (default: that of the spreadsheet)");
     command.add_text("--from FILE", from.file, "CSV, .xlsx or .ods file");
-    command.add_list("--sheet NAME", from.sheets, "sheet to use (default: all visible ones)");
+    command.add_list("--sheet NAME", from.sheets,
+                     "sheet to use, or a block such as Boats!A7:C9 (default: all visible sheets)");
     command.add_list("--public COLUMN", from.public_columns,
                      "column that all members can read, and nobody can erase");
     command.add_list("--private COLUMN", from.private_columns,
@@ -121,9 +122,17 @@ void add_contract_new(cli::CommandLine& line) {
     command.add_text("--encoding NAME", from.encoding, "as for `jotchain import`");
     command.add_text("--date-order ORDER", from.date_order, "dmy, mdy or ymd");
     command.add_text("--decimal-mark MARK", from.decimal_mark, "point or comma");
-    command.add_number("--header-row NUMBER", from.header_row, {1, 1'048'576},
-                       "row that names the columns (default: the first that is not a title)");
-    command.add_flag("--yes", from.yes, "accept the public columns without a question");
+    command.add_list(
+        "--header-row [SHEET=]NUMBER", from.records.header_rows,
+        "row that names the columns, or none (default: the first that is not a title)");
+    command.add_list("--range [SHEET=]CELLS", from.records.ranges,
+                     "cells of the table with its header, such as A3:D40");
+    command.add_list("--keep-rows [SHEET=]ROWS", from.records.kept_rows,
+                     "odd rows that are records, such as 2,8-10");
+    command.add_list("--omit-rows [SHEET=]ROWS", from.records.omitted_rows,
+                     "further rows that are no records");
+    command.add_flag("--yes", from.yes,
+                     "accept the public columns, and leave out odd rows, without a question");
     command.set_action([&options] { create_contract(options); });
 }
 

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+// The options and the questions with which `jotchain contract new --from` chooses the records.
+#pragma once
+#include <string>
+#include <vector>
+
+#include "design/file_survey.hpp"
+
+namespace programs {
+
+/// Each value can begin with `SHEET=`.
+struct RecordOptions {
+    std::vector<std::string> header_rows;
+    std::vector<std::string> ranges;
+    std::vector<std::string> kept_rows;
+    std::vector<std::string> omitted_rows;
+};
+
+/// Throws UsageError.
+void apply_record_options(const RecordOptions& options, design::Choices& choices);
+/// Throws UsageError if an option names no table, or a row that its table lacks.
+void check_record_options(const RecordOptions& options, const design::Choices& choices,
+                          const std::vector<design::SheetSurvey>& surveys);
+
+/// They ask at the terminal, and return true if they have changed the choices.
+bool ask_about_headers(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
+bool ask_about_odd_rows(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
+
+/// Returns the questions with the values that their options take among several sheets.
+std::vector<tables::Question> name_sheet_in(std::vector<tables::Question> questions,
+                                            const std::string& sheet);
+
+/// `sheet` is empty if the options need no name of one.
+void print_odd_rows(const design::SheetSurvey& survey, const std::string& sheet);
+
+}  // namespace programs
