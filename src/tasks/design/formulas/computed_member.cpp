@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "contract/formats.hpp"
+#include "design/formulas/blank_guards.hpp"
 #include "design/formulas/notation.hpp"
 #include "lang/derived/parse_term.hpp"
 #include "lang/registers/parse_register.hpp"
@@ -53,6 +54,19 @@ Term check_as_column(Term term, const std::string& name, FormulaScope& scope,
     if (const auto mistakes = lang::check_formulas(scope.tables); columns.back().level == 0)
         throw FormulaMistake{mistakes.front()};
     return *columns.back().formula;
+}
+
+/// A registered formula keeps its meaning if the user saves it again, as with other decimals.
+Term read_column_formula(std::string_view formula, const std::string& name,
+                         const FormulaScope& scope, const std::string& collection) {
+    const auto typed = read_notation(formula, scope, collection);
+    auto checked_scope = scope;
+    const auto shown =
+        write_notation(check_as_column(typed, name, checked_scope, collection), scope);
+    const auto* old = find_column(scope.tables, collection, name);
+    const bool is_unchanged = old != nullptr && old->formula && old->level > 0 &&
+                              write_notation(*old->formula, scope) == shown;
+    return is_unchanged ? typed : add_blank_guards(typed, scope);
 }
 
 Term make_rounded_term(const Term& term, int decimals) {
@@ -135,8 +149,9 @@ bool is_storable(const Term& term, const lang::FormulaTables& all) {
 Member make_computed_member(std::string_view formula, const Member& column, FormulaScope scope,
                             const std::string& collection, std::optional<std::size_t> decimals) {
     try {
-        const auto term = check_as_column(read_notation(formula, scope, collection), column.name,
-                                          scope, collection);
+        const auto term =
+            check_as_column(read_column_formula(formula, column.name, scope, collection),
+                            column.name, scope, collection);
         const auto& checked = *find_column(scope.tables, collection, column.name);
         auto type = checked.type;
         if (decimals && type.is(TermType::Kind::number))

@@ -104,6 +104,36 @@ TEST(FormulaEdits, take_what_a_user_of_spreadsheets_types) {
                 HasSubstr("derived x: int = km * 0.5;"));
 }
 
+TEST(FormulaEdits, test_for_blanks_where_a_spreadsheet_does) {
+    for (const auto& [formula, term] : FormulaCases{
+             {"COUNT(Payments WHERE Amount < 50)",
+              "count(payments by bill where exists(amount) && amount < 50)"},
+             {"COUNT(Payments WHERE AND(Id > 1, 0 <= Amount, Amount < 9))",
+              "count(payments by bill where id > 1 && exists(amount) && 0 <= amount && amount < "
+              "9)"},
+             {"COUNT(Payments WHERE OR(Amount <> 0, Amount < Id))",
+              "count(payments by bill where amount != 0 || amount < id)"},
+             {"IFERROR(Client.Rate, 25)", "if(!exists(client), 25, client.rate)"},
+             {"IFERROR(Km / Client.Rate, 1)",
+              "if(!exists(client), 1, if_error(km / client.rate, 1))"},
+             {"IFERROR(IF(Done, Client.Rate, 2), 1)",
+              "if(done && !exists(client), 1, if_error(if(done, client.rate, 2), 1))"},
+             {"IFERROR(AVERAGE(Payments.Id), 1)", "if(!exists(average(payments.id by bill)), 1, "
+                                                  "if_error(average(payments.id by bill), 1))"}}) {
+        const auto source = add_billing_formula(formula);
+        ASSERT_THAT(source, HasSubstr("derived x = " + term + ';'));
+        EXPECT_EQ(add_billing_formula(show_billing_formula(source, "en")), source);
+    }
+}
+
+TEST(FormulaEdits, keep_the_meaning_of_a_registered_formula_that_is_saved_again) {
+    std::string source = kBilling;
+    source.insert(source.find("derived open"), "derived x = if_error(client.rate, 25);\n");
+    const auto edit = Json::object(
+        {{"member", "x"}, {"decimals", 1}, {"formula", show_billing_formula(source, "en")}});
+    EXPECT_THAT(edit_billing(edit, source), HasSubstr("decimal(1) = if_error(client.rate, 25);"));
+}
+
 TEST(FormulaEdits, name_each_mistake) {
     for (const auto& [formula, code] : FormulaCases{{"", "incomplete"},
                                                     {"(Km", "incomplete"},

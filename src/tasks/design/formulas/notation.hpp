@@ -31,6 +31,9 @@ bool is_word_byte(char byte);
 /// Refuses a function that a register lacks, and says what to write instead.
 [[noreturn]] void refuse_function(const std::string& name, const FormulaScope& scope);
 
+/// `NOT(ISBLANK(x))` becomes `exists(x)`.
+lang::Term negate_condition(const lang::Term& condition);
+
 /// Throws tables::ImportError or lang::FormulaMistake.  It does not check the types.
 lang::Term read_notation(std::string_view formula, const FormulaScope& scope,
                          const std::string& collection);

@@ -114,6 +114,7 @@ Term make_row_call(Operation operation, std::vector<Term> parts) {
     if (operation == Operation::sum_of) return chain_terms(Operation::add, parts);
     if (operation == Operation::both || operation == Operation::either)
         return chain_terms(operation, parts);
+    if (operation == Operation::invert && parts.size() == 1) return negate_condition(parts[0]);
     if (operation == Operation::least_of) operation = Operation::least;
     if (operation == Operation::greatest_of) operation = Operation::greatest;
     auto call = make_term(operation, std::move(parts));
@@ -414,6 +415,13 @@ class NotationReader {
 };
 
 }  // namespace
+
+Term negate_condition(const Term& condition) {
+    const bool tests_blank = condition.operation == Operation::invert &&
+                             condition.parts.size() == 1 &&
+                             condition.parts[0].operation == Operation::exists;
+    return tests_blank ? condition.parts[0] : make_term(Operation::invert, {condition});
+}
 
 Term read_notation(std::string_view formula, const FormulaScope& scope,
                    const std::string& collection) {
