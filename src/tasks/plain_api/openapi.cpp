@@ -129,6 +129,10 @@ Json make_parameter(std::string_view place, const std::string& name, const char*
 
 Json::Array describe_list_parameters(const Table& table) {
     Json::Array all{make_parameter("query", "q", "Words to search for."),
+                    make_parameter("query", "titles",
+                                   "With true, q also searches the titles of the records that are "
+                                   "one or two references away.",
+                                   "boolean"),
                     make_parameter("query", "sort", "A column. A leading - reverses the order."),
                     make_parameter("query", "view", "The name of a view."),
                     make_parameter("query", "limit", "At most 1000; by default 50.", "integer"),

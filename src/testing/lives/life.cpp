@@ -107,6 +107,7 @@ Outcome run_two_worlds(const Plan& plan) {
         World first{.model = {declared}, .story = outcome.story};
         live(first, outcome);
         check_partial_reader(first);
+        check_linked_search(first);
         Outcome repeated;
         TwinValues twins{first.model};
         World second{.model = {declared},

@@ -115,7 +115,7 @@ Product::Product(const Register& declared, Disguise disguise)
 }
 
 void Product::create_tools() const {
-    auto first = Json::object({{"id", "T1"}, {"serial", "1"}});
+    auto first = Json::object({{"id", "T1"}, {"kit", "T2"}, {"serial", "1"}});
     auto second = Json::object({{"id", "T2"}, {"serial", "2"}});
     if (declared_.has_extras) {
         first.set("maker", "51234");
@@ -123,7 +123,7 @@ void Product::create_tools() const {
         second.set("maker", write_value("T2", {.id = "maker", .is_private = true}, "81234"));
         second.set("site", write_value("T2", {.id = "site", .is_private = true}, "84321"));
     }
-    for (const Json& record : {first, second})
+    for (const Json& record : {second, first})
         require_accepted(
             submit({"alice", "alpha", ""}, "create_tool", Json::object({{"record", record}})));
 }
@@ -201,9 +201,9 @@ Refusal Product::certify(const Act& act) const {
 
 Refusal Product::change_tool(const Act& act, const std::string& serial) const {
     const auto revision = client::number_of(request_record("tools", act.key), "revision");
-    return submit(act, "update_tool",
-                  Json::object({{"record", Json::object({{"id", act.key}, {"serial", serial}})},
-                                {"revision", revision}}));
+    auto record = Json::object({{"id", act.key}, {"serial", serial}});
+    if (act.key == "T1") record.set("kit", "T2");
+    return submit(act, "update_tool", Json::object({{"record", record}, {"revision", revision}}));
 }
 
 Refusal Product::skip_numbers(const Act& act, int next) const {

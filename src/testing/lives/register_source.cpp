@@ -133,6 +133,7 @@ std::string write_source(const Register& declared) {
         text += fmt::format("collection tools{} {{\n"
                             "    key id: string(1..20);\n"
                             "    serial: string(1..40);\n"
+                            "    kit?: ref tools;\n"
                             "{}{}    create, update by clerk;\n}}\n",
                             declared.has_extras ? R"( title "{maker}")" : "",
                             declared.has_derived ? kDerivedOfTools : "",

@@ -4,7 +4,8 @@
 import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
-import {findTitles, searchWithTitles, showKeyBeside} from "../registers/titles";
+import {describeLinks, searchRecords} from "../registers/linked_search";
+import {findTitles, ignoreUnknown, showKeyBeside} from "../registers/titles";
 import {resolveKey} from "../state/keys";
 import {members} from "../state/network";
 import {useQuery} from "../state/query";
@@ -18,16 +19,22 @@ import {isComposing} from "../ui/keyboard";
 import {type Option, findTypedOption} from "./options";
 
 type PickerProps = {control: Control; value: string; onChange: (value: string) => void};
+/** `links` has the titles of the records that it refers to. */
+type Suggestion = Option & {links: string};
 /** `exact` is the record whose key is the text.  It is null if there is none. */
-type Suggestions = {exact?: Option | null; rows: Option[]};
+type Suggestions = {exact?: Suggestion | null; rows: Suggestion[]};
 
 const TYPING_PAUSE_SECONDS = 0.12;
 
 function useSuggestions(collection: string, text: string, listsAll: boolean) {
   return useQuery([collection], async (signal): Promise<Suggestions> => {
-    const addTitles = async (rows: Row<unknown>[]) =>
-      (await findTitles(collection, rows, signal)).map((title, at) => ({key: rows[at].key, title}));
-    const search = (q?: string) => searchWithTitles(collection, q, {limit: 6, signal});
+    async function addTitles(rows: Row<unknown>[]): Promise<Suggestion[]> {
+      const titles = await findTitles(collection, rows, signal);
+      const links = await describeLinks(collection, rows, titles, signal);
+      return rows.map(({key}, at) => ({key, title: titles[at], links: links[at]}));
+    }
+    const search = async (q?: string) =>
+      (await searchRecords(collection, {q, limit: 6, signal}).catch(ignoreUnknown))?.rows ?? [];
     if (!text.trim()) return {rows: listsAll ? await addTitles(await search()) : []};
     await sleep(TYPING_PAUSE_SECONDS, signal);
     const [key, records] = await Promise.all([resolveKey(collection, text, signal), search(text)]);
@@ -52,14 +59,14 @@ export function RecordPicker(props: RecordPickerProps) {
   const {data, isLoading} = useSuggestions(collection, value, isCertain);
   const [isOpen, setOpen] = useState(false);
   const [position, setPosition] = useState<number>();
-  const [chosen, setChosen] = useState<Option>();
+  const [chosen, setChosen] = useState<Suggestion>();
   const rows = isOpen && !(isInCell && isLoading) ? data?.rows ?? [] : [];
   const proposed = isInCell ? findTypedOption(rows, value) : rows[0];
   const active = Math.min(position ?? rows.findIndex((row) => row === proposed), rows.length - 1);
   const listId = `${control.id}-list`;
   const known = [data?.exact, chosen].find((one) => one?.key === value);
   const showsTitle = isCertain && !!known && !isOpen;
-  function change(text: string, option?: Option) {
+  function change(text: string, option?: Suggestion) {
     onChange(text);
     setChosen(option);
     setOpen(!option);
@@ -81,6 +88,7 @@ export function RecordPicker(props: RecordPickerProps) {
     event.preventDefault();
   }
   const other = showsTitle ? showKeyBeside(collection, value, known.title) : data?.exact?.title;
+  const hint = [data?.exact?.title !== value && other, known?.links].filter(Boolean).join(" · ");
   return <div class="picker">
     <input {...control} type="text" role="combobox" value={showsTitle ? known.title : value}
       autocomplete="off" readOnly={isFixed} onClick={() => value || setOpen(true)}
@@ -94,11 +102,11 @@ export function RecordPicker(props: RecordPickerProps) {
         aria-selected={index === active} onClick={() => change(row.key, row)}>
         <bdi>{row.title}</bdi>{" "}
         <small>{showKeyBeside(collection, row.key, row.title)}</small>
+        {row.links && <small>{" "}<bdi>{row.links}</bdi></small>}
       </li>)}
     </ul>
     <p class="hint" role="status">
-      {!isLoading && !rows.length &&
-        (data?.exact === null ? t.forms.unknownKey : data?.exact?.title !== value && other)}
+      {!isLoading && !rows.length && (data?.exact === null ? t.forms.unknownKey : hint)}
     </p>
   </div>;
 }

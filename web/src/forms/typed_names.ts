@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A user can type a name into a reference and go on before its suggestions have arrived.
+import {searchRecords} from "../registers/linked_search";
 import {targetOf} from "../registers/properties";
-import {findTitles, ignoreUnknown, searchWithTitles} from "../registers/titles";
+import {findTitles, ignoreUnknown, listTitleMembers} from "../registers/titles";
 import {VALUES_ONLY, readRecords} from "../state/records";
 import {cleanText} from "../texts/unicode";
 import type {Draft} from "./draft";
@@ -21,10 +22,13 @@ async function isKey(collection: string, text: string): Promise<boolean> {
 }
 
 async function findKeyOfName(collection: string, name: string): Promise<string | undefined> {
-  const rows = await searchWithTitles(collection, `"${name}"`, {
+  const found = await searchRecords(collection, {
     ...VALUES_ONLY,
+    q: `"${name}"`,
+    titles: listTitleMembers(collection).some(({target}) => target),
     limit: MATCHES_MAX,
-  });
+  }).catch(ignoreUnknown);
+  const rows = found?.rows ?? [];
   if (rows.length === MATCHES_MAX) return undefined;
   const titles = await findTitles(collection, rows);
   const options = rows.map(({key}, at) => ({key, title: titles[at]}));

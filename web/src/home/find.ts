@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds records, members, pages and functions for the search.
 import {sleep} from "jotchain/time";
+import {describeLinks, searchRecords} from "../registers/linked_search";
 import {findTitles, showKey} from "../registers/titles";
 import {listCollections, listSearched, listViews} from "../state/collections";
 import {functions, isInternal, mayCall, members} from "../state/network";
-import {listRecords} from "../state/records";
 import {linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {fold, labelOf} from "../texts/format";
@@ -23,14 +23,14 @@ function keepMatches(results: Result[], q: string) {
 }
 
 async function findRecords(collection: string, link: string, q: string, signal: AbortSignal) {
-  const {records, total = 0} =
-    await listRecords(collection, {q, sort: "key", limit: RESULTS_PER_GROUP, signal});
-  const titles = await findTitles(collection, records, signal);
-  const results = records.map((row, index): Result => ({title: titles[index],
-    detail: showKey(collection, row.key), link: linkToRecord(collection, row.key)}));
-  if (total > records.length)
+  const {rows, own, total} = await searchRecords(collection, {q, limit: RESULTS_PER_GROUP, signal});
+  const titles = await findTitles(collection, rows, signal);
+  const links = await describeLinks(collection, rows.slice(own), titles.slice(own), signal);
+  const results = rows.map(({key}, index): Result => ({title: titles[index],
+    detail: links[index - own] || showKey(collection, key), link: linkToRecord(collection, key)}));
+  if (total > rows.length)
     results.push({title: t.home.showAll(total), link, onOpen: () => presetSearch(collection, q)});
-  return results;
+  return {results, isDirect: own > 0};
 }
 
 function findOthers(q: string): ResultGroup[] {
@@ -52,6 +52,9 @@ export async function findEverything(q: string, signal: AbortSignal): Promise<Re
   if (q) await sleep(TYPING_PAUSE_SECONDS, signal);
   const searched = q ? listSearched() : [];
   const requests = searched.map(async ({name, to, label, icon}) =>
-    ({title: label, icon, results: await findRecords(name, linkTo(...to), q, signal)}));
-  return [...await Promise.all(requests), ...findOthers(q)].filter(({results}) => results.length);
+    ({title: label, icon, ...await findRecords(name, linkTo(...to), q, signal)}));
+  const groups = await Promise.all(requests);
+  // Enter opens the first result, which must be the holder, and not one of her fees.
+  return [...groups.filter(({isDirect}) => isDirect), ...findOthers(q),
+    ...groups.filter(({isDirect}) => !isDirect)].filter(({results}) => results.length);
 }

@@ -5,7 +5,7 @@ import {fileDetails, isFile} from "jotchain/file_values";
 import type {ListOptions, Row} from "jotchain/types";
 import {describeCollection, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
-import {listRecords, readRecords} from "../state/records";
+import {readRecords} from "../state/records";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";
 import {type Member, isRevision, listMembers, listReferences} from "./members";
@@ -78,7 +78,7 @@ export function makeTitle(
   );
 }
 
-function listTitleMembers(collection: string): Member[] {
+export function listTitleMembers(collection: string): Member[] {
   const pattern = describeCollection(collection).title + patternOfKey(collection);
   return listMembers(collection).filter(({name}) => pattern.includes(`{${name}}`));
 }
@@ -86,21 +86,6 @@ function listTitleMembers(collection: string): Member[] {
 /** A description can name any collection. */
 export function ignoreUnknown(error: unknown): undefined {
   if (!hasStatus(error, 400, 404)) throw error;
-}
-
-/** If a title has references, the records that match only by such a title follow the others. */
-export async function searchWithTitles(
-  collection: string,
-  q: string | undefined,
-  options: ListOptions & {limit: number},
-): Promise<Row<unknown>[]> {
-  const list = async (condition: ListOptions): Promise<Row<unknown>[]> =>
-    (await listRecords(collection, {...options, ...condition, sort: "key"}).catch(ignoreUnknown))
-      ?.records ?? [];
-  const rows = new Map((await list({q})).map((row) => [row.key, row]));
-  if (q && rows.size < options.limit && listTitleMembers(collection).some(({target}) => target))
-    for (const row of await list({q, titles: true})) rows.set(row.key, row);
-  return [...rows.values()].slice(0, options.limit);
 }
 
 /** Its running number exists only to keep the name private, so it means nothing to a reader. */

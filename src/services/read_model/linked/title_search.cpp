@@ -15,6 +15,8 @@ namespace read_model {
 
 namespace {
 
+/// A search follows any references this far: from a fee to its licence, and on to the holder.
+constexpr int kSearchedReferencesMax = 2;
 /// A title can contain the title of another record, and records can refer to each other.
 constexpr int kInnerTitlesMax = 2;
 
@@ -52,6 +54,14 @@ std::string find_target(const Collection& collection, const std::string& path) {
     return is_certain ? type.target : guess_target(collection.database, path);
 }
 
+std::vector<std::string> list_member_paths(const Collection& collection) {
+    std::set<std::string> paths;
+    for (const auto& path : collection.description.types | std::views::keys) paths.insert(path);
+    for (const auto& name : collection.members | std::views::keys) paths.insert(name);
+    return {paths.begin(), paths.end()};
+}
+
+/// Goes backwards from the matching titles.  References are public, so only the titles need rights.
 struct TitleSearch {
     LinkedTables& tables;
     const text::SearchTerm& term;
@@ -87,7 +97,10 @@ struct TitleSearch {
                 if (const auto value = table.read(record, member)) append_words(*value, words);
             return !has_term(words + ' ', term, is_whole);
         });
-        return titled[{name, depth}] = add_referring(std::move(ids), table, members, depth + 1);
+        const bool follows_all =
+            depth + 1 < kSearchedReferencesMax && table.collection().description.is_declared;
+        const auto paths = follows_all ? list_member_paths(table.collection()) : members;
+        return titled[{name, depth}] = add_referring(std::move(ids), table, paths, depth + 1);
     }
 };
 
@@ -96,12 +109,8 @@ struct TitleSearch {
 RecordIds find_by_titles(LinkedTables& tables, const std::string& collection,
                          const text::SearchTerm& term, bool is_whole) {
     auto& table = tables.open(collection);
-    std::set<std::string> paths;
-    for (const auto& path : table.collection().description.types | std::views::keys)
-        paths.insert(path);
-    for (const auto& name : table.collection().members | std::views::keys) paths.insert(name);
-    return TitleSearch{tables, term, is_whole}.add_referring({}, table,
-                                                             {paths.begin(), paths.end()}, 0);
+    return TitleSearch{tables, term, is_whole}.add_referring(
+        {}, table, list_member_paths(table.collection()), 0);
 }
 
 }  // namespace read_model

@@ -8,8 +8,9 @@
 
 namespace read_model {
 
-/// Returns the records of the collection that refer to one whose title has the term.  Only the
-/// parts of a title that the caller may read count.  Throws as the functions of CellReader do.
+/// Returns the records of the collection that refer to one whose title has the term, directly or
+/// through one other record.  Only the parts of a title that the caller may read count.  Throws as
+/// the functions of CellReader do.
 RecordIds find_by_titles(LinkedTables& tables, const std::string& collection,
                          const text::SearchTerm& term, bool is_whole);
 

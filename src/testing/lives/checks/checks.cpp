@@ -29,6 +29,7 @@ void check_node(const World& world) {
     check_derived(model, list);
     check_export(model, read_export(product, model.today, false));
     check_views(world);
+    check_linked_search(world);
     check_published_views(world);
     check_partial_reader(world);
     check_cell_states(world);

@@ -74,6 +74,8 @@ void check_derived(const Model& model, const Table& table);
 inline constexpr int kViewDays = 7;
 bool is_in_view(const Model& model, const Column& column, const Version& record);
 void check_views(const World& world);
+/// T1 refers to T2, so the title of T2 must find all items, but only for one who may read it.
+void check_linked_search(const World& world);
 /// A search for the label of a choice must find the records that have the choice.
 void check_search(const World& world, const Column& column, const std::string& choice,
                   const std::string& label);

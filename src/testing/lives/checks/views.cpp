@@ -30,6 +30,24 @@ void check_search(const World& world, const Column& column, const std::string& c
         throw BrokenPromise{"a search misses the label of a choice", label};
 }
 
+void check_linked_search(const World& world) {
+    const auto& declared = world.model.declared;
+    if (!declared.has_tools) return;
+    const auto expect = [&](const char* user, const char* title, std::int64_t count) {
+        const auto page = world.product.node().user(user).node.get(
+            fmt::format("/v1/records/items?limit=0&linked=true&titles=true&q=%22{}%22", title));
+        if (client::number_of(page, "total") != count)
+            throw BrokenPromise{"a search through references has a wrong count",
+                                fmt::format("{} searches for {}", user, title)};
+    };
+    const auto records = world.model.list_records(world.model.today);
+    expect("alice", "T1", std::ranges::count(records, "T1", [](const Version& one) {
+               return one.cell("tool").text;
+           }));
+    expect("alice", declared.has_extras ? "81234" : "T2", std::ssize(records));
+    if (declared.has_extras) expect(kPartialUser, "81234", 0);
+}
+
 void check_views(const World& world) {
     const auto& model = world.model;
     if (std::ranges::none_of(model.declared.columns, &Column::has_view)) return;

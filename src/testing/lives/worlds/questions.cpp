@@ -162,6 +162,8 @@ Strings list_exports(const Subject& subject) {
         R"({"collection":"items"})", R"({"collection":"tools"})",
         R"({"collection":"items","labels":"en"})", R"({"collection":"items","q":"7000"})",
         fmt::format(R"({{"collection":"items","at":{}}})", list_earlier_blocks(subject).front())};
+    lists.push_back(fmt::format(R"({{"collection":"items","titles":true,"q":"{}"}})",
+                                subject.hidden.at("maker").back().first));
     for (const auto& probe : subject.probes)
         if (probe.is_number || probe.column == "tool")
             lists.push_back(
@@ -305,6 +307,8 @@ Questions ask_tables(const Subject& subject, const Endpoint& endpoint) {
     auto questions = ask_with(subject, endpoint, formats);
     for (const auto& path : subject.fill_path(endpoint.path))
         add_flat_lists(subject, path, formats, 3, questions);
+    questions.push_back({fmt::format("/v1/tables/items?{}q={}", kWithTitles,
+                                     subject.hidden.at("maker").back().first)});
     return questions;
 }
 
