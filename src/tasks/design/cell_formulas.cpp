@@ -9,8 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "sheets/references.hpp"
-#include "text/normal_form.hpp"
+#include "design/formulas/cell_ranges.hpp"
 
 namespace design {
 
@@ -20,15 +19,28 @@ constexpr int kCellCallDepthMax = 32;
 
 using CellArguments = std::vector<std::string_view>;
 
+/// The name of a column can have any sign.  A bracket in it follows `'`.
+std::size_t find_closing_bracket(std::string_view text, std::size_t at) {
+    for (int depth = 0; at < text.size(); ++at) {
+        const char c = text[at];
+        if (c == '\'') ++at;
+        if (c == '[') ++depth;
+        if (c == ']') --depth;
+        if (depth == 0) return at;
+    }
+    return std::string_view::npos;
+}
+
 /// Returns the size of the character at the beginning, or of all that it quotes or brackets.
 std::size_t measure_formula_piece(std::string_view text) {
     int depth = 0;
     for (std::size_t at = 0; at < text.size(); ++at) {
         const char c = text[at];
         if (c == '"' || c == '\'') at = text.find(c, at + 1);
+        if (c == '[') at = find_closing_bracket(text, at);
         if (at == std::string_view::npos) break;
-        if (c == '(' || c == '[') ++depth;
-        if (c == ')' || c == ']') --depth;
+        if (c == '(') ++depth;
+        if (c == ')') --depth;
         if (depth <= 0) return at + 1;
     }
     return text.size();
@@ -57,6 +69,8 @@ CellArguments split_cell_arguments(std::string_view text) {
 
 /// Returns `<> "paid"` for the criterion `"<>paid"`, and `> 5` for `">5"`.
 std::optional<std::string> write_criterion(std::string_view text) {
+    if (text == "TRUE" || text == "FALSE" || text == "TRUE()" || text == "FALSE()")
+        return fmt::format("= {}", text);
     const bool is_quoted = text.size() > 1 && text.starts_with('"') && text.ends_with('"');
     if (is_quoted) text = text.substr(1, text.size() - 2);
     const auto sign = text.substr(0, text.find_first_not_of("<>="));
@@ -87,6 +101,19 @@ bool tests_emptiness(std::string_view rest) {
     return value != rest.npos && rest.substr(value).starts_with(R"("")");
 }
 
+/// The rows that SUMIFS or one of its relatives selects.
+struct ReferringRows {
+    std::string collection;
+    std::string reference = {};
+    std::vector<std::string> conditions = {};
+
+    [[nodiscard]] std::string write_call(std::string_view total, std::string_view path = {}) const {
+        return fmt::format(
+            "{}([{}]{} BY {}{})", total, collection, path, reference,
+            conditions.empty() ? "" : fmt::format(" WHERE AND({})", fmt::join(conditions, ", ")));
+    }
+};
+
 class CellFormulaTranslator {
   public:
     CellFormulaTranslator(int row, std::size_t sheet, std::span<const SheetSurvey> surveys,
@@ -104,13 +131,6 @@ class CellFormulaTranslator {
     }
 
   private:
-    struct Columns {
-        ColumnPlace first;
-        std::size_t last = 0;
-        bool is_own_row = false;
-        bool has_all_rows = false;
-    };
-
     bool require(bool condition) {
         has_failed_ = has_failed_ || !condition;
         return !has_failed_;
@@ -137,23 +157,31 @@ class CellFormulaTranslator {
                 result +=
                     translate_call(word, split_cell_arguments(piece.substr(1, piece.size() - 2)));
                 --depth_;
+                // The latest of no dates is 0 in a spreadsheet, and empty in a register.
+                if (result == extreme_date_ && (text == "=0" || text == ">0" || text == "<>0"))
+                    return result + (text == "=0" ? R"( = "")" : R"( <> "")");
             }
         }
         return result;
     }
 
     std::string translate_call(std::string_view name, const CellArguments& given) {
-        if (name.starts_with("_xlfn.")) name.remove_prefix(6);
+        for (const std::string_view prefix : {"_xlfn.", "COM.MICROSOFT."})
+            if (name.starts_with(prefix)) name.remove_prefix(prefix.size());
+        if (name == "IFNA") name = "IFERROR";
         if (name == "TRUE" || name == "FALSE") return std::string{name};
         if (name == "VLOOKUP") return translate_look_up(given);
-        if (name == "SUMIF" && given.size() == 3)
-            return translate_total(given[2], {given[0], given[1]});
-        if (name == "SUMIFS")
-            return translate_total(given[0], CellArguments(given.begin() + 1, given.end()));
-        if (name == "COUNTIF" || name == "COUNTIFS") return translate_total({}, given);
+        const auto total = name.substr(0, name.find("IF"));
+        if ((name == "SUMIF" || name == "AVERAGEIF") && given.size() == 3)
+            return translate_total(total, given[2], {given[0], given[1]});
+        if (name == "SUMIFS" || name == "AVERAGEIFS" || name == "MINIFS" || name == "MAXIFS")
+            return translate_total(total, given[0], CellArguments(given.begin() + 1, given.end()));
+        if (name == "COUNTIF" || name == "COUNTIFS") return translate_total(total, {}, given);
+        const bool was_caught = std::exchange(is_caught_, is_caught_ || name == "IFERROR");
         std::vector<std::string> parts;
         for (const auto argument : given)
             parts.push_back(translate(argument, name == "SUM" || name == "MIN" || name == "MAX"));
+        is_caught_ = was_caught;
         if (name == "ISBLANK" && parts[0].ends_with('%')) parts[0].pop_back();
         return fmt::format("{}({})", name, fmt::join(parts, ", "));
     }
@@ -167,37 +195,55 @@ class CellFormulaTranslator {
         return fmt::format("{}", fmt::join(names, ", "));
     }
 
-    /// `pairs` has ranges and their criteria.  Without `summed`, it counts.
-    std::string translate_total(std::string_view summed, const CellArguments& pairs) {
-        if (!require(pairs.size() % 2 == 0 && !pairs.empty())) return {};
-        const auto other = find_columns(pairs[0]).first.sheet;
-        const auto find_range = [&](std::string_view word) {
-            const auto cells = find_columns(word);
-            require(cells.has_all_rows && cells.first.sheet == other &&
-                    cells.first.column == cells.last);
-            return cells.first;
-        };
-        std::string reference;
-        std::vector<std::string> conditions;
+    ColumnPlace find_whole_column(std::string_view word, std::size_t sheet) {
+        const auto cells = find_columns(word);
+        require(cells.has_all_rows && cells.first.sheet == sheet &&
+                cells.first.column == cells.last);
+        return cells.first;
+    }
+
+    /// `pairs` has ranges and their criteria.  One of them must be the key of the own row.
+    ReferringRows translate_criteria(const CellArguments& pairs, std::size_t other) {
+        ReferringRows rows{.collection = proposed_[other].collection};
         for (std::size_t at = 0; at < pairs.size(); at += 2) {
+            const auto place = find_whole_column(pairs[at], other);
             if (const auto criterion = write_criterion(pairs[at + 1])) {
-                const auto place = find_range(pairs[at]);
-                conditions.push_back(
+                rows.conditions.push_back(
                     (tests_emptiness(*criterion) ? name_input(place) : name_value(place)) + ' ' +
                     *criterion);
                 continue;
             }
             const auto key = find_columns(pairs[at + 1]);
-            require(reference.empty() && key.is_own_row &&
-                    refers_to(find_columns(pairs[at]).first, key.first));
-            reference = name_input(find_range(pairs[at]));
+            require(rows.reference.empty() && key.is_own_row && refers_to(place, key.first));
+            rows.reference = name_input(place);
         }
-        require(!reference.empty());
-        return fmt::format(
-            "{}([{}]{} BY {}{}){}", summed.empty() ? "COUNT" : "SUM", proposed_[other].collection,
-            summed.empty() ? "" : '.' + name_input(find_range(summed)), reference,
-            conditions.empty() ? "" : fmt::format(" WHERE AND({})", fmt::join(conditions, ", ")),
-            !summed.empty() && is_percent_input(find_range(summed)) ? "%" : "");
+        require(!rows.reference.empty());
+        return rows;
+    }
+
+    /// Without values, a spreadsheet has 0 for MIN and MAX, and a division by zero for AVERAGE. The
+    /// functions of a register would have an empty result.
+    std::string translate_total(std::string_view total, std::string_view values,
+                                const CellArguments& pairs) {
+        if (!require(pairs.size() % 2 == 0 && !pairs.empty())) return {};
+        const auto other = find_columns(pairs[0]).first.sheet;
+        auto rows = translate_criteria(pairs, other);
+        if (total == "COUNT") return rows.write_call(total);
+        const auto place = find_whole_column(values, other);
+        const auto column = name_input(place);
+        if (has_failed_) return {};
+        auto call = rows.write_call(total == "AVERAGE" ? "SUM" : total, '.' + column) +
+                    (is_percent_input(place) ? "%" : "");
+        if (total == "SUM") return call;
+        if (total == "AVERAGE") {
+            rows.conditions.push_back("NOT(ISBLANK(" + column + "))");
+            return fmt::format("({} / {})", call, rows.write_call("COUNT"));
+        }
+        const auto& member = proposed_[other].columns[place.column].member;
+        const auto kind = member.kind == Kind::computed ? member.result : member.kind;
+        if (kind != Kind::date && kind != Kind::time) return '(' + call + " + 0)";
+        extreme_date_ = call;
+        return call;
     }
 
     std::string translate_look_up(const CellArguments& given) {
@@ -210,8 +256,8 @@ class CellFormulaTranslator {
         require(reference.is_own_row && table.has_all_rows &&
                 refers_to(reference.first, table.first) && position > 0 &&
                 position <= table.last - table.first.column + 1);
-        return name_input(reference.first) + '.' +
-               name_value({table.first.sheet, table.first.column + position - 1});
+        return name_value({table.first.sheet, table.first.column + position - 1},
+                          name_input(reference.first) + '.');
     }
 
     [[nodiscard]] bool refers_to(ColumnPlace reference, ColumnPlace key) const {
@@ -229,12 +275,14 @@ class CellFormulaTranslator {
     }
 
     /// Returns what the cell means in the workbook, which its member can keep in another form.
-    std::string name_value(ColumnPlace place) {
-        const auto name = name_input(place);
+    std::string name_value(ColumnPlace place, const std::string& path = {}) {
+        const auto name = path + name_input(place);
         if (has_failed_) return {};
         const auto& type = proposed_[place.sheet].columns[place.column].type;
-        if (type.name_column) return name + '.' + name_input({type.target, *type.name_column});
-        return is_percent_input(place) ? name + '%' : name;
+        if (!type.name_column) return is_percent_input(place) ? name + '%' : name;
+        const auto named = name + '.' + name_input({type.target, *type.name_column});
+        // The workbook has the name in the cell itself, so an empty one is no failed look-up.
+        return is_caught_ ? fmt::format(R"(IF(ISBLANK({}), "", {}))", name, named) : named;
     }
 
     std::string name_input(ColumnPlace place) {
@@ -244,51 +292,10 @@ class CellFormulaTranslator {
         return '[' + columns[place.column].member.name + ']';
     }
 
-    /// Reads `C2`, `[.B2:.D2]` or `Payments!$B:$B`.  `$C$2` is not of the own row.
-    Columns find_columns(std::string_view word) {
-        const auto found = sheets::parse_reference(word);
-        if (!found) return find_table_columns(word);
-        const auto& range = found->range;
-        const auto sheet = found->sheet.empty() ? sheet_ : find_sheet(found->sheet);
-        const auto& rows = surveys_[sheet].row_numbers;
-        require(range.first_column <= range.last_column);
-        return {{sheet, range.first_column},
-                range.last_column,
-                sheet == sheet_ && range.first_row == range.last_row &&
-                    std::cmp_equal(range.first_row, row_) &&
-                    !word.contains(fmt::format("${}", row_)),
-                rows.empty() || (std::cmp_less_equal(range.first_row, rows.front()) &&
-                                 std::cmp_greater_equal(range.last_row, rows.back()))};
-    }
-
-    /// Reads `Table1[[#This Row],[May]:[July]]`, or `Payments[Amount]` if a sheet has that name.
-    Columns find_table_columns(std::string_view word) {
-        constexpr std::string_view kThisRow = "[[#This Row],";
-        const auto table = word.substr(0, word.find('['));
-        auto names = word.substr(table.size());
-        const bool is_own_row = names.starts_with(kThisRow);
-        if (is_own_row) names.remove_prefix(kThisRow.size());
-        const auto sheet = is_own_row ? sheet_ : find_sheet(table);
-        if (names.size() <= 2) return {{sheet, 0}, sheets::kColumnsMax, false, true};
-        const auto find_header = [&](std::string_view name) {
-            name.remove_prefix(name.rfind('[') + 1);
-            const auto header = text::clean(name.substr(0, name.find(']')));
-            const auto& all = surveys_[sheet].columns;
-            return static_cast<std::size_t>(std::ranges::find(all, header, &ColumnSurvey::header) -
-                                            all.begin());
-        };
-        const Columns columns{{sheet, find_header(names.substr(0, names.find(']')))},
-                              find_header(names),
-                              is_own_row,
-                              !is_own_row};
-        require(columns.first.column <= columns.last);
-        return columns;
-    }
-
-    std::size_t find_sheet(std::string_view name) {
-        const auto found = std::ranges::find(surveys_, name, &SheetSurvey::name);
-        return require(found != surveys_.end()) ? static_cast<std::size_t>(found - surveys_.begin())
-                                                : sheet_;
+    ReferencedColumns find_columns(std::string_view word) {
+        const auto found = find_referenced_columns(word, {row_, sheet_, surveys_, proposed_});
+        require(found.has_value());
+        return found.value_or(ReferencedColumns{{sheet_, 0}});
     }
 
     int row_;
@@ -296,6 +303,8 @@ class CellFormulaTranslator {
     std::span<const SheetSurvey> surveys_;
     std::span<const ProposedSheet> proposed_;
     std::set<ColumnPlace> inputs_;
+    std::string extreme_date_;  // the last call of MIN or MAX over dates
+    bool is_caught_ = false;    // inside IFERROR
     int depth_ = 0;
     bool has_failed_ = false;
 };

@@ -16,7 +16,7 @@ struct TranslatedFormula {
     std::set<ColumnPlace> inputs;
 };
 
-/// Replaces the cells of the same row, and SUMIF(S), COUNTIF(S) and VLOOKUP along a reference.
+/// Replaces the cells of the same row, and VLOOKUP, SUMIF and its relatives along a reference.
 /// Returns nothing if the formula reads any other cell, or none.  It does not check the rest.
 std::optional<TranslatedFormula> translate_cell_formula(const sheets::CellFormula& cell,
                                                         ColumnPlace place,

@@ -24,7 +24,7 @@ std::string read_cell_text(const sheets::Cell& cell) {
     return text::clean(tables::write_exact_text(cell));
 }
 
-/// Shows the rows of the sheets as records.
+/// Shows the rows of the sheets as the records that the import makes of them.
 class SheetRecords : public registers::DerivedSource {
   public:
     SheetRecords(std::span<const SheetSurvey> surveys, std::span<const ProposedSheet> proposed)
@@ -39,10 +39,10 @@ class SheetRecords : public registers::DerivedSource {
         const auto& rows = index_rows(sheet).rows;
         if (!rows.contains(key)) return base::Json{};
         const auto cell = surveys_[sheet].body[rows.at(key)][column];
-        if (cell.type == sheets::CellType::error) return std::unexpected{registers::Cause::invalid};
         auto written = read_cell_text(cell);
-        if (written.empty()) return base::Json{};
-        const auto kind = proposed_[sheet].columns[column].member.kind;
+        if (written.empty() || cell.type == sheets::CellType::error) return base::Json{};
+        const auto& member = proposed_[sheet].columns[column].member;
+        const auto kind = member.kind;
         if (kind == Kind::boolean)
             return base::Json{tables::read_truth_value(text::clean(cell.value)) == true};
         if (kind == Kind::time) written += written.contains('T') ? "Z" : "T00:00:00Z";
@@ -128,10 +128,20 @@ struct ResultTotals {
     }
 };
 
-/// A spreadsheet shows 0 for a formula that returns an empty cell, so the two agree.
+double read_summand(const std::string& value) {
+    const auto number = sheets::Decimal::parse(value);
+    return number ? number->to_double() : 0;
+}
+
+constexpr const char* kSpreadsheetDayZero = "1899-12-30";
+
+/// An empty result agrees with 0, which a spreadsheet shows for an empty cell, and with the error
+/// of a look-up that has nothing to look for.
 Agreement compare_result(const registers::Cell& result, const sheets::Cell& cell,
                          const std::string& value, ResultTotals& totals) {
     if (!result) return cell.type == sheets::CellType::error ? Agreement::same : Agreement::other;
+    if (result->is_null() && (cell.type == sheets::CellType::error || value == kSpreadsheetDayZero))
+        return Agreement::same;
     const auto written = result->is_null() ? "" : text::clean(tables::write_cell(*result));
     const auto computed = sheets::Decimal::parse(written.empty() ? "0" : written);
     const auto stored = sheets::Decimal::parse(value.empty() ? "0" : value);
@@ -174,14 +184,16 @@ ResultDifferences compare_results(const registers::DerivedColumns& prepared,
         const bool is_typed =
             cell.origin == sheets::CellOrigin::entered && !read_cell_text(cell).empty();
         if (cell.type == sheets::CellType::formula || (formula.uses_today && !is_typed)) continue;
+        const auto value = read_cell_value(column, cell);
+        const auto result = evaluator.evaluate(formula, records.find_key(place.sheet, row));
         const auto agreement =
-            formula.uses_today
-                ? Agreement::other
-                : compare_result(evaluator.evaluate(formula, records.find_key(place.sheet, row)),
-                                 cell, read_cell_value(column, cell), totals);
+            formula.uses_today ? Agreement::other : compare_result(result, cell, value, totals);
         if (agreement == Agreement::rounded) differences.is_rounded = true;
         if (agreement != Agreement::other) continue;
-        if (++differences.count == 1) differences.row = body[row].number();
+        differences.rows.insert(body[row].number());
+        if (!formula.uses_today)
+            differences.change +=
+                read_summand(result ? tables::write_cell(*result) : "") - read_summand(value);
         if (is_typed && differences.typed_row == 0) differences.typed_row = body[row].number();
     }
     if (differences.is_rounded) differences.total = totals.find_difference();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares what a register would compute with the results that a workbook has stored.
 #pragma once
-#include <cstddef>
+#include <set>
 #include <span>
 #include <string>
 
@@ -11,11 +11,11 @@
 namespace design {
 
 struct ResultDifferences {
-    std::size_t count = 0;
-    int row = 0;              // the number of the first one
+    std::set<int> rows = {};  // their numbers
     int typed_row = 0;        // of the first one whose cell has a value in place of a formula
     bool is_rounded = false;  // a cell has more decimals than its column
     double total = 0;         // by how much the rounding changes the sum of the column
+    double change = 0;        // what the results in `rows` add to that sum
 };
 
 /// Returns the value of a cell, and a percentage as the member of its column keeps it.

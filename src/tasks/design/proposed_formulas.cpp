@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -22,6 +24,34 @@ namespace design {
 namespace {
 
 constexpr std::size_t kOpenFormulasMax = 64;  // of which each reads the next one
+constexpr std::size_t kNamedDifferencesMax = 20;
+
+/// The formula that most records of a column have.
+struct UsualFormula {
+    TranslatedFormula translated;  // empty if a register cannot compute it
+    std::string written;
+    std::set<int> other_rows = {};  // they have another formula
+};
+
+/// Formulas that differ only in their spelling count together.
+UsualFormula find_usual_formula(ColumnPlace place, std::span<const SheetSurvey> surveys,
+                                std::span<const ProposedSheet> proposed) {
+    const auto& cells = surveys[place.sheet].columns[place.column].formulas;
+    std::vector<UsualFormula> all;
+    std::map<std::string, std::size_t> counts;
+    for (const auto& cell : cells) {
+        all.push_back(
+            {translate_cell_formula(cell, place, surveys, proposed).value_or(TranslatedFormula{}),
+             cell.text});
+        counts[all.back().translated.text] += cell.rows.size();
+    }
+    auto usual = *std::ranges::max_element(
+        all, {}, [&counts](const UsualFormula& one) { return counts.at(one.translated.text); });
+    for (std::size_t index = 0; index < all.size(); ++index)
+        if (all[index].translated.text != usual.translated.text)
+            usual.other_rows.insert(cells[index].rows.begin(), cells[index].rows.end());
+    return usual;
+}
 
 tables::Remark keep_values(const char* code, const std::string& why,
                            base::Json params = base::Json::object()) {
@@ -30,6 +60,27 @@ tables::Remark keep_values(const char* code, const std::string& why,
 
 tables::Remark describe_hard_formula() {
     return keep_values("formula_hard", "a register cannot compute it");
+}
+
+void name_differences(const Member& member, const ResultDifferences& differences,
+                      tables::Remark& remark) {
+    const auto& rows = differences.rows;
+    remark.message +=
+        fmt::format(" Cells that differ from it are ignored: {}, the first in row {}.", rows.size(),
+                    *rows.begin());
+    remark.params.set("count", static_cast<std::int64_t>(rows.size()));
+    remark.params.set("row", *rows.begin());
+    if (rows.size() > 1) {
+        std::vector<int> named(std::next(rows.begin()), rows.end());
+        named.resize(std::min(named.size(), kNamedDifferencesMax - 1));
+        const auto next = fmt::format("{}", fmt::join(named, ", "));
+        remark.message += " The next such rows are: " + next + '.';
+        remark.params.set("next", next);
+    }
+    const auto change = fmt::format("{:+.{}f}", differences.change, member.decimals);
+    if (change.find_first_of("123456789") == std::string::npos) return;
+    remark.message += " That changes the total by " + change + '.';
+    remark.params.set("change", change);
 }
 
 tables::Remark describe_taken_formula(const Member& member, const ResultDifferences& differences,
@@ -51,13 +102,7 @@ tables::Remark describe_taken_formula(const Member& member, const ResultDifferen
             fmt::format(" So their total differs by {} from that in the file.", total);
         remark.params.set("total", total);
     }
-    if (differences.count > 0) {
-        remark.message +=
-            fmt::format(" Cells that differ from it are ignored: {}, the first in row {}.",
-                        differences.count, differences.row);
-        remark.params.set("count", static_cast<std::int64_t>(differences.count));
-        remark.params.set("row", differences.row);
-    }
+    if (!differences.rows.empty()) name_differences(member, differences, remark);
     return remark;
 }
 
@@ -89,19 +134,12 @@ class FormulaProposer {
         auto& column = find_column(place);
         if (cells.empty() || column.formula || column.is_left_out) return;
         tick_();
-        std::vector<TranslatedFormula> all;
-        all.reserve(cells.size());
-        for (const auto& cell : cells)
-            all.push_back(translate_cell_formula(cell, place, surveys_, proposed_)
-                              .value_or(TranslatedFormula{}));
-        const auto usual = std::ranges::max_element(all, {}, [&all](const TranslatedFormula& one) {
-            return std::ranges::count(all, one.text, &TranslatedFormula::text);
-        });
+        const auto usual = find_usual_formula(place, surveys_, proposed_);
         open_.insert(place);
-        auto remark =
-            decide_inputs(place, *usual) ? make_computed(place, *usual) : describe_hard_formula();
+        auto remark = decide_inputs(place, usual.translated) ? make_computed(place, usual)
+                                                             : describe_hard_formula();
         open_.erase(place);
-        const auto& written = cells[static_cast<std::size_t>(usual - all.begin())].text;
+        const auto& written = usual.written;
         const auto shown = make_label(written.substr(written.starts_with("of:=") ? 4 : 0));
         remark.message = fmt::format("The formula ={} {}", shown, remark.message);
         remark.params.set("formula", shown);
@@ -159,7 +197,8 @@ class FormulaProposer {
                            base::Json::object({{"inputs", inputs}}));
     }
 
-    tables::Remark make_computed(ColumnPlace place, const TranslatedFormula& formula) {
+    tables::Remark make_computed(ColumnPlace place, const UsualFormula& usual) {
+        const auto& formula = usual.translated;
         const auto& survey = surveys_[place.sheet];
         const auto& collection = proposed_[place.sheet].collection;
         auto& column = find_column(place);
@@ -182,14 +221,18 @@ class FormulaProposer {
         if (is_key || (has_other_wish && !is_wanted))
             return keep_values("formula_declined",
                                "the column is a key, or has its own type or privacy");
-        const auto differences = compare_results(prepared, *derived, place, surveys_, proposed_);
-        if (!is_wanted && (differences.typed_row != 0 || differences.count * 2 >= survey.rows)) {
-            const int row = differences.typed_row != 0 ? differences.typed_row : differences.row;
+        auto differences = compare_results(prepared, *derived, place, surveys_, proposed_);
+        if (!is_wanted &&
+            (differences.typed_row != 0 || differences.rows.size() * 2 >= survey.rows)) {
+            const int row =
+                differences.typed_row != 0 ? differences.typed_row : *differences.rows.begin();
             return keep_values(
                 "formula_differs",
                 fmt::format("row {} has another result. The type computed would ignore it", row),
                 base::Json::object({{"row", row}}));
         }
+        // Another formula can have the same result today, or none in the file.
+        differences.rows.insert(usual.other_rows.begin(), usual.other_rows.end());
         member->label = column.member.label;
         column = {.member = std::move(*member), .types = column.types, .type = type};
         return describe_taken_formula(column.member, differences, derived->uses_today);

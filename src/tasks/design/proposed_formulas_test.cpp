@@ -105,6 +105,22 @@ TEST(ProposedFormula, announces_a_total_that_rounding_changes) {
                 HasSubstr("total differs by 0.01 from"));
 }
 
+TEST(ProposedFormula, has_no_latest_date_of_no_records) {
+    for (const auto& cells :
+         Table{{"_xlfn.MAXIFS(Visits!C:C,Visits!B:B,A2)", "=>0 day"},
+               {R"(IF(MAXIFS(Visits!C:C,Visits!B:B,A2)=0,"",MAXIFS(Visits!C:C,Visits!B:B,A2)))",
+                "=>"}}) {
+        const auto column = propose_last_column(
+            {{"Sites",
+              {{"Id", "Size", "Last"},
+               {"S1", "=1", cells[0] + "=>46419 day"},
+               {"S2", "=1", cells[1]}}},
+             {"Visits",
+              {{"Id", "Site", "Day"}, {"V1", "S1", "=46418 day"}, {"V2", "S1", "=46419 day"}}}});
+        EXPECT_THAT(column.formula.value().message, testing::EndsWith("whenever it is read."));
+    }
+}
+
 TEST(ProposedFormula, is_stored_if_its_inputs_are_public) {
     const NamedTables proofs{
         {"Proofs", {{"Id", "Day", "Until"}, {"A", "=46418 day", "EDATE(B2,1)=>46446 day"}}}};

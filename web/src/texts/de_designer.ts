@@ -211,8 +211,10 @@ const texts: DesignerTexts = {
       formula_derived: () => "wird bei jedem Lesen berechnet.",
       today: () => "Das hängt vom Tag ab, daher wurden die Ergebnisse der Datei nicht verglichen.",
       decimals: ({decimals}) => `Die Ergebnisse werden auf ${decimals} Nachkommastellen gerundet.`,
-      count: ({count, row}) =>
-        `Abweichende Zellen werden ignoriert: ${count}, die erste in Zeile ${row}.`,
+      count: ({count, row, next, change}) =>
+        `Abweichende Zellen werden ignoriert: ${count}, die erste in Zeile ${row}.` +
+        (next ? ` Die nächsten solchen Zeilen sind: ${next}.` : "") +
+        (change ? ` Das ändert die Summe um ${String(change).replace(".", ",")}.` : ""),
       total: ({total}) =>
         `Ihre Summe weicht daher um ${String(total).replace(".", ",")} von der in der Datei ab.`,
       formula_declined: () => "wird zu Werten.",

@@ -207,8 +207,10 @@ const texts = {
       formula_derived: () => "is computed whenever it is read.",
       today: () => "It depends on the day, so the results in the file were not compared.",
       decimals: ({decimals}: Values) => `Its results are rounded to ${decimals} decimals.`,
-      count: ({count, row}: Values) =>
-        `Cells that differ from it are ignored: ${count}, the first in row ${row}.`,
+      count: ({count, row, next, change}: Values) =>
+        `Cells that differ from it are ignored: ${count}, the first in row ${row}.` +
+        (next ? ` The next such rows are: ${next}.` : "") +
+        (change ? ` That changes the total by ${change}.` : ""),
       total: ({total}: Values) => `So their total differs by ${total} from that in the file.`,
       formula_declined: () => "becomes values.",
     },
