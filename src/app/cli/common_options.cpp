@@ -64,7 +64,7 @@ void add_common_options(Command& command, CommonOptions& options, CommandUses us
         command.add_text("--node URL", options.node_url,
                          "address of the node to use, for example http://127.0.0.1:8001 (default: "
                          "$JOTCHAIN_NODE, or the node of the data directory)");
-    command.add_flag("--json", options.json, "print JSON");
+    if (uses.json) command.add_flag("--json", options.json, "print JSON");
 }
 
 }  // namespace cli

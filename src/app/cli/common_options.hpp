@@ -29,9 +29,10 @@ struct CommandUses {
     bool node = false;        // adds --node
     bool wallet = false;      // adds --wallet and --passphrase-file
     bool passphrase = false;  // adds --passphrase-file
+    bool json = true;         // adds --json
 };
 
-/// Adds --home, --json and the options for what the command uses.
+/// Adds --home and the options for what the command uses.
 void add_common_options(Command& command, CommonOptions& options, CommandUses uses = {});
 
 }  // namespace cli

@@ -452,7 +452,7 @@ constexpr std::array kEndpoints{
              also_for_accounts(with_way("statement", {}))},
     Endpoint{"POST", "/v1/design/proposal", ask_table_jobs<TableRequest::Kind::proposal>, signed_in,
              "Reads a spreadsheet, and proposes the source of a register for it.",
-             "application/octet-stream", kTakesTable},
+             "application/octet-stream", with_way("check", kTakesTable)},
     Endpoint{"POST", "/v1/design/compile", ask_table_jobs<TableRequest::Kind::compile>, signed_in,
              "Edits and compiles a source, and says what registering it would change.",
              "application/json", with_way("check", {})},

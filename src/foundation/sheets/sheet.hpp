@@ -86,7 +86,7 @@ struct DropDown {
     std::string source{};  // for DropDownReader; empty if it exceeds kListSourceBytesMax
 };
 inline constexpr std::size_t kListSourceBytesMax = 8'000;
-inline constexpr std::size_t kColumnDropDownsMax = 4;
+inline constexpr std::size_t kColumnDropDownsMax = 16;
 
 /// A link beyond these limits is an `Extra`.  So is one to a place in the workbook.
 inline constexpr std::size_t kLinksMax = 100'000;
@@ -121,7 +121,7 @@ struct Sheet {
     /// The first kColumnFormulasMax different ones of each column.
     std::map<std::size_t, std::vector<CellFormula>> formulas;
     std::map<Extra, ExtraPlaces> extras;
-    /// The first kColumnDropDownsMax different ones of each column.
+    /// The different ones of each column.  Beyond kColumnDropDownsMax, the last has no source.
     std::map<std::size_t, std::vector<DropDown>> drop_downs;
     std::map<std::pair<int, std::size_t>, std::string> links;  // addresses, by row and column
     std::size_t link_columns = 0;  // that a caller has inserted into `rows` for these

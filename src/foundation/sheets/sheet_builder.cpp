@@ -193,6 +193,8 @@ void SheetBuilder::add_drop_down(const CellRange& range, std::string_view source
             same->last_row = std::max(same->last_row, range.last_row);
         else if (known.size() < kColumnDropDownsMax)
             known.push_back({range.last_row, std::string{source}});
+        else
+            known.back() = {std::max(known.back().last_row, range.last_row), {}};
     }
 }
 

@@ -59,6 +59,15 @@ struct AuditChoices {
     std::string erase_role = kDefaultEraseRole;
     bool needs_reasons = false;
     std::optional<SignOffChoices> sign_off = {};
+    bool has_erase_right = false;  // `erase_role` also applies without a history
+};
+
+/// What the user has stated.  For the rest, a table that is added to a register follows that.
+struct StatedChoices {
+    bool role = false;
+    bool history = false;
+    bool erase_role = false;
+    bool reasons = false;
 };
 
 struct Choices {
@@ -74,6 +83,8 @@ struct Choices {
     std::string number_label = "No.";  // of a running number
     /// The user sees each list of choices and confirms it, so private columns can get one too.
     bool takes_drop_downs = false;
+    std::string add_to = {};  // a contract of the register that gets the sheets
+    StatedChoices stated = {};
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

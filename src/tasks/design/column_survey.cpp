@@ -6,6 +6,7 @@
 
 #include "contract/formats.hpp"
 #include "design/names.hpp"
+#include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/registers/local_times.hpp"
 #include "tables/truth_values.hpp"
@@ -25,6 +26,9 @@ constexpr std::size_t kWholeDigitsMax = 15;  // spreadsheet programs keep no mor
 constexpr std::size_t kProbedCells = 200;
 /// Only the import decides the century of a year with two digits.
 constexpr int kSurveyedYearMax = 2068;
+constexpr int kRoundedDigitsMin = 3;  // significant ones
+constexpr std::size_t kCellsPerStrayWord = 20;
+constexpr std::size_t kCellsForStrayWordMin = 4;
 constexpr std::string_view kSurveyedDigits = "0123456789";
 
 struct FilledCell {
@@ -85,6 +89,15 @@ std::size_t survey_dates(ColumnSurvey& survey, FilledCells cells, const Spelling
     return hashes.size();
 }
 
+/// Returns the fewest decimals to which a number with too many can be rounded.
+std::size_t count_needed_decimals(const std::string& written) {
+    const auto number = sheets::Decimal::parse(written);
+    if (!number) return written.size();
+    if (const auto exact = number->remove_binary_error())
+        return tables::count_decimals(exact->to_plain());
+    return static_cast<std::size_t>(std::max(0, kRoundedDigitsMin - 1 - number->exponent()));
+}
+
 std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
     constexpr std::size_t kDecimalsMax = contract::kDeclaredDecimalsMax;
     tables::NumberColumn column{spellings.decimal_mark, survey.counts_percent};
@@ -93,15 +106,19 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
     forget_fitting(survey, Kind::decimal);
     std::size_t numbers = 0;
     std::size_t widest = 0;
+    survey.long_numbers = {};
     for (const auto& [cell, clean, row] : cells) {
         if (cell.type != CellType::number && cell.type != CellType::text) continue;
         const auto number = column.read_cell(cell, clean);
         if (!number) continue;
         const auto point = std::min(number->find('.'), number->size());
         const auto whole = point - (number->starts_with('-') ? 1 : 0);
-        const auto decimals = number->size() - std::min(point + 1, number->size());
+        auto decimals = tables::count_decimals(*number);
+        const bool is_long = decimals > kDecimalsMax;
+        if (is_long) decimals = std::max(count_needed_decimals(*number), kProposedDecimalsMin);
         if (whole > kWholeDigitsMax || decimals > kDecimalsMax) continue;
         ++numbers;
+        if (is_long) survey.long_numbers.add(row);
         const auto shown = text::clean(cell.shown);
         for (const auto kind : {Kind::integer, Kind::decimal})
             note_doubt(survey, kind, row, column.find_doubt(cell, shown));
@@ -109,12 +126,16 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
         if (decimals == 0) mark_fitting(survey, row, Kind::integer);
         survey.decimals_min = std::max(survey.decimals_min, decimals);
         widest = std::max(widest, whole);
-        survey.decimals =
-            std::max({survey.decimals, decimals,
-                      std::min(tables::count_shown_decimals(shown, *number), kDecimalsMax)});
+        if (const auto formatted = tables::count_shown_decimals(shown, *number);
+            !is_long || formatted < kDecimalsMax)
+            decimals = std::max(decimals, std::min(formatted, kDecimalsMax));
+        survey.decimals = std::max(survey.decimals, decimals);
     }
     survey.decimal_marks = column.list_choices();
     survey.decimals_max = std::min<std::size_t>(kDecimalsMax, contract::kDecimalDigitsMax - widest);
+    // If most numbers are long, as coordinates are, then their decimals matter.
+    if (survey.long_numbers.count > 1 && survey.long_numbers.count * 2 > numbers)
+        survey.decimals = std::max(survey.decimals, survey.decimals_max);
     if (std::max(survey.decimals, kProposedDecimalsMin) > survey.decimals_max)
         forget_fitting(survey, Kind::decimal);
     return numbers;
@@ -199,6 +220,45 @@ void survey_texts(ColumnSurvey& survey, FilledCells cells) {
         for (const auto& one : cells) mark_fitting(survey, one.row, Kind::choice);
 }
 
+void survey_codes(ColumnSurvey& survey, FilledCells cells) {
+    constexpr std::size_t kAbbreviationMax = 3;
+    const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
+    const auto is_code_part = [&](char c) {
+        return is_capital(c) || std::string_view{"0123456789-_/"}.contains(c);
+    };
+    for (const auto& one : cells) {
+        const auto& clean = one.clean;
+        const bool has_digit = tables::has_numeral(clean);
+        const bool is_lettered = is_capital(clean[0]) && std::ranges::all_of(clean, is_code_part);
+        if (has_digit ? !clean.contains('@') : is_lettered && clean.size() <= kAbbreviationMax)
+            ++survey.codes;
+        if (has_digit && is_lettered) ++survey.lettered_codes;
+    }
+    const auto skips = [](const FilledCell& one, const FilledCell& next) {
+        return std::stoll(one.clean) + 1 != std::stoll(next.clean);
+    };
+    survey.counts_up = cells.size() > 1 && survey.has_only_digits &&
+                       survey.longest <= kWholeDigitsMax &&
+                       std::ranges::adjacent_find(cells, skips) == cells.end();
+}
+
+/// A few words do not make a text of numbers or dates.  `12a` does, because it has a value to lose.
+void survey_stray_words(ColumnSurvey& survey, FilledCells cells) {
+    if (cells.size() < kCellsForStrayWordMin) return;
+    for (const auto kind : {Kind::integer, Kind::decimal, Kind::date, Kind::time}) {
+        const auto misfits = cells.size() - survey.count(kind);
+        if (misfits == 0 || misfits > std::max<std::size_t>(1, cells.size() / kCellsPerStrayWord))
+            continue;
+        std::vector<std::size_t> rows;
+        for (const auto& one : cells)
+            if (survey.is_misfit(one.row, kind) && tables::is_word(one.cell))
+                rows.push_back(one.row);
+        if (rows.size() < misfits) continue;
+        for (const auto row : rows) mark_fitting(survey, row, kind);
+        survey.stray_words = {misfits, rows.front()};
+    }
+}
+
 }  // namespace
 
 ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cells,
@@ -210,8 +270,11 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
     for (std::size_t row = 0; row < cells.size(); ++row) {
         const auto& cell = cells[row];
         auto clean = text::clean(tables::write_exact_text(cell));
-        const bool is_error = cell.type == CellType::error || cell.type == CellType::formula ||
-                              tables::is_spreadsheet_error(clean);
+        if (cell.type == CellType::error || tables::is_spreadsheet_error(clean)) {
+            survey.error_values.add(row);
+            continue;
+        }
+        const bool is_error = cell.type == CellType::formula;
         if (is_error || !clean.empty()) survey.misfit_bits[row] = UINT32_MAX;
         if (is_error)
             ++survey.errors;
@@ -220,6 +283,7 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
     }
     survey.filled = filled.size();
     survey_texts(survey, filled);
+    survey_codes(survey, filled);
     survey.unit = find_common_unit(filled);
     survey.counts_percent = has_percentages(survey.header, filled);
     const auto first = FilledCells{filled}.first(std::min(filled.size(), kProbedCells));
@@ -227,6 +291,7 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
         if (survey_kind(survey, first, spellings) * 2 >= first.size() &&
             first.size() < filled.size())
             survey_kind(survey, filled, spellings);
+    survey_stray_words(survey, filled);
     return survey;
 }
 

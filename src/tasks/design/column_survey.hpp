@@ -47,12 +47,21 @@ struct ColumnDropDown {
     std::optional<ColumnPlace> names = {};        // their column, if they name the rows of a table
 };
 
+struct OddCells {
+    std::size_t count = 0;
+    std::size_t first = 0;  // the index of its row
+
+    void add(std::size_t row) {
+        if (count++ == 0) first = row;
+    }
+};
+
 /// What the importer would make of the cells of one column, for each type.
 struct ColumnSurvey {
     std::string header;
     std::vector<std::string> examples = {};
     std::size_t filled = 0;
-    std::size_t errors = 0;  // such as #N/A, which no type takes; they do not count as filled
+    std::size_t errors = 0;  // formulas without a result, which no type takes; they are not filled
     std::array<std::size_t, registers::kKindCount> fitting = {};  // by kind
     std::size_t longest = 0;                                      // in characters
     std::size_t decimals = 0;                                     // that a cell has or shows
@@ -77,6 +86,13 @@ struct ColumnSurvey {
     std::optional<ColumnDropDown> drop_down = {};
     std::vector<sheets::CellFormula> formulas = {};  // each different one of the records
     bool counts_percent = false;                     // see tables::kPercentLabel
+
+    std::size_t codes = 0;           // cells that could be ids, unlike names
+    std::size_t lettered_codes = 0;  // such as T1 and INV-001, which are hardly anything else
+    bool counts_up = false;          // each of several whole numbers is one more than the last
+    OddCells error_values = {};      // such as #N/A; they count as blank
+    OddCells stray_words = {};       // such as `tbd` among numbers or dates; they count as fitting
+    OddCells long_numbers = {};      // such as 100/7, which fit a `decimal` if they are rounded
 
     [[nodiscard]] std::size_t count(Kind kind) const {
         return fitting.at(static_cast<std::size_t>(kind));

@@ -42,10 +42,9 @@ class OptionalMembers {
     [[nodiscard]] std::span<const Json> list(const char* name) const {
         return has(name) ? std::span{client::list_of(json_, name)} : std::span<const Json>{};
     }
-
-  private:
     [[nodiscard]] bool has(const char* name) const { return json_.find(name) != nullptr; }
 
+  private:
     const Json& json_;
 };
 
@@ -66,6 +65,8 @@ Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& surv
         types.push_back(Json::object(
             {{"misfits", to_json_count(type.misfits)}, {"row", type.row}, {"type", type.name()}}));
     const auto& member = column.member;
+    Json::Array notes;
+    for (const auto& note : column.notes) notes.push_back(describe_row_note(note));
     const int blank_row = sheet.find_row([&](std::size_t row) { return survey.is_blank(row); });
     auto described =
         Json::object({{"blank_row", blank_row},
@@ -80,6 +81,7 @@ Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& surv
                       {"left_out", column.is_left_out},
                       {"member", member.name},
                       {"missed_type", column.missed_type ? column.missed_type->name() : ""},
+                      {"notes", std::move(notes)},
                       {"optional", member.is_optional},
                       {"public", !member.is_private},
                       {"type", column.type.name()},
@@ -93,12 +95,14 @@ Json describe_proposed_column(const SheetSurvey& sheet, const ColumnSurvey& surv
 Json describe_import_options(const tables::ImportChoices& choices) {
     return Json::object({{"date_order", choices.date_order},
                          {"decimal_mark", choices.decimal_mark},
+                         {"empty_misfits", to_json_list(choices.emptied)},
                          {"encoding", choices.encoding},
                          {"header_row", choices.header_row},
                          {"maps", to_json_list(choices.maps)},
                          {"no_header", choices.lacks_header},
                          {"omit_rows", choices.omitted_rows},
                          {"range", choices.range},
+                         {"round", to_json_list(choices.rounded)},
                          {"sheet", choices.sheet}});
 }
 
@@ -203,14 +207,17 @@ Member parse_edited_member(const Json& json, const OptionalMembers& given) {
 
 Choices parse_choices(const Json& json, bool has_protocol_3) {
     const OptionalMembers all{json,
-                              {"drop_downs", "encoding", "erase_role", "history", "history_years",
-                               "number_label", "reasons", "role", "sheets", "sign", "title",
-                               "utc_offset"}};
+                              {"add_to", "drop_downs", "encoding", "erase_role", "history",
+                               "history_years", "number_label", "reasons", "role", "sheets", "sign",
+                               "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
     choices.has_protocol_3 = has_protocol_3;
     choices.takes_drop_downs = all.flag("drop_downs") == true;
     if (!make_label(all.text("number_label")).empty())
         choices.number_label = all.text("number_label");
+    choices.add_to = all.text("add_to");
+    choices.stated = {all.has("role"), all.has("history") || all.has("history_years"),
+                      all.has("erase_role"), all.has("reasons")};
     auto& audit = choices.audit;
     audit.keeps_history = all.flag("history").value_or(has_protocol_3);
     audit.years = static_cast<std::int64_t>(all.number("history_years", lang::kHistoryYearsMax));

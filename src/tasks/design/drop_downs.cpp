@@ -10,6 +10,8 @@
 #include <utility>
 
 #include "contract/formats.hpp"
+#include "design/columns/labels.hpp"
+#include "design/columns/row_ids.hpp"
 #include "design/keys.hpp"
 #include "design/names.hpp"
 #include "tables/cell_checks.hpp"
@@ -59,19 +61,31 @@ bool lists_keys(const ColumnDropDown& list, const std::vector<SheetSurvey>& surv
         const auto sheet = std::ranges::find(surveys, source.sheet, &SheetSurvey::name);
         if (sheet == surveys.end() || sheet->is_left_out) return false;
         const auto& chosen = choices.of(sheet->name);
-        const auto key = find_key(*sheet, chosen);
-        return chosen.has_number != true && is_meant_as_key(*sheet, key) &&
-               key[0] == source.range.first_column;
+        return chosen.has_number != true &&
+               find_row_id(*sheet, choose_label(*sheet, choices), chosen, surveys) ==
+                   source.range.first_column;
     });
 }
 
-/// A sheet of separate lists has columns of different lengths, and a number could pass for a key.
-bool can_name_rows(const SheetSurvey& sheet, std::size_t index, const ColumnChoices& chosen) {
-    const auto& names = sheet.columns[index];
-    return !chosen.is_left_out && (chosen.type.empty() || chosen.type == "string") &&
-           !names.drop_down && names.fits(Kind::string) && names.count(Kind::decimal) == 0 &&
-           !names.fits(Kind::date) && names.filled * 4 >= sheet.rows * 3 &&
-           std::ranges::find_if(sheet.columns, &ColumnSurvey::filled)->filled * 4 >= sheet.rows * 3;
+/// Whether drop-downs take their values from several columns of the sheet, whose cells share a row
+/// only by chance.  A table has an id, or columns of one length of which not all are lists.
+bool has_separate_lists(const SheetSurvey& sheet, std::span<const SheetSurvey> surveys) {
+    std::set<std::size_t> lists;
+    for (const auto& survey : surveys)
+        for (const auto& column : survey.columns) {
+            if (!column.drop_down) continue;
+            for (const auto& [name, range] : column.drop_down->sources)
+                if (name == sheet.name && range.first_column < sheet.columns.size())
+                    lists.insert(range.first_column);
+        }
+    std::erase_if(lists,
+                  [&](auto index) { return !select_hashes(sheet.columns[index], true).empty(); });
+    if (lists.size() < 2) return false;
+    const auto is_full = [&](const ColumnSurvey& column) { return column.filled == sheet.rows; };
+    if (!std::ranges::all_of(lists, [&](auto index) { return is_full(sheet.columns[index]); }))
+        return true;
+    return std::ranges::count_if(sheet.columns, is_full) == std::ssize(lists) &&
+           !find_row_id(sheet, sheet.name, {}, surveys);
 }
 
 /// Returns the column of another table from which a drop-down takes its values.
@@ -86,7 +100,7 @@ std::optional<ColumnPlace> find_listed_names(ColumnPlace place, const ColumnDrop
                                 range.first_column};
         if (sheet == surveys.end() || sheet->is_left_out || found.sheet == place.sheet ||
             range.last_column != found.column || found.column >= sheet->columns.size() ||
-            !can_name_rows(*sheet, found.column, choices.of(name).of(found.column)))
+            !can_name_rows(surveys, found, choices.of(name).of(found.column)))
             continue;
         auto hashes = sheet->columns[found.column].hashes;
         std::ranges::sort(hashes);
@@ -156,6 +170,18 @@ std::set<std::pair<std::string, std::size_t>> list_taken_sources(
 
 }  // namespace
 
+bool can_name_rows(std::span<const SheetSurvey> surveys, ColumnPlace place,
+                   const ColumnChoices& chosen) {
+    const auto& sheet = surveys[place.sheet];
+    const auto& names = sheet.columns[place.column];
+    return !chosen.is_left_out && (chosen.type.empty() || chosen.type == "string") &&
+           !names.drop_down && names.fits(Kind::string) && names.count(Kind::decimal) == 0 &&
+           !names.fits(Kind::date) && names.filled * 4 >= sheet.rows * 3 &&
+           std::ranges::find_if(sheet.columns, &ColumnSurvey::filled)->filled * 4 >=
+               sheet.rows * 3 &&
+           !has_separate_lists(sheet, surveys);
+}
+
 std::vector<std::string> list_choices(const ColumnSurvey& column, bool is_public,
                                       const Choices& choices) {
     if (!is_public && !choices.takes_drop_downs) return {};
@@ -192,9 +218,11 @@ void leave_out_list_sheets(std::vector<SheetSurvey>& surveys, const Choices& cho
     const auto taken = list_taken_sources(surveys, choices);
     for (auto& survey : surveys) {
         bool has_only_lists = survey.rows > 0 && !choices.of(survey.name).is_left_out.has_value();
+        const std::size_t remarks = has_separate_lists(survey, surveys) ? 1 : 0;  // in a column
         for (std::size_t index = 0; index < survey.columns.size(); ++index)
             if (const auto& column = survey.columns[index];
-                column.drop_down || (column.filled > 0 && !taken.contains({survey.name, index})))
+                column.drop_down ||
+                (column.filled > remarks && !taken.contains({survey.name, index})))
                 has_only_lists = false;
         if (has_only_lists)
             survey = {.name = survey.name,

@@ -5,6 +5,7 @@
 // instead, whose keys are running numbers, and whose names are private.  If the list is a column of
 // a table already, the drop-down becomes a reference to that table.
 #pragma once
+#include <span>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,11 @@ namespace design {
 
 /// The type of a column that refers to a table with the values of its drop-down.
 inline constexpr const char* kListTableType = "table";
+
+/// Whether an import could find the rows of a table by the texts in this column.  A number could
+/// pass for a key, and a sheet of separate lists is no table.
+bool can_name_rows(std::span<const SheetSurvey> surveys, ColumnPlace place,
+                   const ColumnChoices& chosen);
 
 /// Returns the choices that a column would get, or none.  If it is private and has a drop-down, no
 /// other value of a cell is among them.

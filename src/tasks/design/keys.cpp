@@ -3,7 +3,7 @@
 
 #include <algorithm>
 #include <array>
-#include <memory>
+#include <map>
 #include <unordered_map>
 
 #include "design/names.hpp"
@@ -39,7 +39,7 @@ bool has_header_word(const ColumnSurvey& column, std::span<const char* const> wo
 
 bool has_identifiers(const ColumnSurvey& column) {
     return column.header == "#" ||
-           (!has_header_word(column, kContactWords) && has_header_word(column, kIdentifierWords));
+           (!has_contacts(column) && has_header_word(column, kIdentifierWords));
 }
 
 bool allows_key(const ColumnChoices& chosen) {
@@ -55,8 +55,10 @@ bool may_be_key_part(const ColumnSurvey& column) {
 
 }  // namespace
 
+bool has_contacts(const ColumnSurvey& column) { return has_header_word(column, kContactWords); }
+
 bool has_codes(const ColumnSurvey& column) {
-    return column.has_code || has_header_word(column, kContactWords) || has_identifiers(column) ||
+    return column.has_code || has_contacts(column) || has_identifiers(column) ||
            (column.decimals > 0 && has_header_word(column, kOutlineWords));
 }
 
@@ -77,13 +79,10 @@ std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& 
     return {};
 }
 
-bool is_meant_as_key(const SheetSurvey& sheet, std::span<const std::size_t> key) {
-    if (key.size() != 1) return false;
-    const auto& column = sheet.columns[key[0]];
-    if (column.drop_down) return false;  // its values are meant to repeat
-    const auto first = std::ranges::find_if(sheet.columns, &ColumnSurvey::filled);
-    return has_identifiers(column) || (&column == std::to_address(first) &&
-                                       (column.has_only_digits || !column.fits(Kind::date)));
+bool tells_rows_apart(const SheetSurvey& sheet, const SheetChoices& choices, std::size_t column) {
+    return column + sheet.link_columns < sheet.columns.size() &&
+           may_be_key_part(sheet.columns[column]) && allows_key(choices.of(column)) &&
+           find_key_faults(sheet, {&column, 1}).count == 0;
 }
 
 KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t> key) {
@@ -117,6 +116,15 @@ std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const Sheet
     const bool is_meant = !has_other_key || faults == 1 || faults * 4 <= sheet.rows;
     if (faults == 0 || !is_meant || !allows_key(choices.of(index))) return std::nullopt;
     return index;
+}
+
+std::vector<std::size_t> select_hashes(const ColumnSurvey& column, bool are_repeated) {
+    std::map<std::size_t, std::size_t> counts;
+    for (const auto hash : column.hashes) ++counts[hash];
+    std::vector<std::size_t> hashes;
+    for (const auto& [hash, count] : counts)
+        if (hash != 0 && (count > 1) == are_repeated) hashes.push_back(hash);
+    return hashes;
 }
 
 std::size_t count_references(const ColumnSurvey& column, std::span<const std::size_t> keys) {

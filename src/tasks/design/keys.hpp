@@ -10,6 +10,8 @@
 
 namespace design {
 
+/// Returns true for `Phone`, `ZIP` and `IBAN`.
+bool has_contacts(const ColumnSurvey& column);
 /// Returns true for `Serial no.` and `ZIP`, whose digits are no quantity, but not for the amounts
 /// under `Phone bill`.
 bool has_codes(const ColumnSurvey& column);
@@ -21,16 +23,18 @@ struct KeyFaults {
     int same_as = 0;  // the number of the row that it repeats, or 0
 };
 
-/// Returns the columns of the likeliest key, which has at most three, or none.
+/// Returns the columns of the likeliest key, which has at most three, or none.  They may tell
+/// the present rows apart only by chance: see columns/row_ids.hpp.
 std::vector<std::size_t> find_key(const SheetSurvey& sheet, const SheetChoices& choices);
-/// Returns false for a key that may tell the present rows apart only by chance: several columns, a
-/// date, or a later column whose header does not say so.
-bool is_meant_as_key(const SheetSurvey& sheet, std::span<const std::size_t> key);
+/// Whether the column alone could be the key of the present rows.
+bool tells_rows_apart(const SheetSurvey& sheet, const SheetChoices& choices, std::size_t column);
 KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t> key);
 /// Returns the column that a user would expect as the key, if faulty rows have ruled it out.
 std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const SheetChoices& choices,
                                            bool has_other_key);
 
+/// Returns the sorted hashes of the values that several rows have, or else of the others.
+std::vector<std::size_t> select_hashes(const ColumnSurvey& column, bool are_repeated);
 /// Counts the cells whose value is among `keys`, which are sorted hashes.
 std::size_t count_references(const ColumnSurvey& column, std::span<const std::size_t> keys);
 

@@ -47,12 +47,17 @@ std::string write_literal(const Member& member, const std::string& value) {
     return padded;
 }
 
+std::string write_plain_label(std::string name) {
+    std::ranges::replace(name, '_', ' ');
+    if (!name.empty()) name[0] = static_cast<char>(name[0] - 'a' + 'A');
+    return name;
+}
+
 std::string write_label(const std::string& name, const std::string& label) {
-    auto plain = name;
-    std::ranges::replace(plain, '_', ' ');
-    if (label.empty() || label == name || label == plain) return {};
-    plain[0] = static_cast<char>(plain[0] - 'a' + 'A');
-    return label == plain ? "" : " label " + base::quote_json(label);
+    if (label.empty() || label == name) return {};
+    const auto plain = write_plain_label(name);
+    const bool is_plain = !name.empty() && (label == plain || label == name[0] + plain.substr(1));
+    return is_plain ? "" : " label " + base::quote_json(label);
 }
 
 std::string write_computed(const Member& member) {

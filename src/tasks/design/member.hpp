@@ -41,6 +41,8 @@ std::string write_literal(const Member& member, const std::string& value);
 std::string write_computed(const Member& member);
 /// Returns the declaration with its `;`.
 std::string write_member(const Member& member);
+/// Returns `Due date` for `due_date`.
+std::string write_plain_label(std::string name);
 /// Returns ` label "…"`, or nothing if the name says the same.
 std::string write_label(const std::string& name, const std::string& label);
 

@@ -9,17 +9,20 @@
 #include <map>
 #include <numeric>
 #include <ranges>
+#include <utility>
 
 #include "design/names.hpp"
 #include "design/proposed_source.hpp"
 #include "lang/contract_size.hpp"
 #include "lang/registers/outline.hpp"
+#include "design/blocks/sheet_blocks.hpp"
 
 namespace design {
 
 namespace {
 
 constexpr std::size_t kPlannedUsageMax = 800;  // in thousandths
+constexpr std::size_t kNarrowColumnsMax = 24;
 
 using SheetGroup = std::vector<std::size_t>;
 
@@ -50,13 +53,8 @@ std::string write_outline(const Proposal& proposal, std::size_t contracts) {
 
 /// Returns the usage of its contract, or why nobody could register it.
 std::expected<std::size_t, std::string> measure_source(const std::string& source) {
-    const auto compiled = lang::compile(source);
-    if (!compiled) {
-        const auto& error = compiled.error().front();
-        return std::unexpected{error.message + (error.hint.empty() ? "" : " (" + error.hint + ')')};
-    }
-    if (lang::measure_largest_action(*compiled) > lang::kActionBytesMax)
-        return std::unexpected{"an action does not fit into a transaction of 64 KiB"};
+    const auto compiled = compile_to_fit(source, lang::kGeneration, {});
+    if (!compiled) return std::unexpected{compiled.error()};
     // A contract that has fallen back to older code must not pass it on to other groups.
     if (compiled->file.generation < lang::kGeneration) return kPlannedUsageMax;
     return lang::measure_usage(*compiled, source);
@@ -88,10 +86,8 @@ tables::Remark describe_large_group(const Proposal& proposal, const SheetGroup& 
             params};
 }
 
-}  // namespace
-
-Partition partition_register(const Proposal& proposal, const Choices& choices,
-                             const std::function<void()>& tick) {
+Partition distribute_groups(const Proposal& proposal, const Choices& choices,
+                            const std::function<void()>& tick) {
     std::vector<ProposedContract> contracts;
     if (proposal.source.empty()) return contracts;
     // Scripts get the source that earlier releases wrote.
@@ -119,6 +115,48 @@ Partition partition_register(const Proposal& proposal, const Choices& choices,
     }
     for (std::size_t part = 0; part < contracts.size(); ++part)
         contracts[part].source = write(part, contracts.size(), contracts[part].sheets);
+    return contracts;
+}
+
+}  // namespace
+
+std::expected<lang::Contract, std::string> compile_to_fit(const std::string& source, int generation,
+                                                          const lang::Lineage& lineage) {
+    auto compiled = lang::compile(source, generation, lang::OperandOrder::right_first, lineage);
+    if (!compiled) {
+        const auto& error = compiled.error().front();
+        return std::unexpected{error.message + (error.hint.empty() ? "" : " (" + error.hint + ')')};
+    }
+    if (lang::measure_largest_action(*compiled) > lang::kActionBytesMax)
+        return std::unexpected{"an action does not fit into a transaction of 64 KiB"};
+    return std::move(*compiled);
+}
+
+Partition partition_register(const std::vector<SheetSurvey>& surveys, Proposal& proposal,
+                             const Choices& choices, const std::function<void()>& tick) {
+    auto contracts = distribute_groups(proposal, choices, tick);
+    auto wide = proposal.order;
+    std::erase_if(wide,
+                  [&](auto sheet) { return surveys[sheet].columns.size() <= kNarrowColumnsMax; });
+    if (contracts || wide.empty()) return contracts;
+    auto strict = choices;
+    for (const auto sheet : wide) {
+        auto& chosen =
+            choose_block(strict, surveys[sheet].name);
+        for (std::size_t index = 0; const auto& column : proposal.sheets[sheet].columns) {
+            auto& is_optional = chosen.columns[index++].is_optional;
+            is_optional = is_optional.value_or(column.has_blanks);
+        }
+    }
+    auto smaller = propose(surveys, strict, tick);
+    contracts = distribute_groups(smaller, strict, tick);
+    if (!contracts) return contracts;
+    proposal = std::move(smaller);
+    for (const auto sheet : wide)
+        proposal.sheets[sheet].notes.push_back(
+            {surveys[sheet].header_row,
+             {"required_for_room", "Columns without an empty cell are required, because so many "
+                                   "optional ones do not fit into a contract."}});
     return contracts;
 }
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "design/proposal.hpp"
+#include "lang/compiler.hpp"
 #include "tables/remark.hpp"
 
 namespace design {
@@ -26,9 +27,14 @@ struct ProposedContract {
 /// The contracts, or why a group fits into none.
 using Partition = std::expected<std::vector<ProposedContract>, tables::Remark>;
 
+/// Returns the contract, or why nobody could register it.
+std::expected<lang::Contract, std::string> compile_to_fit(const std::string& source, int generation,
+                                                          const lang::Lineage& lineage);
+
 /// A proposal without a source gets no contracts.  It calls `tick` for each group, which may throw
-/// to stop it.
-Partition partition_register(const Proposal& proposal, const Choices& choices,
-                             const std::function<void()>& tick);
+/// to stop it.  An optional column needs more code.  So if wide sheets fit only when their full
+/// columns are required, it changes the proposal in that way, and adds a note.
+Partition partition_register(const std::vector<SheetSurvey>& surveys, Proposal& proposal,
+                             const Choices& choices, const std::function<void()>& tick);
 
 }  // namespace design

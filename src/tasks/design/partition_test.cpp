@@ -43,7 +43,8 @@ Partition partition_audited(const NamedTables& named, bool has_protocol_3 = true
                           .audit = {.needs_reasons = true, .sign_off = SignOffChoices{"Checked"}},
                           .has_protocol_3 = has_protocol_3};
     const auto surveys = survey_file(make_workbook(named), choices, [] {});
-    return partition_register(propose(surveys, choices), choices, [] {});
+    auto proposal = propose(surveys, choices);
+    return partition_register(surveys, proposal, choices, [] {});
 }
 
 TEST(Partition, gives_twelve_sheets_of_25_columns_contracts_with_room_for_changes) {

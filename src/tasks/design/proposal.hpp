@@ -2,9 +2,10 @@
 // Proposes a register for the sheets of a file.  The command and the node's endpoint both use it.
 //
 // Without choices, each member gets a type that all its cells fit without a doubt
-// (tables/doubts.hpp), so the register takes every row and changes no value. The source becomes
-// public.  So its limits are round numbers, and a private column gets choices only with
-// `takes_drop_downs`.  A cell that its drop-down does not offer then does not fit.
+// (tables/doubts.hpp), so the register takes every row.  It changes no value, except for the
+// few odd cells that the notes of a column name.  The source becomes public.  So its limits are
+// round numbers, and a private column gets choices only with `takes_drop_downs`.  A cell that its
+// drop-down does not offer then does not fit.
 #pragma once
 #include <cstddef>
 #include <functional>
@@ -15,6 +16,7 @@
 #include "design/file_survey.hpp"
 #include "design/keys.hpp"
 #include "design/member.hpp"
+#include "design/names.hpp"
 #include "tables/import_choices.hpp"
 
 namespace design {
@@ -27,8 +29,10 @@ struct PossibleType {
     int row = 0;                                  // the number of the first misfit
     bool has_list_table = false;                  // the target is made of the drop-down
     std::optional<std::size_t> name_column = {};  // of the target, if the cells are not its keys
+    std::string registered = {};                  // the target, if the register has it already
 
-    /// Returns the name of the kind, `table`, or `ref:2` for a reference to the second sheet.
+    /// Returns the name of the kind, `table`, `ref:2` for a reference to the second sheet, or
+    /// `ref:people` for one to a table that is registered.
     [[nodiscard]] std::string name() const;
 };
 
@@ -44,6 +48,8 @@ struct ProposedColumn {
     /// If its cells have a formula: whether it is computed, or why it becomes values.
     std::optional<tables::Remark> formula = {};
     bool names_rows = false;  // the import of another sheet finds the records by it
+    bool has_blanks = false;
+    std::vector<tables::RowNote> notes = {};  // what becomes of its odd cells
 };
 
 /// It has the same index and columns as its survey.
@@ -62,6 +68,8 @@ struct ProposedSheet {
     bool is_owned = false;
     std::vector<tables::RowNote> notes = {};  // what is left behind; the 21st counts the rest
     std::string role = {};                    // that may write
+    bool has_doubtful_key = false;            // it is no id, and the user has not named it
+    bool is_registered = false;               // see RegisteredTable
 
     [[nodiscard]] bool has_private_members() const;
 };
@@ -75,10 +83,29 @@ struct Proposal {
     std::string source;
 };
 
+/// A table of the register, in the form of a sheet that is left out.  New sheets can refer to it.
+struct RegisteredTable {
+    SheetSurvey survey;
+    ProposedSheet sheet;
+    std::vector<std::size_t> targets = {};  // the columns with its keys and its names
+};
+
+/// The contract that gets the sheets, and the names that are taken.
+struct ProposalContext {
+    std::string contract;
+    Names collections = {};
+    Names singulars = {};
+    Names members = {};
+    std::vector<RegisteredTable> tables = {};
+};
+
 /// `choices` must read the file as they did for the surveys.  `tick` is as for `survey_file`.
 /// Throws tables::ImportError.
 Proposal propose(
     const std::vector<SheetSurvey>& surveys, const Choices& choices,
     const std::function<void()>& tick = [] {});
+/// The result has only the new sheets, also in its source.  The caller checks the roles.
+Proposal propose_within(const ProposalContext& context, std::vector<SheetSurvey> surveys,
+                        const Choices& choices, const std::function<void()>& tick);
 
 }  // namespace design

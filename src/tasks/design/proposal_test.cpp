@@ -9,6 +9,7 @@
 #include <map>
 #include <random>
 
+#include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "design/design_json.hpp"
 #include "design/workbook_fixture.hpp"
@@ -73,9 +74,10 @@ std::optional<Converted> convert(const std::string& header, const std::vector<st
     for (const auto& row :
          tables::ImportFile{file, fields, proposal.sheets[0].import}.read_rows(texts)) {
         const auto& member = proposal.sheets[0].columns[1].member.name;
-        converted.values.push_back(
-            row.fault ? row.fault->message
-                      : tables::write_cell(*row.action.find("record")->find(member)));
+        const auto& value = base::loose::part_or_null(row.action, {"record", member});
+        converted.values.push_back(row.fault         ? row.fault->message
+                                   : value.is_null() ? ""
+                                                     : tables::write_cell(value));
         for (const auto& warning : row.warnings) converted.warnings.push_back(warning.code);
     }
     return converted;
@@ -124,17 +126,17 @@ TEST(Proposal, has_a_collection_for_each_sheet_and_puts_referenced_ones_first) {
 
 collection tools title "{id} {tool_type}", keep history {
     key id: string(1..64);
-    grosse: private int label "Größe";
-    tool_type: string(1..100) label "Type";
+    grosse?: private int label "Größe";
+    tool_type?: string(1..100) label "Type";
     create, update, delete by clerk;
     erase by admin;
 }
 
 collection loans keep history {
     key loan_no: string(1..64) label "Loan no.";
-    tool: ref tools;
-    due: private date;
-    fee: private decimal(2);
+    tool?: ref tools;
+    due?: private date;
+    fee?: private decimal(2);
     notes?: private string(1..100);
     create, update, delete by clerk;
     erase by admin;
@@ -152,7 +154,7 @@ TEST(Proposal, offers_history_reasons_and_a_sign_off) {
         "reasons":true,"sign":{"meaning":"Geprüft \"A\"","not_author":true,"locks":true}})");
     EXPECT_TRUE(lang::compile(source)) << source;
     for (const char* line : {"keep history 6 years {", "delete by clerk with reason;",
-                             "erase by officer with reason;", "tool_reason: private",
+                             "erase by officer with reason;", "tool_reason?: private",
                              R"(sign gepruft_a "Geprüft \"A\"" by reviewer, not author, locks;)"})
         EXPECT_THAT(source, testing::HasSubstr(line));
     EXPECT_TRUE(lang::compile(write("{}", false), lang::choose_generation(2)));
@@ -163,31 +165,31 @@ TEST(Proposal, offers_history_reasons_and_a_sign_off) {
 }
 
 TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {
-    EXPECT_EQ(declare("A", {"1 200", "-3"}), "a: private int;");
-    EXPECT_EQ(declare("A", {"=1.25", "=0.125"}), "a: private decimal(3);");
-    EXPECT_EQ(declare("A", {"45", "=1200.5"}), "a: private decimal(2);");
-    EXPECT_EQ(declare("A", {"=40 €", "=0 €"}), "a: private decimal(2) label \"A (€)\";");
-    EXPECT_EQ(declare("A", {"1.5"}, {.decimals = 4}), "a: private decimal(4);");
-    EXPECT_EQ(declare("A", {"=0.125"}, {.decimals = 1}), "a: private decimal(3);");
+    EXPECT_EQ(declare("A", {"1 200", "-3"}), "a?: private int;");
+    EXPECT_EQ(declare("A", {"=1.25", "=0.125"}), "a?: private decimal(3);");
+    EXPECT_EQ(declare("A", {"45", "=1200.5"}), "a?: private decimal(2);");
+    EXPECT_EQ(declare("A", {"=40 €", "=0 €"}), "a?: private decimal(2) label \"A (€)\";");
+    EXPECT_EQ(declare("A", {"1.5"}, {.decimals = 4}), "a?: private decimal(4);");
+    EXPECT_EQ(declare("A", {"=0.125"}, {.decimals = 1}), "a?: private decimal(3);");
     EXPECT_EQ(declare("A", {"Ja", "nein", ""}), "a?: private bool;");
-    EXPECT_EQ(declare("A", {"0", "1"}), "a: private int;");
-    EXPECT_EQ(declare("A", {"29 févr. 2004", "2004-03-01 00:00"}), "a: private date;");
-    EXPECT_EQ(declare("A", {"one\ntwo", "three"}), "a: private text;");
-    EXPECT_EQ(declare("A", {"#N/A", "3"}), "a: private int;");
-    for (const char* cell : {"007", "+4930123", "12345678901234567", "=0.33333333333333", "many"})
-        EXPECT_EQ(declare("A", {"12", cell}), "a: private string(1..100);") << cell;
+    EXPECT_EQ(declare("A", {"0", "1"}), "a?: private int;");
+    EXPECT_EQ(declare("A", {"29 févr. 2004", "2004-03-01 00:00"}), "a?: private date;");
+    EXPECT_EQ(declare("A", {"one\ntwo", "three"}), "a?: private text;");
+    EXPECT_EQ(declare("A", {"#N/A", "3"}), "a?: private int;");
+    for (const char* cell : {"007", "+4930123", "12345678901234567", "=0.0000000000033", "many"})
+        EXPECT_EQ(declare("A", {"12", cell}), "a?: private string(1..100);") << cell;
     for (const char* cell : {"2004-03-01 13:45", "2003-02-29", "soon"})
-        EXPECT_EQ(declare("A", {"2004-02-29", cell}), "a: private string(1..100);") << cell;
+        EXPECT_EQ(declare("A", {"2004-02-29", cell}), "a?: private string(1..100);") << cell;
     for (const char* header : {"Zip", "Phone at work", "Door key (old)"})
         EXPECT_THAT(declare(header, {"12345", "54321"}), HasSubstr("private string")) << header;
-    EXPECT_EQ(declare("Item code", {"1.10", "1.2"}), "item_code: private string(1..100);");
+    EXPECT_EQ(declare("Item code", {"1.10", "1.2"}), "item_code?: private string(1..100);");
     for (const char* header : {"Key deposit (€)", "Phone bill", "Code fee", "Number of plots"}) {
         EXPECT_THAT(declare(header, {"20.5", "1200.75"}), HasSubstr("private decimal(2)"))
             << header;
         EXPECT_THAT(declare(header, {"20", "9"}), HasSubstr("private int")) << header;
     }
-    EXPECT_EQ(declare("A", {"F", "F"}), "a: private string(1..100);");
-    EXPECT_EQ(declare("A", {"2004-02-29", "soon"}, {.type = "date"}), "a: private date;");
+    EXPECT_EQ(declare("A", {"F", "F"}), "a?: private string(1..100);");
+    EXPECT_EQ(declare("A", {"2004-02-29", "soon"}, {.type = "date"}), "a?: private date;");
 }
 
 TEST(Proposal, keeps_a_column_as_text_if_a_second_reading_is_plausible) {
@@ -223,6 +225,32 @@ TEST(Proposal, warns_of_what_a_chosen_type_loses_and_only_once_for_a_whole_colum
     std::vector<std::string> running;
     for (int number = 9980; number < 10'900; ++number) running.push_back(std::to_string(number));
     EXPECT_THAT(convert("Item no.", running)->warnings, IsEmpty());
+}
+
+TEST(Proposal, keeps_the_type_and_the_row_of_an_odd_cell_and_says_so) {
+    const auto expect = [](const std::vector<std::string>& cells, const char* saved,
+                           const std::string& code) {
+        SCOPED_TRACE(cells[1]);
+        const auto notes = propose_for(make_column("A", cells)).sheets[0].columns[1].notes;
+        ASSERT_EQ(notes.size(), 1U);
+        EXPECT_EQ(notes[0].row, 3);
+        EXPECT_EQ(notes[0].remark.code, code + "_cells");
+        const auto converted = convert("A", cells).value();
+        EXPECT_EQ(fmt::format("{}", fmt::join(converted.values, "|")), saved);
+        EXPECT_THAT(converted.warnings, ElementsAre(code));
+    };
+    expect({"=18", "100/7=>14.285714285714286", "=9.9"}, "18.00|14.29|9.90", "rounded");
+    expect({"=18", "=50.65000000000009"}, "18.00|50.65", "rounded");
+    expect({"18", "-99,99999999999991"}, "18.00|-100.00", "rounded");
+    expect({"=1", "=0.000333333333333"}, "1.000000|0.000333", "rounded");
+    expect({"=18", "#N/A"}, "18|", "emptied");
+    expect({"Weir", "#REF!"}, "Weir|", "emptied");
+    expect({"=1", "tbd", "=3", "=4"}, "1||3|4", "emptied");
+    EXPECT_EQ(declare("A", {"2027-03-01", "-", "2027-03-02", "2027-03-03"}), "a?: private date;");
+    EXPECT_EQ(declare("A", {"=54.32133333333", "=10.13488888889"}), "a?: private decimal(9);");
+    EXPECT_EQ(declare("A", {"1", "12a", "3", "4"}), "a?: private string(1..100);");
+    EXPECT_THAT(convert("A", {"=18", "#N/A"}, {.is_optional = false}).value().values,
+                ElementsAre("18", HasSubstr("error value")));
 }
 
 /// The meaning of a cell is known here, while the proposal has to guess it.
@@ -267,7 +295,7 @@ MeantCell draw_cell(int family, std::mt19937& random) {
     }
 }
 
-TEST(Proposal, converts_a_column_only_if_nothing_is_lost) {
+TEST(Proposal, converts_a_column_only_if_nothing_is_lost_silently) {
     int typed = 0;
     for (unsigned seed = 0; seed < 400; ++seed) {
         std::mt19937 random{seed};
@@ -285,6 +313,12 @@ TEST(Proposal, converts_a_column_only_if_nothing_is_lost) {
         for (std::size_t row = 0; row < cells.size(); ++row) {
             const auto& [cell, text, value, meaning] = meant[row];
             const auto& saved = converted->values[row];
+            if (saved.empty()) {  // a stray word among numbers
+                EXPECT_THAT(cell, AnyOf("NO", "SI", "SE"));
+                EXPECT_EQ(std::ranges::count(converted->values, ""), 1);
+                EXPECT_THAT(converted->warnings, testing::Contains("emptied"));
+                continue;
+            }
             EXPECT_THAT(saved, AnyOf(text, value, value + '0', value + ".00"));
             const auto& other = meanings.try_emplace(saved, meaning).first->second;
             // A cell without a unit has that of its column.
@@ -333,8 +367,8 @@ TEST(Proposal, declares_the_day_of_its_user) {
 
 TEST(Proposal, never_writes_the_values_of_a_private_column_into_the_source) {
     const std::vector<std::string> cells{"flu", "gout", "flu", "gout", "flu", "flu"};
-    EXPECT_EQ(declare("A", cells, {.type = "choice"}), "a: private string(1..100);");
-    EXPECT_EQ(declare("A", cells, {.is_public = true}), R"(a: string("flu", "gout");)");
+    EXPECT_EQ(declare("A", cells, {.type = "choice"}), "a?: private string(1..100);");
+    EXPECT_EQ(declare("A", cells, {.is_public = true}), R"(a?: string("flu", "gout");)");
 }
 
 TEST(Proposal, makes_names_of_any_header) {
@@ -349,7 +383,7 @@ TEST(Proposal, makes_names_of_any_header) {
                 HasSubstr(R"(title "{id} {first_name} {surname}")"));
     EXPECT_THAT(propose_for("Id,Room,Tool name\n1,a,Saw\n").source,
                 HasSubstr(R"("{id} {tool_name}")"));
-    EXPECT_EQ(declare("a\n\u202eB", {"x"}), R"(a_b: private string(1..100) label "a B";)");
+    EXPECT_EQ(declare("a\n\u202eB", {"x"}), R"(a_b?: private string(1..100) label "a B";)");
 }
 
 TEST(Proposal, finds_a_key_of_several_columns_or_none) {
@@ -368,7 +402,7 @@ TEST(Proposal, finds_a_key_of_several_columns_or_none) {
     EXPECT_EQ(moved.missed_key, 1U);
     EXPECT_THAT(moved.key_faults, FieldsAre(1U, 4, 0));
     EXPECT_THAT(moved.columns[2].missed_type,
-                Optional(FieldsAre(Kind::date, 1U, 0U, 5, false, std::nullopt)));
+                Optional(FieldsAre(Kind::date, 1U, 0U, 5, false, std::nullopt, "")));
 }
 
 TEST(Proposal, gives_a_running_number_unless_one_column_is_meant_as_the_key) {
@@ -382,7 +416,6 @@ TEST(Proposal, gives_a_running_number_unless_one_column_is_meant_as_the_key) {
         EXPECT_EQ(import_own_rows(file, proposal, saved), "");
         EXPECT_GE(saved, 2U);
     }
-    EXPECT_THAT(propose_for("Name,Fee\na,1\nb,1\n", choices).sheets[0].key, ElementsAre(0));
     choices.other_sheets.has_number = false;
     EXPECT_THAT(propose_for("A,B\nA,s\nA,t\nB,s\n", choices).sheets[0].key, ElementsAre(0, 1));
     choices.other_sheets.has_number = true;
@@ -403,8 +436,9 @@ TEST(Proposal, takes_numbers_for_references_only_if_the_header_agrees) {
     const auto file = make_workbook(
         {{"Tools", {{"Id"}, {"1"}, {"2"}}}, {"Loans", {{"Id", "Tool", "Days"}, {"1", "2", "2"}}}});
     const auto source = propose_for(file).source;
-    EXPECT_THAT(source,
-                HasSubstr("key id: string(1..64);\n    tool: ref tools;\n    days: private int;"));
+    EXPECT_THAT(
+        source,
+        HasSubstr("key id: string(1..64);\n    tool?: ref tools;\n    days?: private int;"));
     Choices choices;
     choices.sheets["Loans"].columns[1].is_public = false;
     EXPECT_THAT(propose_for(file, choices).source, Not(HasSubstr("ref")));
@@ -417,9 +451,9 @@ TEST(Proposal, asks_what_the_cells_leave_open) {
     EXPECT_EQ(open.sheets[0].questions[0].option, "date-order");
     EXPECT_EQ(open.source, "");
     Choices choices{.other_sheets = {.date_order = "dmy", .decimal_mark = "point"}};
-    EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight: private decimal(3);"));
+    EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight?: private decimal(3);"));
     choices.other_sheets.decimal_mark = "comma";
-    EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight: private int;"));
+    EXPECT_THAT(propose_for(file, choices).source, HasSubstr("weight?: private int;"));
 }
 
 TEST(Proposal, offers_as_many_choices_as_a_contract_can_have) {
@@ -429,7 +463,7 @@ TEST(Proposal, offers_as_many_choices_as_a_contract_can_have) {
     EXPECT_THAT(declare("Region", cells, chosen), HasSubstr("Region 63"));
     EXPECT_EQ(convert("Region", cells, chosen).value().values, cells);
     cells.emplace_back("Abroad");
-    EXPECT_EQ(declare("Region", cells, chosen), "region: string(1..100);");
+    EXPECT_EQ(declare("Region", cells, chosen), "region?: string(1..100);");
 }
 
 TEST(Proposal, takes_a_text_up_to_its_limit_and_the_import_names_it) {

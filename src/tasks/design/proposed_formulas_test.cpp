@@ -128,7 +128,7 @@ TEST(ProposedFormula, is_stored_if_its_inputs_are_public) {
     choices.other_sheets.columns[1].is_public = true;
     EXPECT_EQ(propose_last_column(proofs, choices).formula.value().code, "formula_computed");
     choices.other_sheets.columns[2].is_public = false;
-    EXPECT_EQ(write_member(propose_last_column(proofs, choices).member), "until: private date;");
+    EXPECT_EQ(write_member(propose_last_column(proofs, choices).member), "until?: private date;");
     choices.has_protocol_3 = false;
     EXPECT_EQ(propose_last_column(proofs, choices).formula.value().code, "formula_protocol");
 }

@@ -41,9 +41,10 @@ std::vector<std::string> list_title_members(const ProposedSheet& sheet) {
     for (const auto* member : texts)
         if (member->name.ends_with("name")) return {member->name};
     if (sheet.number && sheet.columns.size() == 1 && !texts.empty()) return {texts[0]->name};
-    for (const auto* member : texts)
-        if (!member->is_private && !member->is_optional && sheet.key.size() <= 1)
-            return {member->name};
+    for (const auto& column : sheet.columns)
+        if (std::ranges::count(texts, &column.member) > 0 && !column.member.is_private &&
+            !column.has_blanks && sheet.key.size() <= 1)
+            return {column.member.name};
     return {};
 }
 
@@ -73,7 +74,7 @@ std::string write_rights(const ProposedSheet& sheet, const Choices& choices) {
     const auto& audit = choices.audit;
     auto text = fmt::format("    create, update, delete by {}{};\n", sheet.role,
                             audit.needs_reasons ? " with reason" : "");
-    if (audit.keeps_history && sheet.has_private_members())
+    if ((audit.keeps_history || audit.has_erase_right) && sheet.has_private_members())
         text += fmt::format("    erase by {}{};\n", audit.erase_role,
                             audit.needs_reasons ? " with reason" : "");
     if (audit.sign_off) text += "    " + write_sign_off(sheet.sign_off, *audit.sign_off) + '\n';
@@ -89,6 +90,12 @@ std::string write_rights(const ProposedSheet& sheet, const Choices& choices) {
 
 void check_role(const std::string& role) {
     if (!contract::is_name(role) || lang::is_keyword(role)) refuse_role();
+}
+
+void check_roles(const Choices& choices) {
+    check_role(choices.role);
+    check_role(choices.audit.erase_role);
+    if (choices.audit.sign_off) check_sign_off(*choices.audit.sign_off);
 }
 
 void check_sign_off(const SignOffChoices& sign_off) {

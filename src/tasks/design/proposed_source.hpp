@@ -17,6 +17,7 @@ std::string write_collection(const ProposedSheet& sheet, const Choices& choices)
 
 /// These throw tables::ImportError if a source cannot have the choice.
 void check_role(const std::string& role);
+void check_roles(const Choices& choices);
 void check_sign_off(const SignOffChoices& sign_off);
 
 std::string name_sign_off(const SignOffChoices& sign_off, Names& names);

@@ -13,6 +13,7 @@
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
 #include "design/proposed_source.hpp"
+#include "design/second_workbook/added_tables.hpp"
 #include "lang/cursor.hpp"
 #include "lang/registers/parse_register.hpp"
 
@@ -217,27 +218,13 @@ void delete_view(EditedCollection& edited, const std::string& name) {
 }
 
 void declare_collection(EditedCollection& model, const Edit& edit) {
-    const auto& file = model.file();
-    Names names = reserve_collection_names(file.name);
-    Names singulars;
-    // A parameter cannot have the name of a collection.
-    for (const auto& type : file.types) {
-        names.reserve(type.name);
-        for (const auto& member : type.members) names.reserve(member.name);
-    }
-    for (const auto& function : file.functions)
-        for (const auto& parameter : function.parameters) names.reserve(parameter.name);
-    for (const auto& other : file.collections) {
-        names.reserve(other.name);
-        if (other.declared) singulars.reserve(other.declared->singular);
-    }
+    auto taken = list_taken_names(model.file());
     ProposedSheet sheet{.label = require_label(edit.value), .columns = {{edit.member}}};
-    sheet.collection = names.add(sheet.label, "list");
-    sheet.singular = singulars.add(lang::guess_singular(sheet.collection), "list");
+    sheet.collection = taken.collections.add(sheet.label, "list");
+    sheet.singular = taken.singulars.add(lang::guess_singular(sheet.collection), "list");
     sheet.is_owned = model.collection().is_owned;
-    Names members;
+    auto& members = taken.members;
     members.reserve(sheet.collection);
-    for (const auto& other : file.collections) members.reserve(other.name);
     auto& first = sheet.columns[0].member;
     first = {.label = require_label(first.label), .is_private = first.is_private};
     first.name = members.add(first.label, sheet.singular);
@@ -246,18 +233,8 @@ void declare_collection(EditedCollection& model, const Edit& edit) {
         .label = require_label(edit.number_label), .kind = Kind::number, .is_key = true};
     sheet.number->name = members.add(sheet.number->label, sheet.singular);
 
-    sheet.role = "admin";
-    Choices choices;
-    const auto& declared = model.declared();
-    choices.audit.keeps_history = declared.history.has_value();
-    choices.audit.years = declared.history ? declared.history->years : 0;
-    for (const auto& right : declared.rights) {
-        if (right.roles.empty() || right.for_any_owner) continue;
-        const auto roles = fmt::format("{}", fmt::join(right.roles, ", "));
-        if (right.verb == "create") sheet.role = roles;
-        if (right.verb == "erase") choices.audit.erase_role = roles;
-        if (right.verb == "update") choices.audit.needs_reasons = right.needs_reason;
-    }
+    const auto choices = follow_table(model.declared(), {});
+    sheet.role = choices.role;
     add_declaration(model.text(), {"collection"}, write_collection(sheet, choices));
 }
 

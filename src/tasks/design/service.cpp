@@ -13,6 +13,7 @@
 #include "design/design_json.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/partition.hpp"
+#include "design/second_workbook/extension.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/signed_writes.hpp"
@@ -49,6 +50,18 @@ api::Response refuse_design_body(const std::string& expected) {
                         "The body must be " + expected + ", which /v1/openapi.json describes.");
 }
 
+/// With a refusal, the page would have no form in which the user can leave columns out.
+void add_contracts(const Partition& partition, Json& proposal) {
+    Json::Array contracts;
+    if (partition) {
+        for (const auto& one : *partition)
+            contracts.push_back(Json::object({{"name", one.name}, {"source", one.source}}));
+    } else {
+        proposal.set("obstacle", tables::describe_remark(partition.error()));
+    }
+    proposal.set("contracts", std::move(contracts));
+}
+
 api::Response answer_proposal(const tables::TableCall& call) {
     const std::string_view body = call.body;
     const auto end = body.find('\n');
@@ -69,17 +82,19 @@ api::Response answer_proposal(const tables::TableCall& call) {
                                    "admins switch with `jotchain network params "
                                    "--protocol-version 3`.");
     const auto surveys = survey_file(body.substr(end + 1), choices, tick);
-    const auto proposal = propose(surveys, choices, tick);
-    auto described = describe_proposal(surveys, proposal);
-    Json::Array contracts;
-    // With a refusal, the page would have no form in which the user can leave columns out.
-    if (const auto partition = partition_register(proposal, choices, tick)) {
-        for (const auto& one : *partition)
-            contracts.push_back(Json::object({{"name", one.name}, {"source", one.source}}));
+    Json described;
+    if (choices.add_to.empty()) {
+        auto proposal = propose(surveys, choices, tick);
+        const auto contracts = partition_register(surveys, proposal, choices, tick);
+        described = describe_proposal(surveys, proposal);
+        add_contracts(contracts, described);
     } else {
-        described.set("obstacle", tables::describe_remark(partition.error()));
+        const auto extension = extend_register(request_register(call.node, choices.add_to, tick),
+                                               surveys, choices, tick);
+        described = describe_proposal(extension.surveys, extension.proposal);
+        add_contracts(extension.contracts, described);
+        described.set("register", extension.description);
     }
-    described.set("contracts", std::move(contracts));
     return api::json_response(Json::object({{"proposal", std::move(described)}}));
 }
 

@@ -56,6 +56,20 @@ bool has_only_digits(std::string_view cell) {
     return !cell.empty() && cell.find_first_not_of("0123456789") == cell.npos;
 }
 
+bool has_numeral(std::string_view cell) {
+    return text::to_ascii_numerals(cell).find_first_of("0123456789") != std::string::npos;
+}
+
+bool is_word(const sheets::Cell& cell) {
+    return cell.type == sheets::CellType::text && !has_numeral(cell.shown);
+}
+
+bool needs_digits(registers::Kind kind) {
+    using registers::Kind;
+    return kind == Kind::integer || kind == Kind::decimal || kind == Kind::date ||
+           kind == Kind::time;
+}
+
 bool has_exponent(std::string_view cell) {
     const auto e = std::min(cell.find("E+"), cell.find("e+"));
     if (e == cell.npos || !has_only_digits(cell.substr(e + 2))) return false;

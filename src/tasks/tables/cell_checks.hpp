@@ -7,6 +7,9 @@
 #include <string>
 #include <string_view>
 
+#include "registers/types/kind.hpp"
+#include "sheets/rows.hpp"
+
 namespace tables {
 
 /// A spreadsheet program keeps this many digits of a number.
@@ -20,6 +23,12 @@ bool is_spreadsheet_error(std::string_view cell);
 /// Returns true for `NULL` and the like, which programs write for a missing value.
 bool is_placeholder(std::string_view cell);
 bool has_only_digits(std::string_view cell);
+/// Whether it has a digit of any script.
+bool has_numeral(std::string_view cell);
+/// Whether the cell is a text such as `tbd` or `-`, which cannot mean a number or a date.
+bool is_word(const sheets::Cell& cell);
+/// True for numbers, dates and times.
+bool needs_digits(registers::Kind kind);
 /// Returns true for `2.02412E+11`, but not for `1E5`, which no spreadsheet program writes.
 bool has_exponent(std::string_view cell);
 /// Also returns true for `-1.5E-7` and `2e5`.

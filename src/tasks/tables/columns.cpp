@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 #include <span>
+#include <utility>
 
 #include "client/files/file_arguments.hpp"
 #include "registers/table.hpp"
@@ -87,6 +88,22 @@ std::vector<std::size_t> ImportColumns::columns_of(const std::string& path) cons
     for (std::size_t column = 0; column < paths_.size(); ++column)
         if (paths_[column] == path) columns.push_back(column);
     return columns;
+}
+
+std::set<std::string> ImportColumns::find_fields(const std::string& option,
+                                                 const std::vector<std::string>& values) const {
+    std::set<std::string> found;
+    for (const auto& value : values) {
+        const auto meant = names_.find(value).paths;
+        if (meant.size() != 1)
+            refuse_column_choice(
+                option, value,
+                fmt::format(
+                    "--{} {} does not name one field of {}. `jotchain actions` lists its fields.",
+                    option, value, fields_.action()));
+        found.insert(meant[0]);
+    }
+    return found;
 }
 
 bool ImportColumns::is_export() const {
@@ -301,15 +318,22 @@ Question::Choice ImportColumns::make_choice(const std::vector<std::size_t>& colu
 }
 
 void ImportColumns::check_matches() {
+    // A table without required columns must not take the rows of any file as empty records.
+    bool needs_any = fields_.description().takes_record() &&
+                     columns_of("").size() == paths_.size() &&
+                     std::ranges::none_of(fields_.fields(), &ArgumentField::is_required);
     for (const auto& field : fields_.fields()) {
         auto columns = columns_of(field.path);
+        const bool is_needed =
+            field.is_required || (field.steps.size() > 1 && !field.about.is_number &&
+                                  !takes_files(field) && std::exchange(needs_any, false));
         const auto option = " with --map 'COLUMN=" + field.path + "'";
         Question question{{{}, {}, Json::object({{"field", field.path}})}, "map"};
         if (columns.size() > 1 && !joins_.contains(field.path)) {
             question.remark.code = "several_columns";
             question.remark.message = "Several columns match " + field.path + ". Choose one" +
                                       option + ", or join them with --join.";
-        } else if (columns.empty() && field.is_required && !takes_files(field) &&
+        } else if (columns.empty() && is_needed && !takes_files(field) &&
                    (field.about.is_key || !is_export()) && &field != find_reason_field(fields_)) {
             const auto row = header_index_ == 0
                                  ? "The first row"

@@ -27,6 +27,10 @@ class ImportColumns {
     /// empty cell.  Returns false if there are none.
     bool keep_other_values(const base::Json& record, base::Json& action) const;
 
+    /// Returns the paths of the fields that the values of an option name.  Throws ImportError.
+    [[nodiscard]] std::set<std::string> find_fields(const std::string& option,
+                                                    const std::vector<std::string>& values) const;
+
     /// Returns true if the file comes from an export of a declared collection.
     [[nodiscard]] bool is_export() const;
     [[nodiscard]] const client::ArgumentFields& fields() const { return fields_; }

@@ -63,7 +63,9 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
       zone_{settings.zone},
       proposed_zone_{settings.proposed_zone},
       numbers_{settings.decimal_mark, has_percent_label(field)},
-      has_exported_decimals_{settings.is_export && kind_ == Kind::decimal} {
+      has_exported_decimals_{settings.is_export && kind_ == Kind::decimal},
+      rounds_{settings.rounds},
+      empties_misfits_{settings.empties_misfits} {
     // Without a format, the name or the description of a field can say that it is a date.
     if (kind_ == Kind::string && field.is_date()) kind_ = Kind::date;
 
@@ -160,8 +162,15 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
         return std::unexpected{make_remark("formula",
                                            "is a formula without its result. Open the "
                                            "file in a spreadsheet program, and save it.")};
-    if (cell.type == CellType::error ||
-        (cell.type == CellType::text && is_spreadsheet_error(clean)))
+    const bool is_error = cell.type == CellType::error ||
+                          (cell.type == CellType::text && is_spreadsheet_error(clean));
+    if (empties_misfits_ &&
+        (is_error || (needs_digits(kind_) && !clean.empty() && is_word(cell)))) {
+        warnings.push_back(
+            make_remark("emptied", "has no value of its type, and counts as empty."));
+        return "";
+    }
+    if (is_error)
         return std::unexpected{
             make_remark("error_value", "is an error value of a spreadsheet. Correct the cell.")};
     // A format can hide a value, but a date or a number still has it.
@@ -172,7 +181,7 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
             warnings.push_back(describe_doubt(*doubt, field_.path, column_));
     if (kind_ == Kind::date) return read_date(cell, clean, warnings);
     if (kind_ == Kind::integer) return read_number(cell, clean);
-    if (kind_ == Kind::decimal) return read_decimal(cell, clean);
+    if (kind_ == Kind::decimal) return read_decimal(cell, clean, warnings);
     if (kind_ == Kind::time) return read_time(cell, clean, zone_, warnings);
     if (kind_ == Kind::boolean)
         if (const auto value = read_truth_value(cell.type == CellType::text ? clean : cell.value))
@@ -320,17 +329,24 @@ std::expected<std::string, Remark> FieldReader::read_number(const sheets::Cell& 
     return std::move(*number);
 }
 
-/// Never rounds: the field refuses what is no number, or has too many decimals.
+/// It rounds only on request: the field refuses what is no number, or has too many decimals.
 std::expected<std::string, Remark> FieldReader::read_decimal(const sheets::Cell& cell,
-                                                             const std::string& clean) const {
+                                                             const std::string& clean,
+                                                             std::vector<Remark>& warnings) const {
     const auto whole = cell.value.substr(0, cell.value.find('.'));
     const bool has_lost_digits =
         cell.type == CellType::number &&
         whole.size() > kSpreadsheetDigits + (whole.starts_with('-') ? 1 : 0);
     if (cell.type != CellType::text && cell.type != CellType::number)
         return std::string{cell.value};
-    if (auto number = numbers_.read_cell(cell, clean); number && !has_lost_digits)
-        return std::move(*number);
+    if (auto number = numbers_.read_cell(cell, clean); number && !has_lost_digits) {
+        if (!rounds_) return std::move(*number);
+        auto rounded = round_number(
+            *number, static_cast<std::size_t>(registers::read_member_type(field_.schema).decimals));
+        if (rounded != *number)
+            warnings.push_back(make_remark("rounded", "is rounded to the decimals of its column."));
+        return rounded;
+    }
     if (has_any_exponent(clean)) return std::unexpected{make_remark("exponent", kExponentAdvice)};
     return clean;
 }

@@ -32,6 +32,8 @@ class FieldReader {
         bool is_export = false;
         text::TimeZone zone = {};        // of times that name none
         std::string proposed_zone = {};  // the name of `zone`, unless the user has chosen it
+        bool rounds = false;             // see ImportChoices for these two
+        bool empties_misfits = false;
     };
     /// The field must outlive the reader.
     FieldReader(const client::ArgumentField& field, const Settings& settings);
@@ -66,8 +68,8 @@ class FieldReader {
     void check_date(const LocalDate& date, std::vector<Remark>& warnings) const;
     [[nodiscard]] std::expected<std::string, Remark> read_number(const sheets::Cell& cell,
                                                                  const std::string& clean) const;
-    [[nodiscard]] std::expected<std::string, Remark> read_decimal(const sheets::Cell& cell,
-                                                                  const std::string& clean) const;
+    [[nodiscard]] std::expected<std::string, Remark> read_decimal(
+        const sheets::Cell& cell, const std::string& clean, std::vector<Remark>& warnings) const;
     void check_text(const sheets::Cell& cell, const std::string& clean,
                     std::vector<Remark>& warnings) const;
     void check_id(const std::string& clean, std::vector<Remark>& warnings) const;
@@ -89,6 +91,8 @@ class FieldReader {
     std::string time_without_zone_;  // the first one of the column
     NumberColumn numbers_;
     bool has_exported_decimals_;  // all cells so far are written as an export writes them
+    bool rounds_;
+    bool empties_misfits_;
     NumericIds ids_;
     Misspellings values_;
     std::map<std::string, std::string> misspelt_;

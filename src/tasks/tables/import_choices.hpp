@@ -30,6 +30,9 @@ struct ImportChoices {
     std::string range = {};
     std::string omitted_rows = {};  // such as 2,8-10; unlike `left_out`, they are not read at all
     bool lacks_header = false;      // the columns are then called `Column 1` and so on
+    std::vector<std::string> rounded = {};  // fields whose numbers may have too many decimals
+    /// Fields in which an error value, or a word in place of a number or a date, counts as empty.
+    std::vector<std::string> emptied = {};
 };
 
 }  // namespace tables

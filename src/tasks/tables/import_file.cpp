@@ -103,10 +103,10 @@ constexpr std::int64_t kSeparateWarningsMax = 3;
 /// Nobody reads a warning that stands in many rows.  If it is about the look of a whole column,
 /// only the first row keeps it, with the number of the others.
 void merge_frequent_warnings(std::vector<ImportRow>& rows) {
-    constexpr std::array kColumnCodes{"became_date", "decimal_id",  "guessed_century", "last_zero",
-                                      "lost_zeros",  "placeholder", "time_of_day",     "time_zone",
-                                      "percent",     "shown_code",  "unlikely_date",   "no_time",
-                                      "may_be_range"};
+    constexpr std::array kColumnCodes{"became_date",  "decimal_id",  "guessed_century", "last_zero",
+                                      "lost_zeros",   "placeholder", "time_of_day",     "time_zone",
+                                      "percent",      "shown_code",  "unlikely_date",   "no_time",
+                                      "may_be_range", "rounded"};
     std::map<std::pair<std::string, std::optional<std::size_t>>, std::int64_t> counts;
     for (const auto& row : rows)
         for (const auto& warning : row.warnings)
@@ -176,12 +176,17 @@ void ImportFile::survey_columns(const client::Clock& clock) {
         write_today(clock),
         columns_.is_export()};
     choose_time_zone(choices_, settings);
+    const auto rounded = columns_.find_fields("round", choices_.rounded);
+    const auto emptied = columns_.find_fields("empty-misfits", choices_.emptied);
     for (std::size_t column = 0; column < header().size(); ++column) {
         const auto* field = columns_.fields().find(columns_.paths()[column]);
         if (field == nullptr || columns_.columns_of(field->path)[0] != column) continue;
         settings.column = column;
         settings.header = header()[column];
-        Source source{{*field, settings}, columns_.columns_of(field->path)};
+        auto own = settings;
+        own.rounds = rounded.contains(field->path);
+        own.empties_misfits = emptied.contains(field->path);
+        Source source{{*field, own}, columns_.columns_of(field->path)};
         if (auto question = survey(source)) questions_.push_back(std::move(*question));
         sources_.push_back(std::move(source));
     }

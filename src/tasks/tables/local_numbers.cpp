@@ -266,6 +266,26 @@ std::string write_exact_text(const sheets::Cell& cell) {
     return std::string{cell.value} + (keeps_unit ? ' ' + unit : "");
 }
 
+std::size_t count_decimals(std::string_view number) {
+    return number.contains('.') ? number.size() - number.find('.') - 1 : 0;
+}
+
+/// It works on the digits, because a text can have more of them than sheets::Decimal keeps.
+std::string round_number(std::string number, std::size_t decimals) {
+    if (count_decimals(number) <= decimals) return number;
+    number.insert(number.starts_with('-') ? 1 : 0, "0");  // for the carry
+    auto at = number.find('.') + 1 + decimals;
+    bool carries = number[at] >= '5';
+    number.resize(at);
+    while (carries) {
+        char& digit = number[--at];
+        if (digit == '.') continue;
+        carries = digit == '9';
+        digit = carries ? '0' : static_cast<char>(digit + 1);
+    }
+    return read_local_number(number, DecimalMark::point).value_or(number);
+}
+
 std::size_t count_shown_decimals(std::string_view shown, std::string_view number) {
     auto whole_digits = keep_digits(number.substr(0, number.find('.'))).size();
     for (; whole_digits > 0 && !shown.empty(); shown.remove_prefix(1))

@@ -68,6 +68,9 @@ class NumberColumn {
 
 /// Returns a text for the cell that keeps its whole value, also if its format hides a part.
 std::string write_exact_text(const sheets::Cell& cell);
+/// These two take a number as NumberColumn returns it.  Half is rounded away from zero.
+std::size_t count_decimals(std::string_view number);
+std::string round_number(std::string number, std::size_t decimals);
 /// Counts the zeros at the end too: `12.50 €` has two decimals.  `number` is the value of the cell.
 std::size_t count_shown_decimals(std::string_view shown, std::string_view number);
 

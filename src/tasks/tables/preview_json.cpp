@@ -44,7 +44,10 @@ PreviewOptions read_preview_options(const Json& json) {
     choices.lacks_header = flag("no_header");
     if (json.find("maps")) choices.maps = client::texts_of(json, "maps");
     if (json.find("joins")) choices.joins = client::texts_of(json, "joins");
-    if (std::max(choices.maps.size(), choices.joins.size()) > sheets::kColumnsMax)
+    if (json.find("round")) choices.rounded = client::texts_of(json, "round");
+    if (json.find("empty_misfits")) choices.emptied = client::texts_of(json, "empty_misfits");
+    if (std::max({choices.maps.size(), choices.joins.size(), choices.rounded.size(),
+                  choices.emptied.size()}) > sheets::kColumnsMax)
         throw client::RefusedError{"There are more choices than columns."};
     if (json.find("edits"))
         for (const Json& edit : client::list_of(json, "edits")) {
@@ -104,9 +107,9 @@ std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
     if (!json || !base::has_members(*json, {},
                                     {"add_unnumbered", "allow_revert", "check", "date_order",
-                                     "decimal_mark", "edits", "encoding", "header_row", "joins",
+                                     "decimal_mark", "edits", "empty_misfits", "encoding", "header_row", "joins",
                                      "left_out", "maps", "no_header", "omit_rows", "own_time_zone",
-                                     "range", "restore_erased", "sheet", "time_zone"}))
+                                     "range", "restore_erased", "round", "sheet", "time_zone"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);

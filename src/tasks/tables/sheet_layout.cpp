@@ -74,6 +74,13 @@ bool is_column_hint(const std::string& cell) {
            std::ranges::count(kHints, text::fold_name(cell)) > 0;
 }
 
+bool requires_only_key(const client::ArgumentFields& fields) {
+    return fields.description().takes_record() &&
+           std::ranges::all_of(fields.fields(), [](const auto& field) {
+               return !field.is_required || field.about.is_key;
+           });
+}
+
 bool is_ruler_cell(const std::string& cell) {
     return cell.size() > 2 && cell.find_first_not_of("-=_`") == std::string::npos;
 }
@@ -102,7 +109,12 @@ HeaderPosition find_header(const sheets::Rows& rows, const client::ArgumentField
     std::pair<std::size_t, std::size_t> best_score;
     for (std::size_t index = 0; index < std::min(rows.size(), kTitleRowsMax); ++index) {
         const auto paths = list_named_fields(rows[index], names, choices);
-        if (is_complete(paths)) return {index, true};
+        if (is_complete(paths)) {
+            // Such a table would take the title `Boat` for a header.
+            if (paths.size() > 1 || !requires_only_key(fields)) return {index, true};
+            if (!best.is_complete) best = {index, true};
+        }
+        if (best.is_complete) continue;
         // A title has one cell.  One name can be chance, as in a row of data with `Mark`.
         const std::pair<std::size_t, std::size_t> score{
             paths.size() > 1 ? paths.size() : 0,
@@ -125,6 +137,9 @@ SheetLayout::SheetLayout(const sheets::Sheet& sheet, std::size_t header_index,
     for (const auto& field : columns.fields().fields())
         if (const auto own = columns.columns_of(field.path); field.is_required && !own.empty())
             required_columns_.push_back(own[0]);
+    if (choices.range.empty()) find_legend();
+    find_usual_columns();
+    require_usual_columns();
     if (choices.range.empty())
         skip_other_rows();
     else
@@ -147,8 +162,6 @@ bool SheetLayout::takes_all_rows() const {
 }
 
 void SheetLayout::skip_other_rows() {
-    find_legend();
-    find_usual_columns();
     TotalRows totals{width_};
     for (std::size_t index = 0; index < sheet_.rows.size(); ++index)
         if (index != header_index_) classify(index, totals);
@@ -273,6 +286,15 @@ bool SheetLayout::is_other_header(std::vector<std::string> cells) const {
     return paths.size() >= std::max<std::size_t>(required_columns_.size(), 2);
 }
 
+/// A table that requires only its key does not say what a whole record looks like, so the file
+/// does.
+void SheetLayout::require_usual_columns() {
+    if (!requires_only_key(columns_.fields())) return;
+    for (const auto column : usual_columns_)
+        if (!columns_.paths()[column].empty() && std::ranges::count(required_columns_, column) == 0)
+            required_columns_.push_back(column);
+}
+
 bool SheetLayout::lacks_required_cell(sheets::Row row) const {
     return std::ranges::any_of(required_columns_, [row](std::size_t column) {
         return text::clean(row[column].shown).empty();
@@ -338,8 +360,9 @@ void SheetLayout::allow_trailing_separators() {
     const auto* last = columns_.fields().find(columns_.paths().back());
     if (last == nullptr) return;
     const Json* type = last->schema.find("type");
-    if (!last->is_required && !last->is_date() && type != nullptr && *type == Json{"string"})
-        return;
+    const bool is_filled =
+        last->is_required || std::ranges::count(required_columns_, columns_.paths().size() - 1) > 0;
+    if (!is_filled && !last->is_date() && type != nullptr && *type == Json{"string"}) return;
     const auto size = sheet_.rows[body_[0]].size();
     if (std::ranges::all_of(body_, [&](auto index) { return sheet_.rows[index].size() == size; }))
         cells_max_ = std::max(cells_max_, size);

@@ -52,6 +52,7 @@ class SheetLayout {
     void skip_other_rows();
     void find_legend();
     void find_usual_columns();
+    void require_usual_columns();
     void classify(std::size_t index, TotalRows& totals);
     [[nodiscard]] bool has_only_idle_formulas(sheets::Row row) const;
     [[nodiscard]] bool lacks_usual_cell(sheets::Row row) const;

@@ -4,7 +4,7 @@ import pathlib
 import shlex
 import subprocess
 
-from harness import ENV, FOLDER, JOTCHAIN, create_network
+from harness import ENV, FOLDER, JOTCHAIN, create_network, jotchain
 from previews import request_design
 from workbook_files import write_xlsx
 
@@ -39,7 +39,8 @@ for given, message in [((*ANSWERS, "--sheet", "Read me", "--protocol-version", "
                        (ANSWERS, "In a script, pass --yes.")]:
     assert message in propose(*given, code=2), given
 assert "The sheet Read me is left out. No columns tell" in propose(*ANSWERS[:2], answer="n\n", code=1)
-assert "PUBLIC  tool: ref tools;" in propose(*ANSWERS, answer="n\n", code=1) and not SOURCE.exists()
+assert " fee: private" in propose(*ANSWERS, "--required", "fee", answer="n\n", code=1)
+assert "PUBLIC  tool?: ref tools;" in propose(*ANSWERS, answer="n\n", code=1) and not SOURCE.exists()
 printed = propose(*ANSWERS, "--public", "tools.maker", answer="y\n")
 assert "pass --history" in printed and "keep history" not in SOURCE.read_text()
 assert "already exists" in propose(*ANSWERS, "--yes", code=1)
@@ -50,21 +51,26 @@ shown = propose("house", "--type", "rent=decimal(3)", "--history-years", "6", "-
                 file=CSV)
 house = (FOLDER / "house.jot").read_text()
 assert "keep history 6 years {" in house and 'sign seen "Seen" by reviewer, locks;' in house, house
-for expected in ("the collection rooms.", "rent: private decimal(3);", "the cell in row 3 does not fit the type int.",
+for expected in ("the collection rooms.", "rent?: private decimal(3);", "the cell in row 3 does not fit the type int.",
                  "The column id is not the key, because row 3 has no valid value."):
     assert expected in shown, shown
 CSV.write_text("Guest,Came\nAnn,2027-03-01 13:45\nAnn,2027-03-01 13:45\n")
 assert "Pass --protocol-version 3 for a running number" in propose("--protocol-version", "2", file=CSV, code=2)
 shown = propose("visits", "--yes", file=CSV)
-assert "PUBLIC  key no: number" in shown and "came: private time;" in shown, shown
+assert "PUBLIC  key no: number" in shown and "came?: private time;" in shown, shown
 DESK = write_xlsx(FOLDER / "desk.xlsx", {"Rooms": ["Id;Floor", "R1;2"], "Calls": ["Who;Why", "Ann;Key", "Ann;Key"]})
 shown = propose("--public", "Why", "--writer", "calls=porter", "--yes", file=DESK)
 assert "--give clerk,porter," in shown and "delete by porter;" in (FOLDER / "desk.jot").read_text(), shown
-assert "the collection calls." in shown and "needs protocol version 3" in shown, shown
+assert "the collection calls." in shown, shown
 CSV.write_text("ID,Name,\n1,Hall,x\n2,Shed,x\n")
 assert "Every row of rooms is faulty, so nothing was written. Row 2: " in propose("--yes", file=CSV, code=2)
 CSV.write_text("".join(",".join(f"{row}{column}" for column in range(66)) + "\n" for row in "ab"))
 assert "64 can be private" in propose("--yes", file=CSV, code=1)
+CSV.write_text("Name,Fee\nAnn,1\nBo,2\n")
+OLD = ("--home", str(FOLDER / "old"))
+jotchain("wallet", "new", "--name", "Olga", *OLD)
+jotchain("network", "create", "--name", "old", "--single-admin", "--template", "none", "--protocol-version", 2, *OLD)
+assert "To accept that, pass --key rooms.name." in propose(*OLD, "--yes", file=CSV, code=2)
 
 node = create_network("tools", 1, template="none")[0].start("--alone", "--log-level", "trace")
 
@@ -91,11 +97,21 @@ assert "cases.state: open, closed" in shown and "Berg" not in (FOLDER / "cases.j
 follow(shown)
 assert node.get("/v1/state/cases/C1")["officer"] == "2"
 
+CSV.write_text("Case,Officer,Fee\nC1,Lee,14.2857142857143\nC1,Berg,#N/A\n")
+assert "No contract other" in propose("--add-to", "other", "--home", str(node.home), file=CSV, code=2)
+shown = propose("--add-to", "cases", "--home", str(node.home), "--public", "fee", "--yes", file=CSV)
+assert "Created cases_v2.jot" in shown and "In row 3, fee has an error value." in shown, shown
+follow(shown)
+rooms = [node.get(f"/v1/state/rooms/{number}") for number in (1, 2)]
+assert [(room["officer"], room.get("fee")) for room in rooms] == [("1", "14.29"), ("2", None)], rooms
+
 key = node.api_key()
+added = request_design(node, key, {"add_to": "cases"}, b"Who,Hours\nLee,1\n")["proposal"]
+assert added["sheets"][0]["columns"][0]["type"] == "ref:officer_list", added
 choices = {"title": WORKBOOK.stem, "history": False, "sheets": [
     {"name": "Loans", "date_order": "dmy"}, {"name": "Read me", "left_out": True},
     {"name": "Tools", "columns": [{"index": 1, "public": True}]}]}
-source = request_design(node, key, choices, WORKBOOK.read_bytes())["proposal"]["source"]
+source = request_design(node, key, choices, WORKBOOK.read_bytes())["proposal"]["contracts"][0]["source"]
 assert source == SOURCE.read_text()
 assert request_design(node, key, {}, b"Id,Name\n1," + b"Hidden Name" * 20_000)["proposal"]["source"]
 assert request_design(node, key, {}, b"PK\3\4")["refusal"]["code"] == "unreadable"
@@ -110,10 +126,10 @@ answer = request_design(node, key, {"source": source, "edits": [rename | {"membe
 assert answer["refusal"]["code"] == "no_member"
 for cells, status in ({"schema": {"type": "saw"}, "cells": []}, 400), ({"schema": {}, "cells": ["x" * (5 << 20)]}, 413):
     assert request_design(node, key, {"member": "m"} | cells)["status"] == status
-breaking = source.replace("version 1", "version 2").replace("    maker:", "    room: int;\n    maker:")
+breaking = source.replace("version 1", "version 2").replace("    maker?:", "    room: int;\n    maker?:")
 assert "room" in " ".join(request_design(node, key, {"source": breaking})["compiled"]["draft"]["obstacles"])
 [error] = request_design(node, key, {"source": source.replace("private date", "private dat")})["compiled"]["errors"]
-assert "due: private dat;" in error["text"], error
+assert "due?: private dat;" in error["text"], error
 audited = request_design(node, key, {"history_years": 6, "reasons": True, "sign": {"meaning": "Checked"}},
                          b"Id,Name\n1,A\n")["proposal"]["source"]
 assert "is new, and means" in str(request_design(node, key, {"source": audited})["compiled"]["draft"]["sentences"])

@@ -194,6 +194,29 @@ const texts: PageTexts = {
         `„${label}“ ist eine Formel ohne Ergebnis. Öffnen Sie die Datei und speichern Sie sie neu.`,
       too_long: () => "Die Zeile ist zu lang. Kürzen Sie ihre Werte.",
       error_value: ({label}) => `${label} ist ein Fehlerwert der Tabellenkalkulation.`,
+      emptied: ({label}) => `„${label}“ hat keinen passenden Wert und gilt als leer.`,
+      rounded: ({label}) => `„${label}“ wird auf die Nachkommastellen der Spalte gerundet.`,
+      emptied_cells: ({label, count, row}) =>
+        `In „${label}“ bleiben Zellen mit einem Fehler oder einem unpassenden Wort leer: ` +
+        `${count}, zuerst in Zeile ${row}. Ihre Zeilen werden importiert.`,
+      refused_cells: ({label, count, row}) =>
+        `„${label}“ ist ein Pflichtfeld. Zeilen mit einem Fehler oder einem unpassenden Wort ` +
+        `darin werden abgelehnt: ${count}, zuerst Zeile ${row}.`,
+      rounded_cells: ({label, count, row, decimals}) =>
+        `In „${label}“ werden Zellen auf ${decimals} Nachkommastellen gerundet: ` +
+        `${count}, zuerst in Zeile ${row}.`,
+      doubtful_key: ({columns}) =>
+        `Der Schlüssel (${columns}) sieht nicht wie eine Kennung aus und wird dauerhaft öffentlich.`,
+      required_for_room: () =>
+        "Spalten ohne leere Zelle sind Pflichtfelder, weil so viele optionale keinen Platz haben.",
+      no_register: ({contract}) => `Es ist kein Register „${contract}“ mit Tabellen in Gebrauch.`,
+      no_room: ({sheets}) =>
+        `Das Register hat keinen Platz für ${sheets}. ` +
+        "Lassen Sie Blätter oder Spalten weg, oder legen Sie ein eigenes Register an.",
+      other_contract: ({tables}) =>
+        `Auf diese Tabellen in einem anderen Teil des Registers kann keine Spalte verweisen: ${tables}.`,
+      unread_names: ({tables}) =>
+        `Verweise über Namen können fehlen, weil Sie hier nicht alle Werte lesen dürfen: ${tables}.`,
       shortened_id: ({label}) =>
         `Die Tabellenkalkulation hat „${label}“ gekürzt. Geben Sie den Wert als Text neu ein.`,
       same_values: ({row}) => `Dieselben Werte stehen auch in Zeile ${row}.`,

@@ -170,6 +170,28 @@ const texts = {
         `${label} is a formula without its result. Open the file in a spreadsheet program and save it.`,
       too_long: () => "The row is too long. Shorten its values.",
       error_value: ({label}: Values) => `${label} is an error value of a spreadsheet.`,
+      emptied: ({label}: Values) => `${label} has no value of its type, and counts as empty.`,
+      rounded: ({label}: Values) => `${label} is rounded to the decimals of its column.`,
+      emptied_cells: ({label, count, row}: Values) =>
+        `Cells of ${label} with an error or a stray word stay empty: ${count}, the first in row ${row}. ` +
+        "Their rows are imported.",
+      refused_cells: ({label, count, row}: Values) =>
+        `${label} is required, so rows with an error or a stray word in it are refused: ` +
+        `${count}, the first is row ${row}.`,
+      rounded_cells: ({label, count, row, decimals}: Values) =>
+        `Cells of ${label} are rounded to ${decimals} decimals: ${count}, the first in row ${row}.`,
+      doubtful_key: ({columns}: Values) =>
+        `The key (${columns}) does not look like an id, and becomes public permanently.`,
+      required_for_room: () =>
+        "Columns without an empty cell are required, because so many optional ones do not fit.",
+      no_register: ({contract}: Values) => `No register “${contract}” with tables is in use.`,
+      no_room: ({sheets}: Values) =>
+        `The register has no room for ${sheets}. ` +
+        "Leave out sheets or columns, or make a register of their own.",
+      other_contract: ({tables}: Values) =>
+        `No column can refer to these tables, which are in another part of the register: ${tables}.`,
+      unread_names: ({tables}: Values) =>
+        `References by name may be missed, because you cannot read all values of: ${tables}.`,
       shortened_id: ({label}: Values) =>
         `The spreadsheet has shortened “${label}”. Format the column as text, and enter it again.`,
       same_values: ({row}: Values) => `The same values are also in row ${row}.`,

@@ -15,7 +15,9 @@
 #include "design/names.hpp"
 #include "design/partition.hpp"
 #include "design/proposal.hpp"
+#include "design/second_workbook/extension.hpp"
 #include "ledger/limits.hpp"
+#include "node/files/file_versions.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
@@ -59,6 +61,7 @@ std::string write_proposed_column(const design::ProposedColumn& column) {
             fmt::format("\n            {} in row {}, {}", is_text ? "It is a text, because" : "But",
                         doubt->row, doubt->remark.message);
     }
+    for (const auto& note : column.notes) text += "\n            " + note.remark.message;
     if (column.formula) text += "\n            " + column.formula->message;
     return text;
 }
@@ -82,7 +85,9 @@ design::AuditChoices choose_audit(const ProposalOptions& options) {
     const auto& sign_off = options.sign_off;
     // Without the option, the source also suits a network of protocol version 2.
     audit.keeps_history = options.keeps_history || options.history_years.has_value();
-    if (!audit.keeps_history && audit.erase_role != design::kDefaultEraseRole)
+    if (!options.erase_role.empty()) audit.erase_role = options.erase_role;
+    if (!audit.keeps_history && options.add_to.empty() &&
+        audit.erase_role != design::kDefaultEraseRole)
         throw UsageError{"--erase-role needs --history."};
     if (sign_off.meaning.empty() && (sign_off.excludes_authors || sign_off.locks ||
                                      sign_off.role != design::SignOffChoices{}.role))
@@ -92,19 +97,28 @@ design::AuditChoices choose_audit(const ProposalOptions& options) {
     return audit;
 }
 
+bool has_protocol_3(const ProposalOptions& options) {
+    if (options.protocol_version) return *options.protocol_version == 3;
+    const auto& common = options.common;
+    if (!options.add_to.empty() || !common.node_url.empty())
+        return request_generation(common.node()) >= 3;
+    return node::find_protocol_version(common.home).value_or(3) >= 3;
+}
+
 class ProposalCommand {
   public:
     ProposalCommand(const std::string& name, const ProposalOptions& options)
-        : options_{options}, bytes_{read_bytes(options.file, text::kTableLimit)} {
+        : name_{name}, options_{options}, bytes_{read_bytes(options.file, text::kTableLimit)} {
         choices_.title = name.empty() ? name_file() : name;
-        choices_.role = options.role;
+        if (!options.role.empty()) choices_.role = options.role;
         choices_.utc_offset = find_utc_offset();
         choices_.audit = choose_audit(options);
         choices_.encoding = options.encoding;
         // A script that answers the question has not seen the lists that it would publish.
         choices_.takes_drop_downs = options.takes_drop_downs || is_at_terminal();
-        // Without the option, scripts get the source that earlier releases wrote for a whole file.
-        choices_.has_protocol_3 = options.protocol_version == 3;
+        choices_.has_protocol_3 = has_protocol_3(options);
+        choices_.stated = {!options.role.empty(), choices_.audit.keeps_history,
+                           !options.erase_role.empty(), choices_.audit.needs_reasons};
         if (!options.numbered.empty() && !choices_.has_protocol_3)
             throw UsageError{"--number needs --protocol-version 3."};
         choices_.other_sheets = {.date_order = options.date_order,
@@ -120,20 +134,14 @@ class ProposalCommand {
         check_record_options(options_.records, choices_, surveys_);
         for (const auto ask : {ask_about_headers, ask_about_odd_rows})
             if (is_at_terminal() && ask(surveys_, choices_)) survey_sheets();
+        if (!options_.add_to.empty())
+            register_ = design::request_register(options_.common.node(), options_.add_to, [] {});
         for (const auto& sheet : options_.sheets)
             if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
                 throw UsageError{"The file has no sheet " + sheet + ". Correct --sheet."};
         if (surveys_.front().name.empty()) choose_sheet(0).label = name_file();  // CSV
         propose();
-        const auto path = choose_source_file(proposal_.contract);
         apply_column_options();
-        const auto lacks_key = [this](std::size_t sheet) {
-            return proposal_.sheets[sheet].key.empty();
-        };
-        if (!options_.protocol_version && std::ranges::any_of(proposal_.order, lacks_key)) {
-            choices_.has_protocol_3 = true;
-            propose();
-        }
         check_column_options();
         for (const auto& survey : surveys_)
             if (survey.is_left_out)
@@ -146,7 +154,7 @@ class ProposalCommand {
         const auto contracts = partition();
         std::vector<std::string> paths;
         paths.reserve(contracts.size());
-        for (const auto& one : contracts) paths.push_back(choose_source_file(one.name));
+        for (const auto& one : contracts) paths.push_back(choose_path(one.name));
         for (const auto sheet : proposal_.order) print_sheet(sheet);
         confirm(join(paths));
         for (std::size_t part = 0; part < paths.size(); ++part)
@@ -154,7 +162,7 @@ class ProposalCommand {
         if (paths.size() > 1)
             print(fmt::format("The register has {} contracts. Keep their files in one folder: {}.",
                               paths.size(), join(paths)));
-        print_next_steps(path, contracts);
+        print_next_steps(paths.front(), contracts);
     }
 
   private:
@@ -171,22 +179,24 @@ class ProposalCommand {
         return surveys_.size() > 1 ? surveys_[index].name : "";
     }
 
+    void survey_sheets() { surveys_ = design::survey_file(bytes_, choices_, [] {}); }
+
     void propose() {
         design::plan_list_tables(surveys_, choices_);
-        proposal_ = design::propose(surveys_, choices_);
+        if (register_.empty()) {
+            proposal_ = design::propose(surveys_, choices_);
+            return;
+        }
+        extension_ = design::extend_register(register_, surveys_, choices_, [] {});
+        surveys_ = extension_->surveys;
+        proposal_ = extension_->proposal;
     }
 
-    /// Unless the user has named a version, it takes version 3 if that keeps a further sheet.
-    void survey_sheets() {
-        surveys_ = design::survey_file(bytes_, choices_, [] {});
-        const auto lacks_key = [](const design::SheetSurvey& survey) {
-            return survey.why_left_out && survey.why_left_out->code == "no_key";
-        };
-        const auto without_key = std::ranges::count_if(surveys_, lacks_key);
-        if (options_.protocol_version || without_key == 0) return;
-        choices_.has_protocol_3 = true;
-        surveys_ = design::survey_file(bytes_, choices_, [] {});
-        choices_.has_protocol_3 = std::ranges::count_if(surveys_, lacks_key) < without_key;
+    /// The user may still have the source of an earlier version under the name of its contract.
+    [[nodiscard]] std::string choose_path(const std::string& contract) const {
+        if (!extension_) return choose_source_file(contract);
+        return choose_source_file(
+            name_.empty() ? fmt::format("{}_v{}", contract, extension_->version) : name_);
     }
 
     /// Returns the sheet and the index of each column that the user means.
@@ -231,6 +241,7 @@ class ProposalCommand {
     void apply_column_options() {
         for (const auto& given : options_.public_columns) choose(given).is_public = true;
         for (const auto& given : options_.private_columns) choose(given).is_public = false;
+        for (const auto& given : options_.required_columns) choose(given).is_optional = false;
         for (const auto& given : options_.keys) choose(given).is_key = true;
         for (const auto& given : options_.omitted) choose(given).is_left_out = true;
         for (const auto& given : options_.numbered)
@@ -287,7 +298,8 @@ class ProposalCommand {
         std::vector<std::string> names;
         names.reserve(column.types.size());
         for (const auto& type : column.types)
-            names.push_back(type.kind == design::Kind::ref && !type.has_list_table
+            names.push_back(type.kind == design::Kind::ref && !type.has_list_table &&
+                                    type.registered.empty()
                                 ? "ref:" + proposal_.sheets[type.target].collection
                                 : type.name());
         throw UsageError{fmt::format(
@@ -318,6 +330,16 @@ class ProposalCommand {
             throw UsageError{
                 fmt::format("Every row of {} is faulty, so nothing was written. Row {}: {}",
                             sheet.label, fault->row, fault->remark.message)};
+        if (sheet.has_doubtful_key && options_.yes) {
+            std::string keys;
+            for (const auto column : sheet.key)
+                keys += fmt::format(" --key {}.{}", sheet.collection,
+                                    sheet.columns[column].member.name);
+            throw UsageError{
+                fmt::format("No column of {} looks like an id, and a running number needs protocol "
+                            "version 3. A key becomes public permanently. To accept that, pass{}.",
+                            sheet.label, keys)};
+        }
         if (sheet.key.empty() && !sheet.number)
             throw UsageError{fmt::format(
                 "No columns tell the rows of {} apart, so it has no key.{} Pass --protocol-version "
@@ -328,11 +350,13 @@ class ProposalCommand {
                 sheet.label, write_key_fault(sheet))};
     }
 
-    [[nodiscard]] std::vector<design::ProposedContract> partition() const {
+    [[nodiscard]] std::vector<design::ProposedContract> partition() {
         if (proposal_.order.empty())
             throw RefusedError{"The file gives no valid register: all sheets are hidden. Choose "
                                "some with --sheet."};
-        auto contracts = design::partition_register(proposal_, choices_, [] {});
+        auto contracts = extension_
+                             ? extension_->contracts
+                             : design::partition_register(surveys_, proposal_, choices_, [] {});
         if (!contracts) throw RefusedError{contracts.error().message};
         return std::move(*contracts);
     }
@@ -383,22 +407,18 @@ class ProposalCommand {
         print(
             "The import publishes the PUBLIC columns permanently. Keys and references must be "
             "public; --key and --private choose others. The names of all columns are public too.");
-        if (choices_.audit.keeps_history)
+        if (const auto& audit = (extension_ ? extension_->choices : choices_).audit;
+            audit.keeps_history)
             print(fmt::format("Replaced and deleted private values stay {}until a wallet with the "
                               "role {} erases them.",
-                              options_.history_years
-                                  ? fmt::format("for {} years, or ", *options_.history_years)
-                                  : "",
-                              choices_.audit.erase_role));
+                              audit.years > 0 ? fmt::format("for {} years, or ", audit.years) : "",
+                              audit.erase_role));
         else if (std::ranges::any_of(proposal_.sheets, &design::ProposedSheet::has_private_members))
             print(
                 "Nodes delete replaced private values. To keep them for an audit, pass --history.");
-        if (!options_.protocol_version && choices_.has_protocol_3)
-            print("A sheet needs a running number, so the register needs protocol version 3. For "
-                  "an older network, pass --protocol-version 2.");
-        else if (!options_.protocol_version)
-            print("For running numbers, formulas and times of day, pass --protocol-version 3 if "
-                  "the network has this version.");
+        if (!options_.protocol_version && !choices_.has_protocol_3)
+            print("Running numbers, formulas and times of day need protocol version 3, which the "
+                  "network does not have.");
         const bool has_lists = print_choices();
         if (options_.yes) return;
         require_yes("Write " + path + " with these public columns" +
@@ -439,6 +459,8 @@ class ProposalCommand {
         if (is_other_block)
             add("result", std::filesystem::path{options_.file}.replace_extension(sheet.collection +
                                                                                  ".result.csv"));
+        for (const auto& field : sheet.import.rounded) add("round", field);
+        for (const auto& field : sheet.import.emptied) add("empty-misfits", field);
         if (guessed.header_row() != guided.header_row())
             add("header-row", std::to_string(guided.header_row()));
         if (guessed.has_open_questions() || guessed.columns().paths() != guided.columns().paths())
@@ -449,9 +471,12 @@ class ProposalCommand {
     void print_next_steps(const std::string& path,
                           const std::vector<design::ProposedContract>& contracts) const {
         std::vector<std::string> roles;
-        for (const auto index : proposal_.order)
-            if (std::ranges::count(roles, proposal_.sheets[index].role) == 0)
-                roles.push_back(proposal_.sheets[index].role);
+        for (const auto index : proposal_.order) {
+            const auto& writers = proposal_.sheets[index].role;  // the last of several is enough
+            if (auto role = writers.substr(writers.rfind(' ') + 1);
+                std::ranges::count(roles, role) == 0)
+                roles.push_back(std::move(role));
+        }
         for (const auto index : proposal_.order)
             if (proposal_.sheets[index].has_private_members())
                 roles.push_back("reads_" + proposal_.sheets[index].collection);
@@ -473,11 +498,14 @@ class ProposalCommand {
         }
     }
 
+    std::string name_;
     const ProposalOptions& options_;
     std::string bytes_;
     design::Choices choices_;
     std::vector<design::SheetSurvey> surveys_;
     design::Proposal proposal_;
+    std::vector<design::RegisteredPart> register_;  // of --add-to
+    std::optional<design::Extension> extension_;
 };
 
 }  // namespace

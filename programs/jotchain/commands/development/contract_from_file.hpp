@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/common_options.hpp"
 #include "design/choices.hpp"
 #include "programs/jotchain/commands/development/record_choice.hpp"
 
@@ -13,11 +14,15 @@ namespace programs {
 
 struct ProposalOptions {
     std::string file;
-    std::string role = "clerk";
+    cli::CommonOptions common;
+    std::string add_to;
+    std::string role;
+    std::string erase_role;
     std::vector<std::string> writers;  // COLLECTION=ROLE
     std::vector<std::string> sheets;
     std::vector<std::string> public_columns;
     std::vector<std::string> private_columns;
+    std::vector<std::string> required_columns;
     std::vector<std::string> keys;
     std::vector<std::string> types;
     std::vector<std::string> omitted;
@@ -29,7 +34,7 @@ struct ProposalOptions {
     std::optional<std::int64_t> history_years;
     std::optional<std::int64_t> protocol_version;
     bool keeps_history = false;
-    design::AuditChoices audit;  // the two options above and `sign_off` complete it
+    design::AuditChoices audit;  // the other options complete it
     design::SignOffChoices sign_off;
     bool takes_drop_downs = false;
     bool yes = false;

@@ -51,6 +51,8 @@ struct ContractNewOptions {
 
 void create_contract(const ContractNewOptions& options) {
     const auto& [name, proposal] = options;
+    if (!proposal.add_to.empty() && proposal.file.empty())
+        throw UsageError{"--add-to needs a spreadsheet. Pass it with --from FILE."};
     if (name.empty() && proposal.file.empty())
         throw UsageError{"Pass the name of the contract, or a spreadsheet with --from FILE."};
     if (!name.empty() && !contract::is_name(name))
@@ -83,12 +85,16 @@ void add_contract_new(cli::CommandLine& line) {
         "name", options.name,
         "name of the contract; its file is NAME.jot (default: that of the spreadsheet)");
     command.add_text("--from FILE", from.file, "CSV, .xlsx or .ods file");
+    command.add_text("--add-to CONTRACT", from.add_to,
+                     "add the sheets to this register, as its next version; its roles and its "
+                     "history are the defaults");
     command.add_list("--sheet NAME", from.sheets,
                      "sheet to use, or a block such as Boats!A7:C9 (default: all visible sheets)");
     command.add_list("--public COLUMN", from.public_columns,
                      "column that all members can read, and nobody can erase");
     command.add_list("--private COLUMN", from.private_columns,
                      "column that must not become a key or a reference");
+    command.add_list("--required COLUMN", from.required_columns, "column that must have a value");
     command.add_list("--key COLUMN", from.keys, "column that is the key, or a part of it");
     command.add_list("--type COLUMN=TYPE", from.types,
                      "string, text, int, decimal, decimal(N), date, time, bool, choice, table, "
@@ -99,7 +105,7 @@ void add_contract_new(cli::CommandLine& line) {
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
     command.add_number("--protocol-version NUMBER", from.protocol_version, {2, 3},
                        "of the network; 3 adds running numbers, formulas and times "
-                       "(default: 2, or 3 if a sheet has no key)");
+                       "(default: that of the data directory, or else 3)");
     command.add_list("--number COLLECTION", from.numbered,
                      "collection whose key is a running number, although a column could be one");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");
@@ -109,7 +115,7 @@ void add_contract_new(cli::CommandLine& line) {
                      "keep earlier private values until they are erased");
     command.add_number("--history-years NUMBER", from.history_years, {1, lang::kHistoryYearsMax},
                        "keep them for at most this long");
-    command.add_text("--erase-role NAME", from.audit.erase_role,
+    command.add_text("--erase-role NAME", from.erase_role,
                      "role that may erase, with a history (default: admin)");
     command.add_flag("--reasons", from.audit.needs_reasons,
                      "require a reason for each correction, deletion and erasure");
@@ -133,6 +139,7 @@ void add_contract_new(cli::CommandLine& line) {
                      "further rows that are no records");
     command.add_flag("--yes", from.yes,
                      "accept the public columns, and leave out odd rows, without a question");
+    add_common_options(command, from.common, {.node = true, .wallet = true, .json = false});
     command.set_action([&options] { create_contract(options); });
 }
 

@@ -230,6 +230,11 @@ void add_import(cli::CommandLine& line) {
                      "order of day, month and year: dmy, mdy or ymd");
     command.add_text("--decimal-mark MARK", options.choices.decimal_mark,
                      "mark before decimals: point or comma");
+    command.add_list("--round FIELD", options.choices.rounded,
+                     "round numbers that have more decimals than this field");
+    command.add_list(
+        "--empty-misfits FIELD", options.choices.emptied,
+        "in this field, an error value or a word in place of a number or a date counts as empty");
     command.add_text("--time-zone ZONE", options.choices.time_zone,
                      "zone of the times that name none, such as Europe/Berlin, UTC or +01:00");
     command.add_text(

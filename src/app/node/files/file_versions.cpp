@@ -1,14 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/files/file_versions.hpp"
 
+#include <algorithm>
 #include <fstream>
 
+#include "base/loose_json.hpp"
+#include "chain/block.hpp"
 #include "chain_store/saved_format.hpp"
 #include "ledger/protocol_version.hpp"
 #include "os/whole_file.hpp"
 #include "read_model/page_checksums.hpp"
 #include "read_model/schema.hpp"
 #include "store/data_format.hpp"
+#include "store/file_names.hpp"
 
 namespace node {
 
@@ -38,6 +42,16 @@ void refuse_newer_files(const std::string& home) {
     const auto database = home + "/read_model.db";
     if (const auto version = read_model::parse_user_version(read_first_page(database)))
         store::refuse_newer_version(database, *version, read_model::kSchemaVersion);
+}
+
+std::optional<std::int64_t> find_protocol_version(const std::string& home) {
+    std::string line;
+    std::getline(std::ifstream{home + '/' + store::kGenesisFile}, line);
+    const auto first = chain::parse_block_token(line);
+    if (!first) return std::nullopt;
+    return std::max(
+        base::loose::number_or(first->header.network.value_or(base::Json{}), "protocol_version", 1),
+        store::read_version_file(home + kProtocolVersionPath));
 }
 
 ProtocolVersionFile::ProtocolVersionFile(const std::string& home)

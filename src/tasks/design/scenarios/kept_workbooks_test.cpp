@@ -161,7 +161,7 @@ TEST(KeptWorkbook, loses_only_the_error_of_binary_arithmetic) {
 TEST(KeptWorkbook, keeps_a_range_of_times_as_text) {
     for (const std::string range : {"6:00-14:00", "0:00-08:00", "18:00-08:00"})
         EXPECT_THAT(read_kept("Id,Duty\nD1,21/05/2027 " + range).source,
-                    HasSubstr("duty: private string"));
+                    HasSubstr("duty?: private string"));
 }
 
 TEST(KeptWorkbook, has_no_reference_as_a_key) {
@@ -201,9 +201,32 @@ std::string write_list(const std::string& source) {
 TEST(KeptWorkbook, gives_a_private_column_only_the_values_of_its_confirmed_drop_downs) {
     const auto read = read_kept(make_ladders(write_list("States") + write_list(R"("lost")")),
                                 {.takes_drop_downs = true}, 0);
-    EXPECT_THAT(read.source, HasSubstr(R"(state: private string("worn", "good", "lost");)"));
+    EXPECT_THAT(read.source, HasSubstr(R"(state?: private string("worn", "good", "lost");)"));
     EXPECT_THAT(read.records, ElementsAre(2));
     EXPECT_EQ(read.notes, "");
+}
+
+TEST(KeptWorkbook, takes_all_drop_downs_of_a_column_or_says_that_it_does_not) {
+    std::string lists;
+    for (std::size_t count = 1; count <= sheets::kColumnDropDownsMax; ++count)
+        lists += write_list(fmt::format(R"("good,bent,grade {}")", count));
+    const Choices choices{.takes_drop_downs = true};
+    EXPECT_THAT(read_kept(make_ladders(lists), choices, 0).source, HasSubstr("grade 16"));
+    EXPECT_THAT(read_kept(make_ladders(lists + write_list(R"("lost")")), choices, 0).notes,
+                HasSubstr("left behind: State."));
+}
+
+TEST(KeptWorkbook, does_not_pair_lists_that_stand_side_by_side) {
+    auto second = write_list("B!B2:B9");
+    second.replace(second.find("B2 B3:B50"), 9, "C2:C50");
+    const auto orders = write_kept_sheet({{"Id", "Size", "Colour"}, {"O1", "Small", "Blue"}}) +
+                        write_list("B!A2:A9") + second;
+    const auto lists = write_kept_sheet(
+        {{"Sizes", "Colours", "Remark"}, {"Small", "Red", "sorted"}, {"Large", "Blue"}});
+    const auto read = read_kept(sheets::make_xlsx({{orders, lists}}),
+                                {.has_protocol_3 = true, .takes_drop_downs = true}, 0);
+    EXPECT_THAT(read.source, HasSubstr(R"(size?: private string("Small", "Large"))"));
+    EXPECT_THAT(read.source, testing::Not(HasSubstr("sizes")));
 }
 
 TEST(KeptWorkbook, makes_a_table_of_a_drop_down_of_people) {
@@ -286,7 +309,7 @@ TEST(KeptWorkbook, has_its_units_in_the_labels) {
     const auto file = make_workbook(
         {{"Fees", {{"Id", "Fee", "Weight", "Load in kg"}, {"F1", "=-5000 $", "=3 g", "=2 kg"}}}});
     for (const char* line :
-         {"decimal(2) label \"Fee ($)\";", "\"Weight (g)\"", "load_in_kg: private int;"})
+         {"decimal(2) label \"Fee ($)\";", "\"Weight (g)\"", "load_in_kg?: private int;"})
         EXPECT_THAT(read_kept(file).source, HasSubstr(line));
 }
 
@@ -298,7 +321,7 @@ TEST(KeptWorkbook, gives_an_unconfirmed_drop_down_only_to_a_public_column) {
     for (const auto& list : {write_list(R"("worn, good")"), write_list("'B'!$A$1:$A$2"),
                              write_list("States"), extension})
         EXPECT_THAT(read_kept(make_ladders(list), true).source,
-                    HasSubstr(R"(state: string("worn", "good", "bent");)"))
+                    HasSubstr(R"(state?: string("worn", "good", "bent");)"))
             << list;
     for (const auto& read : {read_kept(make_ladders(extension)),
                              read_kept(make_ladders(write_list("INDIRECT(A2)")), true),

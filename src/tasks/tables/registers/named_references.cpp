@@ -23,16 +23,6 @@ struct NameUse {
 };
 using NameUses = std::map<std::string, NameUse>;
 
-std::vector<std::string> list_naming_members(const registers::Table& described,
-                                             const std::string& title) {
-    auto members = described.members;
-    std::erase_if(members, [&](const std::string& member) {
-        return described.key == std::vector{member} || !described.type_of(member).target.empty() ||
-               (member != described.current_name("name") && !title.contains('{' + member + '}'));
-    });
-    return members;
-}
-
 /// It reads no private values, because the node logs each such read.
 void remove_stored_keys(const client::Node& node, const std::string& target, NameUses& uses) {
     client::RecordSelection selection;
@@ -91,6 +81,16 @@ void resolve_names_of_field(const client::Node& node, DryRunner& runner,
 }
 
 }  // namespace
+
+std::vector<std::string> list_naming_members(const registers::Table& described,
+                                             const std::string& title) {
+    auto members = described.members;
+    std::erase_if(members, [&](const std::string& member) {
+        return described.key == std::vector{member} || !described.type_of(member).target.empty() ||
+               (member != described.current_name("name") && !title.contains('{' + member + '}'));
+    });
+    return members;
+}
 
 void resolve_named_references(const client::Node& node, DryRunner& runner,
                               const ImportColumns& columns, const RowList& rows) {

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "design/proposal.hpp"
+#include "design/workbook_fixture.hpp"
+
+namespace design {
+
+namespace {
+
+Proposal propose_titled(const std::string& title, const std::string& file,
+                        bool has_protocol_3 = true) {
+    const Choices choices{
+        .title = title, .other_sheets = {.header_row = 1}, .has_protocol_3 = has_protocol_3};
+    return propose(survey_file(file, choices, [] {}), choices);
+}
+
+/// Returns the label of the key, or nothing for a running number.
+std::string name_proposed_key(const std::string& title, const std::string& file) {
+    const auto sheet = propose_titled(title, file).sheets[0];
+    EXPECT_TRUE(sheet.questions.empty() && !sheet.has_doubtful_key) << file;
+    return sheet.number ? "" : sheet.columns[sheet.key.at(0)].member.label;
+}
+
+TEST(RowIds, are_no_names_amounts_or_personal_numbers) {
+    for (const char* file :
+         {"Name,Team\nAnn Lee,A\nBo Berg,A\n", "Member,Team\nANN,A\nBO,A\n",
+          "ID,Team\nann.lee,A\nbo.berg,A\n", "Key holder,Team\nUte,A\nRaj,A\n",
+          "User ID,Team\na1@example.org,A\nb2@example.org,A\n", "Gross pay,Team\n3120,A\n2875,A\n",
+          "No. of boats,Team\n1,A\n2,A\n", "Team,Number\nA,12\nA,5\n",
+          "Phone no.,Team\n4711,A\n4712,A\n", "Passport no.,Team\nC01X,A\nC02X,A\n",
+          "Name,Street,House no.\nAnn,Quay,4\nBo,Quay,9\n"})
+        EXPECT_EQ(name_proposed_key("Members", file), "") << file;
+    EXPECT_EQ(name_proposed_key("Wages", "Wage,Grade\n3120,A\n2875,B\n"), "");
+}
+
+TEST(RowIds, are_not_those_of_other_things) {
+    const char* fees = "Licence no,Fee\nL1,5\nL2,6\n";
+    for (const char* title : {"Invoices", "Licence fees 2027", "Rechnungen"})
+        EXPECT_EQ(name_proposed_key(title, fees), "") << title;
+    EXPECT_EQ(name_proposed_key("Sheet1", "Licence no,Amount\nL1,5\nL2,6\n"), "");
+    EXPECT_EQ(name_proposed_key("Checks", "Licence no,On\nL1,2027-03-01\nL2,2027-03-02\n"), "");
+    EXPECT_EQ(name_proposed_key("Dog licences 2027", fees), "Licence no");
+    for (const char* title : {"Invoices", "Sheet1"})
+        EXPECT_EQ(name_proposed_key(title, "Licence no,Invoice no\nL1,7\nL2,9\n"), "Invoice no");
+}
+
+TEST(RowIds, are_known_by_their_header_or_their_form) {
+    for (const std::string header : {"#", "ID", "Lfd. Nr.", "Mitgliedsnummer", "PersonID"})
+        EXPECT_EQ(name_proposed_key("Mitglieder", header + ",Name\n17,Ann\n4,Bo\n"), header);
+    EXPECT_EQ(name_proposed_key("Readings", "Keeper,Hive no.\nAnn,H1\nBo,H2\n"), "Hive no.");
+    EXPECT_EQ(name_proposed_key("Stock", "Part,Count\nP-01,3\nP-07,3\n"), "Part");
+    EXPECT_EQ(name_proposed_key("Invoices", "Invoice,Net\n1001,3\n1002,3\n"), "Invoice");
+}
+
+TEST(RowIds, are_not_needed_for_a_reference_by_name) {
+    const auto file =
+        make_workbook({{"Lockers", {{"Member", "Floor"}, {"Bo Berg", "1"}}},
+                       {"Visits", {{"Who", "Hours"}, {"Bo Berg", "1"}, {"Bo Berg", "2"}}},
+                       {"Members", {{"Name", "Team"}, {"Ann Lee", "A"}, {"Bo Berg", "A"}}}});
+    for (const char* line : {"name?: private string", "member?: ref members", "who?: ref members"})
+        EXPECT_THAT(propose_titled("Club", file).source, testing::HasSubstr(line));
+}
+
+TEST(RowIds, leave_a_doubt_where_no_running_number_is_possible) {
+    EXPECT_TRUE(propose_titled("Members", "Name\nAnn\nBo\n", false).sheets[0].has_doubtful_key);
+}
+
+}  // namespace
+
+}  // namespace design
