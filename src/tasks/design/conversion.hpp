@@ -14,7 +14,7 @@
 
 #include "base/json.hpp"
 #include "client/clock.hpp"
-#include "design/column_survey.hpp"
+#include "design/columns/column_survey.hpp"
 #include "design/edit.hpp"
 #include "design/edited_collection.hpp"
 

@@ -9,8 +9,8 @@
 #include <utility>
 
 #include "design/blocks/block_records.hpp"
-#include "design/drop_downs.hpp"
-#include "design/keys.hpp"
+#include "design/columns/drop_downs.hpp"
+#include "design/columns/keys.hpp"
 #include "sheets/drop_downs.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/layout/drop_down_lists.hpp"

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "design/choices.hpp"
-#include "design/column_survey.hpp"
+#include "design/columns/column_survey.hpp"
 #include "tables/sheet_layout.hpp"
 
 namespace design {

@@ -11,11 +11,11 @@
 #include <ranges>
 #include <utility>
 
+#include "design/blocks/sheet_blocks.hpp"
 #include "design/names.hpp"
 #include "design/proposed_source.hpp"
 #include "lang/contract_size.hpp"
 #include "lang/registers/outline.hpp"
-#include "design/blocks/sheet_blocks.hpp"
 
 namespace design {
 
@@ -141,8 +141,7 @@ Partition partition_register(const std::vector<SheetSurvey>& surveys, Proposal& 
     if (contracts || wide.empty()) return contracts;
     auto strict = choices;
     for (const auto sheet : wide) {
-        auto& chosen =
-            choose_block(strict, surveys[sheet].name);
+        auto& chosen = choose_block(strict, surveys[sheet].name);
         for (std::size_t index = 0; const auto& column : proposal.sheets[sheet].columns) {
             auto& is_optional = chosen.columns[index++].is_optional;
             is_optional = is_optional.value_or(column.has_blanks);

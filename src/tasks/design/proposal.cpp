@@ -7,12 +7,12 @@
 #include <cstdint>
 #include <utility>
 
+#include "design/columns/drop_downs.hpp"
 #include "design/columns/key_choice.hpp"
 #include "design/columns/kinds.hpp"
 #include "design/columns/labels.hpp"
 #include "design/columns/odd_cells.hpp"
 #include "design/columns/type_choice.hpp"
-#include "design/drop_downs.hpp"
 #include "design/names.hpp"
 #include "design/proposed_formulas.hpp"
 #include "design/proposed_source.hpp"

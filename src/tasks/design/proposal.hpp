@@ -13,8 +13,8 @@
 #include <string>
 #include <vector>
 
+#include "design/columns/keys.hpp"
 #include "design/file_survey.hpp"
-#include "design/keys.hpp"
 #include "design/member.hpp"
 #include "design/names.hpp"
 #include "tables/import_choices.hpp"

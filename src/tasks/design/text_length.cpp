@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "design/column_survey.hpp"
+#include "design/columns/column_survey.hpp"
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
 

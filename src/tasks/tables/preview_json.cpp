@@ -105,11 +105,12 @@ Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
 
 std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json || !base::has_members(*json, {},
-                                    {"add_unnumbered", "allow_revert", "check", "date_order",
-                                     "decimal_mark", "edits", "empty_misfits", "encoding", "header_row", "joins",
-                                     "left_out", "maps", "no_header", "omit_rows", "own_time_zone",
-                                     "range", "restore_erased", "round", "sheet", "time_zone"}))
+    if (!json || !base::has_members(
+                     *json, {}, {"add_unnumbered", "allow_revert", "check",         "date_order",
+                                 "decimal_mark",   "edits",        "empty_misfits", "encoding",
+                                 "header_row",     "joins",        "left_out",      "maps",
+                                 "no_header",      "omit_rows",    "own_time_zone", "range",
+                                 "restore_erased", "round",        "sheet",         "time_zone"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);

@@ -11,7 +11,7 @@
 #include "client/contract_source.hpp"
 #include "client/user_files.hpp"
 #include "design/blocks/sheet_blocks.hpp"
-#include "design/drop_downs.hpp"
+#include "design/columns/drop_downs.hpp"
 #include "design/names.hpp"
 #include "design/partition.hpp"
 #include "design/proposal.hpp"
@@ -179,7 +179,9 @@ class ProposalCommand {
         return surveys_.size() > 1 ? surveys_[index].name : "";
     }
 
-    void survey_sheets() { surveys_ = design::survey_file(bytes_, choices_, [] {}); }
+    void survey_sheets() {
+        surveys_ = design::survey_file(bytes_, choices_, [] {});
+    }
 
     void propose() {
         design::plan_list_tables(surveys_, choices_);

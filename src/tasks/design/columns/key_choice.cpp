@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <vector>
 
+#include "design/columns/drop_downs.hpp"
 #include "design/columns/kinds.hpp"
 #include "design/columns/row_ids.hpp"
-#include "design/drop_downs.hpp"
 
 namespace design {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "design/keys.hpp"
+#include "design/columns/keys.hpp"
 
 namespace design {
 

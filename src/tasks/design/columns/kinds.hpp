@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <optional>
 
-#include "design/column_survey.hpp"
+#include "design/columns/column_survey.hpp"
 
 namespace design {
 

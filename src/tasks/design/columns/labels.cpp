@@ -18,7 +18,8 @@ bool can_have_unit(const Member& member) {
 }  // namespace
 
 std::string choose_label(const SheetSurvey& survey, const Choices& choices) {
-    for (const auto* written : {&choices.of(survey.name).label, &survey.list_of, &survey.title, &survey.name})
+    for (const auto* written :
+         {&choices.of(survey.name).label, &survey.list_of, &survey.title, &survey.name})
         if (auto label = make_label(*written); !label.empty()) return label;
     return make_label(choices.title);
 }

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "design/columns/headers.hpp"
-#include "design/keys.hpp"
+#include "design/columns/keys.hpp"
 #include "design/names.hpp"
 #include "text/latin_name.hpp"
 

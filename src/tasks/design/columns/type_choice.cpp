@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "design/columns/drop_downs.hpp"
 #include "design/columns/kinds.hpp"
-#include "design/drop_downs.hpp"
 
 namespace design {
 

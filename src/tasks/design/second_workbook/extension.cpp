@@ -12,12 +12,12 @@
 #include <utility>
 
 #include "client/client.hpp"
-#include "design/drop_downs.hpp"
+#include "design/blocks/sheet_blocks.hpp"
+#include "design/columns/drop_downs.hpp"
 #include "design/edited_collection.hpp"
 #include "design/proposed_source.hpp"
 #include "design/second_workbook/added_tables.hpp"
 #include "lang/compiler.hpp"
-#include "design/blocks/sheet_blocks.hpp"
 
 namespace design {
 
@@ -59,8 +59,7 @@ void prefer_registered_tables(const ProposalContext& context, Extension& extensi
                     return std::ranges::any_of(one.survey.columns, has_cells);
                 });
             if (table == context.tables.end()) continue;
-            auto& chosen =
-                choose_block(choices, survey.name);
+            auto& chosen = choose_block(choices, survey.name);
             chosen.columns[index].type = "ref:" + table->sheet.collection;
         }
     plan_list_tables(extension.surveys, choices);

@@ -10,7 +10,7 @@
 #include "client/contract_source.hpp"
 #include "client/records.hpp"
 #include "contract/contract.hpp"
-#include "design/drop_downs.hpp"
+#include "design/columns/drop_downs.hpp"
 #include "design/edited_collection.hpp"
 #include "design/second_workbook/added_tables.hpp"
 #include "lang/registers/outline.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/drop_downs.hpp"
+#include "design/columns/drop_downs.hpp"
 
 #include <algorithm>
 #include <array>
@@ -10,9 +10,9 @@
 #include <utility>
 
 #include "contract/formats.hpp"
+#include "design/columns/keys.hpp"
 #include "design/columns/labels.hpp"
 #include "design/columns/row_ids.hpp"
-#include "design/keys.hpp"
 #include "design/names.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/layout/drop_down_lists.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/column_survey.hpp"
+#include "design/columns/column_survey.hpp"
 
 #include <algorithm>
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/keys.hpp"
+#include "design/columns/keys.hpp"
 
 #include <algorithm>
 #include <array>
