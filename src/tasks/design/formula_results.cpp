@@ -10,7 +10,9 @@
 #include <unordered_map>
 #include <vector>
 
+#include "registers/derived/fraction.hpp"
 #include "sheets/cell_values.hpp"
+#include "tables/cell_checks.hpp"
 #include "tables/local_numbers.hpp"
 #include "tables/record_comparison.hpp"
 #include "tables/truth_values.hpp"
@@ -43,11 +45,14 @@ class SheetRecords : public registers::DerivedSource {
         if (written.empty() || cell.type == sheets::CellType::error) return base::Json{};
         const auto& member = proposed_[sheet].columns[column].member;
         const auto kind = member.kind;
+        if (tables::needs_digits(kind) && tables::is_word(cell)) return base::Json{};
         if (kind == Kind::boolean)
             return base::Json{tables::read_truth_value(text::clean(cell.value)) == true};
         if (kind == Kind::time) written += written.contains('T') ? "Z" : "T00:00:00Z";
         if (kind == Kind::integer || kind == Kind::decimal)
             written = read_cell_value(surveys_[sheet].columns[column], cell);
+        if (kind == Kind::decimal && registers::Fraction::parse(written))
+            written = tables::round_number(written, member.decimals);
         if (kind == Kind::ref) written = find_target_key({sheet, column}, written);
         return base::Json{written};
     }

@@ -121,6 +121,29 @@ TEST(ProposedFormula, has_no_latest_date_of_no_records) {
     }
 }
 
+TEST(ProposedFormula, computes_with_an_input_as_the_import_rounds_it) {
+    const Table trips{{"Id", "Fare", "Week"},
+                      {"A", "=18", "B2*7=>126"},
+                      {"B", "100/7=>14.285714285714286", "B3*7=>100"},
+                      {"C", "=9.9", "B4*7=>69.3"}};
+    EXPECT_THAT(propose_last_column({{"Trips", trips}}).formula.value().message,
+                testing::EndsWith("in row 3. That changes the total by +0.03."));
+}
+
+TEST(ProposedFormula, tells_a_failed_look_up_by_name_from_an_empty_name) {
+    for (const auto& cells : Table{{"IFERROR(VLOOKUP(B2,People!A:B,2,0),25)=>7", "=>8", "=>25"},
+                                   {R"(IFERROR(IF(B2="Ada Lund",1,2),25)=>1)", "=>2", "=>2"}}) {
+        const auto column = propose_last_column(
+            {{"Jobs",
+              {{"Id", "Person", "Fee"},
+               {"J1", "Ada Lund", cells[0]},
+               {"J2", "Bo Berg", cells[1]},
+               {"J3", "", cells[2]}}},
+             {"People", {{"Name", "Rate"}, {"Ada Lund", "=7"}, {"Bo Berg", "=8"}}}});
+        EXPECT_THAT(column.formula.value().message, testing::EndsWith("whenever it is read."));
+    }
+}
+
 TEST(ProposedFormula, is_stored_if_its_inputs_are_public) {
     const NamedTables proofs{
         {"Proofs", {{"Id", "Day", "Until"}, {"A", "=46418 day", "EDATE(B2,1)=>46446 day"}}}};
