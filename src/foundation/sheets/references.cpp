@@ -6,7 +6,6 @@
 #include <cctype>
 #include <charconv>
 #include <cstddef>
-#include <set>
 #include <vector>
 
 namespace sheets {
@@ -103,16 +102,16 @@ std::string move_corner(const FormulaCorner& corner, std::int64_t rows, std::int
 }
 
 bool reads_only_other_rows(std::string_view formula, std::uint64_t row) {
-    std::set<std::uint64_t> rows;
+    std::size_t cells = 0;
     for (const auto& corner : list_formula_corners(formula)) {
         if (corner.is_in_other_sheet) continue;
         if (corner.cells.last_row == row) return false;
-        rows.insert({corner.cells.first_row, corner.cells.last_row});
+        ++cells;
     }
     // `Table1[Fee]` is a whole column.
     const bool names_columns = !formula.starts_with("of:") && formula.contains("])");
     return !formula.contains('@') && !formula.contains("[#This Row]") &&
-           (rows.size() > 1 || names_columns);
+           (cells > 1 || names_columns);
 }
 
 /// `1000-SUM(C2:C4)` is no total, but a last instalment.

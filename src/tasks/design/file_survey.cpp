@@ -51,10 +51,10 @@ std::size_t count_own_columns(const SheetSurvey& survey) {
 
 /// A block beside a table often has only labels, and figures that are computed from that table.
 bool is_calculation(const SheetSurvey& survey) {
-    const auto is_entered = [&survey](const ColumnSurvey& column) {
+    const auto is_entered = [](const ColumnSurvey& column) {
         std::size_t computed = 0;
         for (const auto& formula : column.formulas) computed += formula.rows.size();
-        return column.filled * 2 > survey.rows && computed * 2 < column.filled;
+        return column.filled > 1 && computed * 2 < column.filled;
     };
     return survey.rows < 2 || std::ranges::count_if(survey.columns, is_entered) < 2;
 }
@@ -64,7 +64,10 @@ std::string choose_block_title(const SheetSurvey& survey) {
     const auto& declared = survey.declared_name;
     if (!declared.empty() && !tables::has_only_digits({&declared.back(), 1})) return declared;
     for (const auto& column : survey.columns)
-        if (!column.header.empty() && !survey.import.lacks_header) return column.header;
+        if (!column.header.empty() && !survey.import.lacks_header)
+            return fmt::format("{} ({})", column.header,
+                               survey.sheet.empty() ? sheets::write_range(survey.range)
+                                                    : survey.sheet);
     return survey.sheet;
 }
 

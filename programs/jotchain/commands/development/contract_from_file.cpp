@@ -145,7 +145,7 @@ class ProposalCommand {
         check_column_options();
         for (const auto& survey : surveys_)
             if (survey.is_left_out)
-                print((design::names_other_block(survey.name) ? "The block " : "The sheet ") +
+                print((design::names_other_block(survey.name) ? "The area " : "The sheet ") +
                       survey.name + " is left out." +
                       (survey.why_left_out ? ' ' + survey.why_left_out->message +
                                                  " To use it nevertheless, pass --sheet."
@@ -378,7 +378,9 @@ class ProposalCommand {
         if (sheet.key_faults.count > 0) print(' ' + write_key_fault(sheet));
         for (const auto& question : sheet.questions) print("  " + question.remark.message);
         for (const auto& [row, remark] : sheet.notes) {
-            print(fmt::format("  row {}: {}", row, remark.message));
+            const bool names_places =
+                remark.params.find("rows") != nullptr || remark.code == "outside_table";
+            print((names_places ? "  " : fmt::format("  row {}: ", row)) + remark.message);
             if (remark.code == "odd_rows") print_odd_rows(survey, name_for_options(index));
         }
     }

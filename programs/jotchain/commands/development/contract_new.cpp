@@ -89,7 +89,7 @@ void add_contract_new(cli::CommandLine& line) {
                      "add the sheets to this register, as its next version; its roles and its "
                      "history are the defaults");
     command.add_list("--sheet NAME", from.sheets,
-                     "sheet to use, or a block such as Boats!A7:C9 (default: all visible sheets)");
+                     "sheet to use, or an area such as Boats!A7:C9 (default: all visible sheets)");
     command.add_list("--public COLUMN", from.public_columns,
                      "column that all members can read, and nobody can erase");
     command.add_list("--private COLUMN", from.private_columns,

@@ -82,16 +82,21 @@ Relation relate_rows(const Grid& upper, const Grid& lower, const HeaderGuess& gu
     bool has_same_name = false;
     for (auto column = upper.begin; column < upper.end; ++column) {
         const auto name = header[column].shown;
-        if (guess.names < 2 && above[column].confirms(header[column])) return Relation::same_table;
+        if (guess.names < 2 &&
+            (above[column].confirms(header[column]) || above[column].values.contains(name)))
+            return Relation::same_table;
         const auto& one = above[column];
         const auto& other = below[column];
         differs = differs || one.contradicts(other.look) || (one.is_filled && other.count == 0) ||
                   (other.is_filled && one.count == 0);
-        has_same_values = has_same_values || shares_value(one, other) || one.values.contains(name);
+        has_same_values = has_same_values || shares_value(one, other);
         has_same_name = has_same_name || (!name.empty() && name == upper.rows[0][column].shown);
     }
     if (has_same_name || guess.names > 1 || (guess.names == 1 && differs))
         return Relation::other_table;
+    // `Ann Lee, absent` begins a further group of names.
+    const auto first = header[names[0]].shown;
+    if (above[names[0]].resembles_phrase(first)) return Relation::same_table;
     if (guess.names == 1) return Relation::doubtful;
     return lower.rows.size() > 2 && (differs || !has_same_values) && !has_groups
                ? Relation::doubtful

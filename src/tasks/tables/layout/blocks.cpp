@@ -155,6 +155,7 @@ class BlockFinder {
             if (!begins_header_of_two_rows(copy_cells(area.grid().slice(upper, 3)), 0)) continue;
             block.range.first_row = static_cast<std::uint64_t>(area.rows[upper].number());
             block.header_row = area.rows[upper + 1].number();
+            block.has_doubtful_header = guess_header(area.grid().slice(upper + 1)).is_doubtful;
             break;
         }
         return block;

@@ -63,7 +63,11 @@ ColumnSums::Found ColumnSums::find_sums(sheets::Row row) {
         const auto addends = std::max(count_addends(row, column, DecimalMark::point),
                                       count_addends(row, column, DecimalMark::comma));
         if (addends > 0) ++found.columns;
-        if (addends > 1) found.addends += addends;
+        if (addends < 2) continue;
+        const auto value = row[column].value;
+        found.weight +=
+            addends +
+            (value.size() > 2 && !value.ends_with("00") && !value.ends_with("50") ? 1 : 0);
     }
     return found;
 }

@@ -17,7 +17,9 @@ class ColumnSums {
   public:
     struct Found {
         int columns = 0;
-        std::size_t addends = 0;  // other than 0, in all of these columns
+        /// How hard it is to be chance: the addends other than 0, and one more for each sum that is
+        /// not round.
+        std::size_t weight = 0;
     };
 
     explicit ColumnSums(const Grid& body) : body_{body} {}
@@ -27,6 +29,10 @@ class ColumnSums {
     void end_section() { section_ = records_.size(); }
     [[nodiscard]] bool follows_total() const { return section_ > 0 && section_ == records_.size(); }
     [[nodiscard]] const std::vector<sheets::Row>& records() const { return records_; }
+    /// Returns the records since the last total.
+    [[nodiscard]] std::span<const sheets::Row> list_section() const {
+        return std::span{records_}.subspan(section_);
+    }
 
     /// Finds the cells that are the sum of all records, or of those since the last total.  Above
     /// the first record, it compares them with the sums of the rows below.

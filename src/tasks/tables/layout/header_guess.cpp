@@ -111,7 +111,7 @@ HeaderGuess guess_header(const Grid& grid) {
         const auto other = compare_with_columns(grid, grid.rows[index], usual);
         const auto width = measure_width(grid, grid.rows[index]);
         const auto best_width = measure_width(grid, grid.rows[best]);
-        records = index >= wide && other.weigh() < 0 && width >= best_width ? records + 1 : 0;
+        records = index >= wide && other.weigh() < 0 && width * 2 > best_width ? records + 1 : 0;
         const bool is_better = other.weigh() > std::max(evidence.weigh(), 0) && width > 1 &&
                                (width > best_width || (evidence.weigh() <= 0 && other.values == 0));
         if (!is_better) continue;
@@ -131,12 +131,15 @@ HeaderGuess guess_header(const Grid& grid) {
 bool repeats_names(const Grid& grid, sheets::Row row, sheets::Row header) {
     std::size_t same = 0;
     std::size_t filled = 0;
+    bool has_name = false;
     for (auto column = grid.begin; column < std::min(grid.end, row.size()); ++column) {
         const auto shown = row[column].shown;
         if (!shown.empty()) ++filled;
-        if (!shown.empty() && shown == header[column].shown) ++same;
+        if (shown.empty() || shown != header[column].shown) continue;
+        ++same;
+        if (find_look(row[column]) != CellLook::number) has_name = true;
     }
-    return same * 3 > filled * 2;
+    return has_name && same * 3 > filled * 2;
 }
 
 }  // namespace tables

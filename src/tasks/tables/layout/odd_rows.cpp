@@ -23,7 +23,9 @@ struct RowComparison {
     int inputs = 0;          // the cells other than usual formulas, zeros and errors
     int gaps = 0;
     int confirmed = 0;
-    int contradictions = 0;  // the same text counts once
+    int contradictions = 0;
+    int contradicting_texts = 0;  // the different ones
+    int formulas = 0;             // where the column has none
     int numbers = 0;
     int texts = 0;
     int summaries = 0;                      // formulas over other rows, where the column has none
@@ -66,10 +68,22 @@ class OddRowFinder {
             if (oddity == Oddity::heading) has_headings_ = true;
             if (index + 1 >= complete_end_) is_apart_ = true;
         }
+        add_rows_after_total(found);
         return found;
     }
 
   private:
+    /// A few rows without an id below the last total are usually what follows from it, such as a
+    /// tax.
+    void add_rows_after_total(std::vector<OddRow>& found) const {
+        const auto rest = sums_.list_section();
+        const auto above = sums_.records().size() - rest.size();
+        if (above == 0 || rest.size() > std::max<std::size_t>(above / 2, 3)) return;
+        for (const auto row : rest)
+            if (!compare(row).has_id) found.push_back({row, Oddity::other});
+        std::ranges::sort(found, {}, [](const OddRow& one) { return one.row.number(); });
+    }
+
     /// A code or a date tells what a row is about.  So does a number in the first column.
     [[nodiscard]] bool identifies(std::size_t column) const {
         const auto& usual = usual_[column];
@@ -89,8 +103,10 @@ class OddRowFinder {
             const auto cell = row[column];
             const auto look = find_look(cell);
             if (usual.is_filled) result.looks += static_cast<char>(look);
-            if (usual.contradicts(look) && (usual.is_filled || usual.count > 2))
+            if (usual.contradicts(look) && (usual.is_filled || usual.count > 2)) {
+                ++result.contradictions;
                 contradicting.insert(cell.shown);
+            }
             if ((column == lead_ || (identifies(column) && is_distinct(column))) &&
                 (look == CellLook::blank || usual.contradicts(look)))
                 result.lacks_id = true;
@@ -102,7 +118,7 @@ class OddRowFinder {
                 if (usual.look != CellLook::number || result.numbers == 0) result.lacks_text = true;
             }
         }
-        result.contradictions = static_cast<int>(contradicting.size());
+        result.contradicting_texts = static_cast<int>(contradicting.size());
         return result;
     }
 
@@ -115,6 +131,7 @@ class OddRowFinder {
         const bool is_idle =
             cell.value == "0" || cell.value == "false" || cell.type == sheets::CellType::error;
         if (is_summary) ++result.summaries;
+        if (!cell.is_entered() && !usual.is_computed) ++result.formulas;
         if (!is_idle || cell.is_entered()) result.has_result = true;
         if (!is_idle && (cell.is_entered() || !usual.is_computed)) ++result.inputs;
         if (look == usual.look && usual.is_typed() && !is_summary) {
@@ -144,7 +161,7 @@ class OddRowFinder {
         const auto& usual = usual_[*column];
         const std::size_t own = compared_[index].gaps == 0 ? 1 : 0;
         return usual.count_outline(read_label(index)) <= own &&
-               usual.outlines.size() * 2 <= usual.count + 1;
+               usual.outlines.size() * 2 <= usual.count + 1 + own;
     }
 
     std::optional<Oddity> classify(std::size_t index) {
@@ -168,13 +185,12 @@ class OddRowFinder {
             (is_total_label(label) || (begins_so && (row.gaps > 0 || is_apart_))))
             return true;
         // A figure can be the sum of a few others by chance.
-        const auto [columns, addends] = sums_.find_sums(body_.rows[index]);
-        const bool has_hint = begins_so || hints_at_total(label) || row.lacks_id ||
-                              (row.lacks_text && is_at_edge(index));
-        return (addends > 0 || (columns > 0 && hints_at_total(label))) &&
-               (has_hint ? columns * 2 >= row.numbers || addends > 3
-                         : addends > 3 && is_at_edge(index)) &&
-               !(row.has_id && addends < 3);
+        const auto [columns, weight] = sums_.find_sums(body_.rows[index]);
+        const bool has_mostly_sums = columns * 2 >= row.numbers;
+        if (begins_so || hints_at_total(label)) return has_mostly_sums || weight > 3;
+        if (weight > 3) return row.lacks_id || is_at_edge(index);
+        return weight == 3 && has_mostly_sums &&
+               (row.lacks_id || (row.lacks_text && is_at_edge(index)));
     }
 
     [[nodiscard]] bool is_prepared(std::size_t index) const {
@@ -190,10 +206,8 @@ class OddRowFinder {
         const auto& row = compared_[index];
         if (row.has_id) return row.label || row.gaps < 2 ? 0 : 3;
         if (row.gaps < 2) return has_headings_ ? 2 : 1;
-        const auto label = read_label(index);
-        const bool is_usual =
-            label.contains(' ') && has_records_ && !has_headings_ &&
-            usual_[*row.label].count_outline(label) * 2 > usual_[*row.label].count;
+        const bool is_usual = row.label && has_records_ && !has_headings_ &&
+                              usual_[*row.label].resembles_phrase(read_label(index));
         return is_usual ? 0 : 2;
     }
 
@@ -202,12 +216,14 @@ class OddRowFinder {
         const auto label = read_label(index);
         const bool has_only_figures = row.texts <= 1 && row.numbers > 0 && is_at_edge(index);
         const bool is_mostly_other = row.contradictions > row.confirmed;
-        int score =
-            is_mostly_other ? std::min(row.contradictions, 3) : std::min(row.contradictions, 1);
+        // A record can have `absent` in each cell, but the first row may have units.
+        int score = std::min(has_records_ ? row.contradicting_texts : row.contradictions,
+                             is_mostly_other ? 3 : 1);
         for (const bool differs :
              {row.gaps > 0, row.gaps * 2 > usual_count_, row.lacks_id && !row.has_id,
               is_apart_ && (index + 1 >= complete_end_ || row.inputs == 1),
               is_mostly_other && !has_records_, has_only_figures && row.lacks_text,
+              has_only_figures && row.formulas == row.numbers,
               is_at_edge(index) && has_strange_label(index)})
             if (differs) ++score;
         if (row.inputs == 1 && row.gaps > 0) {

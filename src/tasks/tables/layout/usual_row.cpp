@@ -2,6 +2,7 @@
 #include "tables/layout/usual_row.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "tables/cell_checks.hpp"
@@ -42,16 +43,23 @@ CellLook find_text_look(std::string_view shown) {
     return is_code ? CellLook::code : CellLook::words;
 }
 
-/// Prepared rows, which have only formulas and a number, can be far more than the records.
+/// Prepared rows, which have only formulas and a number, can be far more than the records.  The
+/// rows after the last empty one are often a calculation.
 std::vector<sheets::Row> choose_learned_rows(const Grid& grid) {
+    auto end = grid.rows.size();
+    for (auto index = std::max<std::size_t>((end + 1) / 2, 2); index < grid.rows.size(); ++index)
+        if (grid.follows_empty_row(index)) end = index;
     std::vector<sheets::Row> rows;
-    for (const auto row : grid.rows) {
+    for (const auto row : grid.rows.first(end)) {
         int entered = 0;
         for (auto column = grid.begin; column < std::min(grid.end, row.size()) && entered < 2;
              ++column)
             if (row[column].is_entered()) ++entered;
         if (entered == 2) rows.push_back(row);
     }
+    if (rows.empty())
+        std::ranges::copy_if(grid.rows, std::back_inserter(rows),
+                             [&grid](auto row) { return grid.list_filled(row).size() > 1; });
     if (rows.empty()) rows.assign(grid.rows.begin(), grid.rows.end());
     std::vector<std::pair<std::size_t, sheets::Row>> sample;
     for (std::size_t at = 0; at < rows.size(); at += (rows.size() / kLearnedRowsMax) + 1)
@@ -99,8 +107,8 @@ CellLook find_look(const sheets::Cell& cell) {
         case sheets::CellType::date:
         case sheets::CellType::time: return CellLook::date;
         case sheets::CellType::boolean:
-        case sheets::CellType::error:
-        case sheets::CellType::formula: return CellLook::any;
+        case sheets::CellType::error: return CellLook::any;
+        case sheets::CellType::formula: return CellLook::blank;
         case sheets::CellType::text: break;
     }
     const auto clean = text::clean(cell.shown);
@@ -115,6 +123,9 @@ std::string outline_text(std::string_view text) {
         char sign = is_plain_digit(c) ? '0' : c;
         if ((c >= 'a' && c <= 'z') || is_foreign) sign = 'a';
         if ((c >= 'A' && c <= 'Z') || (is_foreign && begins_word)) sign = 'A';
+        // `Jean-Luc McKay` and `Ida van Dam` are names like `Ann Lee`.
+        if (outline.ends_with('a') && (sign == 'A' || sign == '-')) continue;
+        if (outline == "Aa a " && sign == 'A') outline = "Aa ";
         if (!outline.ends_with(sign)) outline += sign;
         if (outline.size() == kOutlineBytesMax) break;
     }
@@ -158,6 +169,10 @@ bool UsualCell::contradicts(CellLook other) const {
 std::size_t UsualCell::count_outline(std::string_view text) const {
     const auto found = outlines.find(outline_text(text));
     return found == outlines.end() ? 0 : found->second;
+}
+
+bool UsualCell::resembles_phrase(std::string_view text) const {
+    return text.contains(' ') && count_outline(text) * 2 > count;
 }
 
 std::vector<UsualCell> learn_usual_row(const Grid& grid) {

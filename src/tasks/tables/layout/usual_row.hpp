@@ -59,6 +59,8 @@ struct UsualCell {
     [[nodiscard]] bool confirms(const sheets::Cell& cell) const;
     [[nodiscard]] bool contradicts(CellLook other) const;
     [[nodiscard]] std::size_t count_outline(std::string_view text) const;
+    /// Whether a text has several words, which are written as in most cells.
+    [[nodiscard]] bool resembles_phrase(std::string_view text) const;
 };
 
 /// Returns a cell for each column up to `grid.end`.  It learns from the fuller half of a sample of
