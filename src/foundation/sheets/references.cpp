@@ -56,6 +56,7 @@ struct FormulaCorner {
     std::string_view text;
     CellRange cells;
     bool is_in_other_sheet = false;
+    bool spans_rows = false;  // its range has several rows
 };
 
 bool is_in_formula_word(char c) {
@@ -83,8 +84,12 @@ std::vector<FormulaCorner> list_formula_corners(std::string_view formula) {
         const bool ends_range = before == ':' && !corners.empty();
         if (cells->first_row != cells->last_row && !ends_range && at(end) != ':') continue;
         const bool has_sheet = is_ods ? before != '[' : before == '!';
-        corners.push_back(
-            {word, *cells, ends_range ? corners.back().is_in_other_sheet : has_sheet});
+        FormulaCorner corner{word, *cells,
+                             ends_range ? corners.back().is_in_other_sheet : has_sheet};
+        if (ends_range)
+            corner.spans_rows = corners.back().spans_rows =
+                corners.back().cells.first_row != cells->last_row;
+        corners.push_back(corner);
     }
     return corners;
 }
@@ -105,7 +110,7 @@ bool reads_only_other_rows(std::string_view formula, std::uint64_t row) {
     std::size_t cells = 0;
     for (const auto& corner : list_formula_corners(formula)) {
         if (corner.is_in_other_sheet) continue;
-        if (corner.cells.last_row == row) return false;
+        if (corner.cells.last_row == row && !corner.spans_rows) return false;
         ++cells;
     }
     // `Table1[Fee]` is a whole column.

@@ -21,8 +21,8 @@ TEST(MovedFormula, changes_only_relative_addresses) {
 }
 
 TEST(FormulaOrigin, is_a_summary_if_only_other_rows_are_read) {
-    for (const char* text :
-         {"SUM(C3:C500)", "C3+C4", "SUM(D:D)", "of:=MAX([.C3:.C9])", "SUM(T[Fee])"})
+    for (const char* text : {"SUM(C3:C500)", "C3+C4", "SUM(B2:B9)", "SUM(A1:B1)", "SUM(D:D)",
+                             "of:=MAX([.C3:.C9])", "SUM(T[Fee])"})
         EXPECT_EQ(classify_formula(text, CellType::number, 2, 2), CellOrigin::summary) << text;
     for (const char* text : {"100/7", "C1+1", "B2/SUM(B3:B9)", "SUM(Other!C3:C9)",
                              "of:=SUM([$Other.C3:.C9])", "ABS(T[[#This Row],[Fee]])"})

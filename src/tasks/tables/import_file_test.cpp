@@ -141,6 +141,22 @@ TEST(SheetLayout, leaves_out_what_is_no_data_and_says_so) {
     EXPECT_THAT(list_notes(kHeader), ElementsAre("1 no_rows"));
 }
 
+TEST(SheetLayout, only_warns_of_an_odd_row_unless_the_rows_are_chosen) {
+    const std::string text = "id,name,department,seats\nAll,pupils,together,137\nP1,Ann,Art,"
+                             "100\nP2,Bo,Art,30\nP3,Cy,Art,7\nTotal,3,3\n";
+    EXPECT_THAT(read(text), ElementsAre("All|pupils|together ~odd_total", kAnn, "P2|Bo|Art",
+                                        "P3|Cy|Art", "!summary_row"));
+    EXPECT_THAT(read(text, {.range = "a1:c4", .omitted_rows = "2"}),
+                ElementsAre(kAnn, "P2|Bo|Art"));
+    EXPECT_THAT(read(text, {.range = "A:D", .omitted_rows = "2, 4-5"}),
+                ElementsAre(kAnn, "Total|3|3"));
+    EXPECT_THAT(read("P1,Ann,Art",
+                     {.maps = {"#1=id", "#2=name", "Column 3=department"}, .lacks_header = true}),
+                ElementsAre(kAnn));
+    for (const char* rows : {"0", "3-2", "2,", "two", "1-6", "2-999999"})
+        EXPECT_THROW(read(text, {.omitted_rows = rows}), ImportError) << rows;
+}
+
 TEST(SheetLayout, makes_doubtful_rows_faulty) {
     const auto first = kHeader + "P1,Ann,Art\n";
     EXPECT_THAT(read(first + "P2"), ElementsAre(kAnn, "!missing"));

@@ -86,9 +86,9 @@ TEST(KeptWorkbook, has_no_record_for_a_total_or_a_footnote) {
             .records.size();
     };
     for (const char* total : {"SUM(B2:B3)", "COUNTA(B2:B3)", "SUBTOTAL(9,$B$2:B3)",
-                              "SUBTOTAL(109,Gifts[Gift])", "ROUND(SUM(B2:B3),2)"})
+                              "SUBTOTAL(109,Gifts[Gift])", "ROUND(SUM(B2:B3),2)", "B2+B3"})
         EXPECT_EQ(count_records(total), 2U) << total;
-    for (const char* other : {"60-SUM(B2:B3)", "SUM(Other!B2:B3)", "SUM(C4:D4)", "SUM("})
+    for (const char* other : {"SUM(Other!B2:B3)", "SUM(C4:D4)", "SUM("})
         EXPECT_EQ(count_records(other), 3U) << other;
 }
 
@@ -100,7 +100,7 @@ TEST(KeptWorkbook, has_no_record_for_a_formula_in_an_empty_row) {
                                   true);
     EXPECT_THAT(orders.records, ElementsAre(2));
     EXPECT_THAT(orders.source, HasSubstr("gross = net + 5;"));
-    EXPECT_THAT(orders.notes, HasSubstr("only formulas are left out: 2"));
+    EXPECT_THAT(orders.notes, HasSubstr("only formulas or an id, and are left out: 3-4"));
     EXPECT_THAT(
         read_kept(
             make_kept_workbook(
@@ -109,10 +109,10 @@ TEST(KeptWorkbook, has_no_record_for_a_formula_in_an_empty_row) {
         ElementsAre(2, 3, 4));
 }
 
-TEST(KeptWorkbook, warns_of_a_second_table) {
+TEST(KeptWorkbook, has_no_record_of_a_second_table) {
     const std::string hours = "Task,Hours\nPaint,4\nMow,3\n";
-    for (const char* rest : {"Total,7\n\nRate,20\n", "\nRates,\nDay,20\n"})
-        EXPECT_THAT(read_kept(hours + rest).notes, HasSubstr("Another table may begin")) << rest;
+    EXPECT_THAT(read_kept(hours + "Total,7\n\nRate,20\n").notes, HasSubstr("left out: 4, 6."));
+    EXPECT_THAT(read_kept(hours + "\nRates,\nDay,20\n").notes, HasSubstr("left out: 5-6."));
     EXPECT_EQ(read_kept(hours + "\nDig,2\n").notes, "");
 }
 
@@ -124,11 +124,12 @@ TEST(KeptWorkbook, keeps_its_header_beside_a_legend) {
                                                         {"", "", "", "Cots"}}));
         EXPECT_THAT(read.header, ElementsAre("Case", "Patient"));
         EXPECT_THAT(read.records, ElementsAre(2, 3));
-        EXPECT_THAT(read.notes, HasSubstr("beside the table"));
+        EXPECT_THAT(read.source, testing::Not(HasSubstr("Beds")));
     }
     const auto touching = read_kept("Case,Patient,,\nK1,Ida,Beds,12\nK2,Per,,\n");
-    EXPECT_THAT(touching.header, ElementsAre("Case", "Patient"));
-    EXPECT_THAT(touching.notes, HasSubstr("more cells than the header"));
+    EXPECT_THAT(touching.header, ElementsAre("Case", "Patient", "Column 3", "Column 4"));
+    EXPECT_THAT(read_kept("Case,Patient\nK1,Holm,Ida\nK2,Per\n").notes,
+                HasSubstr("more cells than the header"));
 }
 
 TEST(KeptWorkbook, can_have_a_header_of_two_rows) {
@@ -302,7 +303,7 @@ TEST(KeptWorkbook, keeps_the_addresses_of_links) {
     EXPECT_THAT(read.actions,
                 HasSubstr(R"("manual":"read","manual_url":"https://example.org/a#top")"));
     EXPECT_THAT(read.actions, HasSubstr("https://example.org/b"));
-    EXPECT_EQ(read.notes, "The cells beside the table, from E2 on, are left out.\n");
+    EXPECT_EQ(read.notes, "These cells are outside the table, and are left out: E2.\n");
 }
 
 TEST(KeptWorkbook, has_its_units_in_the_labels) {

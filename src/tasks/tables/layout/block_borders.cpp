@@ -124,12 +124,16 @@ std::vector<AreaPart> split_by_columns(const sheets::Rows& rows, const Area& are
         strips.back().last_column = column;
     }
     if (strips.size() == 1) return {{area.range}};
-    std::optional<Area> left;  // the first strip of the last part
+    std::optional<Area> left;  // the longest strip of the last part
     for (const auto& strip : strips) {
         Area right{rows, strip};
         const auto relation = left ? relate_columns(*left, right) : Relation::other_table;
-        if (relation == Relation::same_table) {
+        // A first column with the names of groups has fewer rows than the rest.
+        const bool is_longer = left && right.rows.size() > left->rows.size();
+        if (relation == Relation::same_table ||
+            (is_longer && relate_columns(right, *left) == Relation::same_table)) {
             parts.back().range.last_column = strip.last_column;
+            if (is_longer) left = std::move(right);
             continue;
         }
         std::optional<sheets::CellRange> joined;
@@ -137,7 +141,7 @@ std::vector<AreaPart> split_by_columns(const sheets::Rows& rows, const Area& are
             const auto header = left->rows[guess_header(left->grid()).index].number();
             parts.back().joined = joined = {static_cast<std::uint64_t>(header),
                                             std::max(left->range.last_row, right.range.last_row),
-                                            left->range.first_column, strip.last_column};
+                                            parts.back().range.first_column, strip.last_column};
         }
         parts.push_back({.range = strip, .joined = joined});
         left = std::move(right);

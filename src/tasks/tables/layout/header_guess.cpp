@@ -14,6 +14,7 @@ namespace tables {
 namespace {
 
 constexpr std::size_t kRowsBelowHeaderMax = 60;
+constexpr std::size_t kNameBytesMax = 80;
 
 struct HeaderEvidence {
     int names = 0;
@@ -70,13 +71,16 @@ bool has_usual_name(const Grid& grid, sheets::Row row) {
     });
 }
 
-/// In a table of texts, only a value that returns, or a full name, shows that a row is a record.
+/// In a table of texts, only a value that returns, a long sentence or a full name, shows that a row
+/// is a record.
 bool has_texts_of_records(const Grid& grid, sheets::Row row, const std::vector<UsualCell>& usual) {
     bool has_full_name = false;
     bool has_same_outlines = true;
     for (const auto column : grid.list_filled(row)) {
         const auto shown = row[column].shown;
-        if (usual[column].values.contains(shown)) return true;
+        if (usual[column].values.contains(shown) ||
+            (shown.size() > kNameBytesMax && shown.ends_with('.')))
+            return true;
         const auto alike = usual[column].count_outline(shown);
         if (alike > 1 && outline_text(shown) == "Aa Aa") has_full_name = true;
         if (alike == 0) has_same_outlines = false;

@@ -34,6 +34,7 @@ struct RowComparison {
     bool lacks_id = false;
     bool lacks_text = false;  // or another cell that is no amount
     bool has_result = false;
+    bool has_inner_summary = false;  // in a usual cell, and not beside them
 };
 
 class OddRowFinder {
@@ -65,7 +66,9 @@ class OddRowFinder {
             }
             found.push_back({row, *oddity});
             if (oddity == Oddity::total) sums_.end_section();
-            if (oddity == Oddity::heading) has_headings_ = true;
+            // If the first group has no heading, one after an empty row may begin something else.
+            if (oddity == Oddity::heading && !std::exchange(has_headings_, true) && is_apart_)
+                sums_.end_section();
             if (index + 1 >= complete_end_) is_apart_ = true;
         }
         add_rows_after_total(found);
@@ -131,6 +134,7 @@ class OddRowFinder {
         const bool is_idle =
             cell.value == "0" || cell.value == "false" || cell.type == sheets::CellType::error;
         if (is_summary) ++result.summaries;
+        if (is_summary && usual.is_filled) result.has_inner_summary = true;
         if (!cell.is_entered() && !usual.is_computed) ++result.formulas;
         if (!is_idle || cell.is_entered()) result.has_result = true;
         if (!is_idle && (cell.is_entered() || !usual.is_computed)) ++result.inputs;
@@ -175,10 +179,11 @@ class OddRowFinder {
     bool is_total(std::size_t index) {
         const auto& row = compared_[index];
         // A record with further values may estimate one of them as an average.
-        if (row.summaries > 0)
+        if (row.summaries > 0 && (row.has_inner_summary || row.gaps > 0 || usual_count_ < 2))
             return row.inputs - row.summaries < 2 ||
                    !(row.has_id || (row.gaps == 0 && !is_at_edge(index)));
-        if (row.numbers == 0 || (row.has_id && row.gaps == 0) || row.texts > 2) return false;
+        if (row.numbers == 0 || (row.has_id && row.gaps == 0) || (row.texts > 2 && !row.lacks_id))
+            return false;
         const auto label = read_label(index);
         const bool begins_so = begins_like_total(label);
         if (row.texts == 1 && !row.has_id &&
@@ -234,6 +239,7 @@ class OddRowFinder {
             --score;
         }
         if (row.has_id) return score - 2;
+        if (row.texts > 2 && row.confirmed > row.contradictions + 1) --score;
         if (score > 0 && is_total_label(label)) score += 2;
         if (has_only_figures && sums_.is_bound_or_mean(body_.rows[index])) score += kOddScoreMin;
         return score;

@@ -58,9 +58,9 @@ std::vector<sheets::Row> choose_learned_rows(const Grid& grid) {
         if (entered == 2) rows.push_back(row);
     }
     if (rows.empty())
-        std::ranges::copy_if(grid.rows, std::back_inserter(rows),
+        std::ranges::copy_if(grid.rows.first(end), std::back_inserter(rows),
                              [&grid](auto row) { return grid.list_filled(row).size() > 1; });
-    if (rows.empty()) rows.assign(grid.rows.begin(), grid.rows.end());
+    if (rows.empty()) std::ranges::copy(grid.rows.first(end), std::back_inserter(rows));
     std::vector<std::pair<std::size_t, sheets::Row>> sample;
     for (std::size_t at = 0; at < rows.size(); at += (rows.size() / kLearnedRowsMax) + 1)
         sample.emplace_back(grid.list_filled(rows[at]).size(), rows[at]);
@@ -94,7 +94,7 @@ UsualCell learn_usual_cell(std::span<const sheets::Row> rows, std::size_t column
     usual.is_filled = usual.count * 4 >= rows.size() * 3;
     const auto summaries = origins[total] + origins[summary];
     usual.is_computed = (origins[formula] + summaries) * 2 > usual.count;
-    usual.is_summary = summaries * 2 > rows.size();
+    usual.is_summary = summaries > 1 && summaries * 2 > rows.size();
     return usual;
 }
 
@@ -162,7 +162,7 @@ bool UsualCell::confirms(const sheets::Cell& cell) const {
 bool UsualCell::contradicts(CellLook other) const {
     using enum CellLook;
     if (other == look || look == blank || look == remark) return false;
-    if (other == remark) return look != any;
+    if (other == remark) return true;
     return other == words ? is_typed() : look == words && (other == number || other == date);
 }
 

@@ -1,0 +1,71 @@
+# SPDX-License-Identifier: Apache-2.0
+"""`contract new --from` asks about odd rows, and the commands that it prints import exactly its records."""
+import os
+import pathlib
+import pty
+import shlex
+import subprocess
+
+from harness import ENV, JOTCHAIN, Node, jotchain
+
+DUES = """Member,Team,Paid,,Holiday,Closed on
+All teams,,175,,New Year,2027-01-01
+Lena,Rowing,125,,May Day,2027-05-01
+Omar,Rowing,20,,,
+Lena,Sailing,30,,,
+"""
+CASH = "2026-05-02,Advance to Quandt,-1850\n2026-05-04,Dues,420\n2026-05-09,Drinks,-88\n"
+
+
+def propose(name, text, *options, code=0):
+    pathlib.Path(f"{name}.csv").write_text(text)
+    return jotchain("contract", "new", "--from", f"{name}.csv", "--yes", *options, code=code)
+
+
+def follow(node, printed):
+    """Runs the printed commands, and returns those that import."""
+    commands = [shlex.split(line)[1:] for line in printed.splitlines() if line.startswith("  jotchain ")]
+    for command in commands:
+        node.cli(*(node.wallet if word == "WALLET" else word for word in command),
+                 *(["--yes"] if command[0] == "import" else []))
+    return [command for command in commands if command[0] == "import"]
+
+
+def test_the_printed_commands_import_only_the_records():
+    node = Node("club").create_network(key="founder").start("--alone")
+    printed = propose("dues", DUES)
+    assert "Row 2: All teams | 175" in printed
+    assert "--keep-rows 2" in printed
+    dues, holidays = follow(node, printed)
+    exported = node.cli("export", "dues")
+    assert len(exported.splitlines()) == 4
+    assert "All teams" not in exported
+    assert "May Day" not in exported
+    assert "2 unchanged" in node.cli(*holidays, "--yes")
+    pathlib.Path("dues.csv").write_text(DUES + "Ida,Chess,5,,,\n")
+    assert "below the chosen range" in node.cli(*dues, "--yes")
+
+    assert "--header-row none" in propose("cash", CASH, code=2)
+    follow(node, propose("cash", CASH, "--header-row", "none"))
+    assert "uandt" not in pathlib.Path("cash.jot").read_text()
+    assert "Advance to Quandt" in node.cli("export", "cash")
+
+
+def test_a_wrong_option_is_named():
+    for option, value, message in [("--keep-rows", "two", "such as 2,8-10"), ("--omit-rows", "9", "Row 9 is not among"),
+                                   ("--range", "Other=A1:B2", "no sheet Other"), ("--range", "1:2", "such as A1:D40"),
+                                   ("--header-row", "0", "the number of a row, or none")]:
+        assert message in propose("dues", DUES, option, value, code=2)
+
+
+def test_a_user_at_a_terminal_decides():
+    pathlib.Path("cash.csv").write_text(CASH + "Checked by Ute,,\n")
+    keyboard, device = pty.openpty()
+    os.write(keyboard, b"n\ny\ny\n")
+    result = subprocess.run([JOTCHAIN, "contract", "new", "--from", "cash.csv"], env=ENV, stdin=device,
+                            capture_output=True, text=True, timeout=120, check=True)
+    os.close(keyboard)
+    os.close(device)
+    assert "Does it name the columns?" in result.stderr
+    assert "Row 4: Checked by Ute" in result.stderr
+    assert "4 rows of A1:C4" in result.stdout
