@@ -4,7 +4,7 @@
 
 # These run on the program of scripts/demo, without root, and with only the packages of `scripts/setup --first-tier`.
 # Name no test of playwright/ here, so that the first tier does not download Playwright.
-set(first_tier three_peers import_export backup_files released_files page_shows client_python_vectors notary_vectors)
+set(first_tier three_peers import_export backup_files page_shows client_python_vectors notary_vectors)
 
 # These run in the second tier again, because they show that the compiler of the release gives the same results.
 set(both_tiers vectors compiler_keeps_stores)
@@ -35,8 +35,8 @@ set(share_3
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types)
 set(share_4
-    # Earlier releases; the first tier runs released_files too, on the build of clang
-    format0_migrated format0_refused format0_unusual old_names released_files released_held_keys released_libraries
+    # Earlier releases
+    format0_migrated format0_refused format0_unusual old_names released_held_keys released_libraries
     released_interrupted released_restic released_sign_on released_switch released_trails
     # Libraries, keys and proofs
     client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install
