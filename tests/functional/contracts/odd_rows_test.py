@@ -26,7 +26,7 @@ def follow(node, printed):
     """Runs the printed commands, and returns those that import."""
     commands = [shlex.split(line)[1:] for line in printed.splitlines() if line.startswith("  jotchain ")]
     for command in commands:
-        node.cli(*(node.wallet if word == "WALLET" else word for word in command),
+        node.cli(*("founder" if word == "WALLET" else word for word in command),
                  *(["--yes"] if command[0] == "import" else []))
     return [command for command in commands if command[0] == "import"]
 

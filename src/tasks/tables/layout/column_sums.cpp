@@ -72,15 +72,15 @@ ColumnSums::Found ColumnSums::find_sums(sheets::Row row) {
     return found;
 }
 
-/// The best row of a ranking is a maximum too, but its figures are not all round.
+/// The best row of a ranking is a maximum too, but its figures are no rounder than the others.
 bool ColumnSums::is_maximum(sheets::Row row, std::size_t column) const {
     const auto read = [column](sheets::Row one) {
         return read_figure(one[column], DecimalMark::point);
     };
     const double figure = read(row);
     const auto below = list_rows_below(row);
-    const auto lower = std::ranges::count_if(below, [&](auto one) { return read(one) < figure; });
-    return std::fmod(figure, 5) == 0 && lower > 1 &&
+    const auto is_round = [&read](sheets::Row one) { return std::fmod(read(one), 5) == 0; };
+    return is_round(row) && std::ranges::count_if(below, is_round) + 1 < std::ssize(below) &&
            std::ranges::none_of(below, [&](auto one) { return read(one) > figure; });
 }
 

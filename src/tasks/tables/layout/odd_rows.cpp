@@ -241,8 +241,7 @@ class OddRowFinder {
         if (row.has_id) return score - 2;
         if (row.texts > 2 && row.confirmed > row.contradictions + 1) --score;
         if (score > 0 && is_total_label(label)) score += 2;
-        if (has_only_figures && sums_.is_bound_or_mean(body_.rows[index])) score += kOddScoreMin;
-        return score;
+        return has_only_figures && sums_.is_bound_or_mean(body_.rows[index]) ? kOddScoreMin : score;
     }
 
     Grid body_;

@@ -38,8 +38,9 @@ CellLook find_text_look(std::string_view shown) {
     }
     const bool is_enclosed = std::string_view{"(["}.contains(shown.front()) &&
                              std::string_view{")]"}.contains(shown.back());
-    if (is_enclosed || begins_like_remark(shown)) return CellLook::remark;
+
     const bool is_code = !shown.contains(' ') && shown.find_first_of("0123456789@") != kNone;
+    if (is_enclosed || (!is_code && begins_like_remark(shown))) return CellLook::remark;
     return is_code ? CellLook::code : CellLook::words;
 }
 
