@@ -31,7 +31,7 @@ def enter_grade(address, grade):
 page.see("Recent changes")
 assert RISK not in page.text()
 page.sign_in(ANNA)
-page.see("2 private values have " + RISK, "main > [role=status]")
+page.see("2 private values have " + RISK, ".problems")
 page.check_accessibility("no_copy")
 
 # The old contract.
@@ -39,6 +39,7 @@ page.go("#home")
 page.click("Look", "needs an upgrade")
 page.see("An admin corrects this with `jotchain contract upgrade`.")
 enter_grade("#courses/MATH", "A")
+page.go("#home")
 page.see("3 private values have " + RISK)
 page.go("#students/2026%2F17")
 page.see("Course MATH A")

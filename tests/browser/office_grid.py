@@ -114,7 +114,6 @@ def close_dialog(button: str) -> None:
 
 def test_keys_move_through_rows_that_load_meanwhile() -> None:
     open_list()
-    page.see("2 private values have no second copy.")  # If this note came later, it would take the room of a row.
     page.press("ArrowDown", "End", "ArrowLeft", "Shift+Tab")
     assert page.position() == [1, 5]
     page.check_accessibility("grid")

@@ -284,10 +284,8 @@ def test_german_and_phone() -> None:
     page.see("Vor dem Einfügen prüfen", "dialog")
     page.check_accessibility("paste_german")
     close_dialog(page)
-    page.go(f"#records/proofs/{key}")
-    page.size(390, 844)
-    page.see("keine zweite Kopie", "main > [role=status]")
-    assert page.run("document.querySelector('main > [role=status] .note').offsetHeight") < 844 / 8
+    page.go("#home")
+    page.see("keine zweite Kopie", ".problems")
     assert not [one for one in page.complaints() if "Content" in one or "exception" in one], page.complaints()
 
 

@@ -49,12 +49,11 @@ test("a clerk scans, and reads Home, a chart and a phone", async ({
       /^M005 .+: changed section from \w+ to Judo, changed city$/,
     );
     const warnings = office.locator("main .note:visible");
-    await expect(warnings.first()).toContainText("no second copy");
+    await expect(warnings).toContainText(["no second copy"]);
     await takePicture(office, "home");
     await office.emulateMedia({media: "print"});
     await expect(warnings).toHaveCount(0);
     await office.emulateMedia({media: "screen"});
-    await warnings.first().getByText("Close").click();
   });
 
   await test.step("a chart shows negative, empty and incomplete months", async () => {

@@ -5,6 +5,7 @@ import {hasStatus} from "jotchain/errors";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {describeError} from "../state/errors";
+import {notify} from "../state/events";
 import {hasRole, isManager, status} from "../state/network";
 import {client} from "../state/session";
 import {rethrow, upload} from "../state/upload";
@@ -13,6 +14,7 @@ import "../texts/en_backups";
 import {formatTime} from "../texts/format";
 import {Button, Note, downloadFile} from "../ui/basics";
 import type {NodeStatus} from "./documents";
+import {useValuesWithoutCopy} from "./second_copy";
 
 type Received = {created: number; damaged: number};
 type Outcome = Received | {error: unknown} | "running" | undefined;
@@ -29,6 +31,7 @@ async function downloadBackup(): Promise<Received> {
   });
   const day = new Date(received.created * 1000).toISOString().slice(0, 10);
   downloadFile(`${location.hostname}-${day}.backup`, file);
+  notify([":status"]);
   return received;
 }
 
@@ -39,11 +42,23 @@ const describeFailure = (error: unknown): string =>
       ? t.backups.incomplete
       : describeError(error);
 
+function CopyWarning({count}: {count: number}): VNode {
+  const backup = status.value.private?.backup;
+  return (
+    <Note kind="warn" title={t.backups.alone(count)}>
+      {backup && t.backups.sinceBackup(formatTime(backup.time))} {t.backups.aloneAdvice}
+    </Note>
+  );
+}
+
 /** With `isQuiet`, it shows nothing while all is well. */
 export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
   const [outcome, setOutcome] = useState<Outcome>(undefined);
   const {backups} = status.value as NodeStatus;
-  if (!backups || (isQuiet && !backups.problem && !outcome)) return null;
+  const uncopied = useValuesWithoutCopy();
+  const warning = uncopied > 0 ? <CopyWarning count={uncopied} /> : null;
+  if (!backups) return warning;
+  if (isQuiet && !backups.problem && !warning && !outcome) return null;
   const texts = t.backups;
   const download = (): void => {
     setOutcome("running");
@@ -54,7 +69,8 @@ export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
   const last = saved?.created ?? backups.last;
   // The status learns of the download a moment later.
   const isSolved = saved && ["missing", "old"].includes(backups.problem ?? "");
-  const problem = backups.problem && !isSolved && texts.problems[backups.problem];
+  const isSaid = warning && backups.problem === "missing";
+  const problem = backups.problem && !isSolved && !isSaid && texts.problems[backups.problem];
   const mayDownload = backups.has_key && (hasRole("admin") || isManager(status.value.organisation));
   return (
     <section>
@@ -64,6 +80,7 @@ export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
           {problem[1]}
         </Note>
       )}
+      {warning}
       {saved && (
         <Note kind="good" title={texts.saved}>
           {saved.damaged > 0 ? texts.lacksFiles : texts.keep}

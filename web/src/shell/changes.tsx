@@ -3,11 +3,11 @@
 import {useEffect, useRef, useState} from "preact/hooks";
 import {type Change, changes, hasUnsentChanges} from "../state/changes";
 import {offlineSince} from "../state/events";
-import {looksAfterNode, me, status} from "../state/network";
+import {me, status} from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {route} from "../state/router";
 import {t} from "../texts";
-import {formatClock, formatTime} from "../texts/format";
+import {formatClock} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Badge} from "../widgets/values";
 
@@ -45,35 +45,6 @@ const ChangeWarnings = ({change: {warnings}}: {change: Change}) => <>
   </>}>{warning.details}</Note>)}
 </>;
 
-/** Each new value lacks a copy for a moment, which is no reason to alarm colleagues. */
-const COPY_DELAY_MS = 5000;
-
-/** Once closed, it returns only if all values were copied and new ones then lack a copy. */
-function AloneWarning() {
-  const [isClosed, setClosed] = useState(false);
-  const [hasLasted, setLasted] = useState(false);
-  const {backup, only_here: onlyHere = 0} = status.value?.private ?? {};
-  const {backups} = status.value ?? {};
-  // While the daily backups work, the operator has done what this would ask for.
-  const isCovered = backups?.has_place && backups.last && !backups.problem;
-  const count = isCovered ? 0 : backup?.values_since ?? onlyHere;
-  useEffect(() => {
-    if (count === 0) setClosed(false);
-    setLasted(false);
-    const timer = setTimeout(setLasted, COPY_DELAY_MS, true);
-    return () => clearTimeout(timer);
-  }, [count > 0]);
-  const isOwn = changes.value.some(({state}) => state.value === "alone");
-  if (isClosed || !looksAfterNode() || count === 0 || !(isOwn || hasLasted)) return null;
-  const buttons = <>
-    <Button href="#network">{t.navigation.network}</Button>
-    <Button onClick={() => setClosed(true)}>{t.common.close}</Button>
-  </>;
-  return <Note kind="warn" title={t.changes.alone(count)} buttons={buttons}>
-    {backup && `${t.changes.sinceBackup(formatTime(backup.time))} `}{t.changes.aloneAdvice}
-  </Note>;
-}
-
 /** The home page has this among its tasks. */
 function CannotSave() {
   const text = me.value && describeWriteObstacle();
@@ -89,5 +60,4 @@ export const Warnings = () => <div role="status" class="unprinted">
   {!me.value && hasUnsentChanges.value && <Note kind="warn" title={t.changes.unsent}/>}
   {status.value?.cut_off && <Note kind="warn" title={t.staff.cutOff}/>}
   {route.value[0] !== "home" && <CannotSave/>}
-  <AloneWarning/>
 </div>;

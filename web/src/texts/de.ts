@@ -162,17 +162,12 @@ const texts: Texts = {
     offline: (time) => `Der Knoten antwortet seit ${time} nicht.`,
     offlineAdvice: "Was Sie speichern, bleibt in diesem Tab und wird später gesendet.",
     unsent: "Einige Änderungen sind nicht gesendet. Melden Sie sich dazu wieder an.",
-    alone: (count) =>
-      `${count} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
-    sinceBackup: (time) => `Die letzte Sicherung (${time}) enthält nur die früheren.`,
     cannotSave: "Zurzeit kann nichts gespeichert werden.",
     noMiner: (names) => `Kein Knoten, der Änderungen schreibt, ist erreichbar: ${names}. ` +
       "Sagen Sie es der Person, die ihn betreibt. Ihre Änderungen warten.",
     disk: "Die Festplatte dieses Knotens ist voll. Sagen Sie es der Person, die ihn betreibt.",
     clock: "Die Uhr dieses Knotens scheint falsch zu gehen. Sagen Sie es der Person, die ihn " +
       "betreibt.",
-    aloneAdvice: "Fällt die Festplatte dieses Knotens aus, gehen private Werte verloren. " +
-      "Legen Sie eine Sicherung an.",
   },
 
   private: {

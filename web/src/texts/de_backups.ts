@@ -12,6 +12,12 @@ const texts: BackupTexts = {
     about:
       "Eine heruntergeladene Sicherung enthält alle Daten und Schlüssel dieses Knotens. Nur " +
       "sein Wiederherstellungsblatt öffnet die Datei.",
+    alone: (count) =>
+      `${count} ${count === 1 ? "privater Wert hat" : "private Werte haben"} keine zweite Kopie.`,
+    sinceBackup: (time) => `Die letzte Sicherung (${time}) enthält nur die früheren.`,
+    aloneAdvice:
+      "Fällt die Festplatte dieses Knotens aus, gehen private Werte verloren. " +
+      "Legen Sie eine Sicherung an.",
     problems: {
       missing: [
         "Dieser Knoten hat keine Sicherung.",

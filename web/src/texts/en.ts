@@ -113,15 +113,11 @@ const texts = {
     offline: (time: string) => `No answer from the node since ${time}.`,
     offlineAdvice: "What you save is kept in this tab and sent as soon as it answers.",
     unsent: "Some changes were not sent. Sign in again with the same wallet to send them.",
-    alone: (count: number) =>
-      `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
-    sinceBackup: (time: string) => `The last backup (${time}) has only the earlier ones.`,
     cannotSave: "Nothing can be saved at the moment.",
     noMiner: (names: string) => `No node that writes changes can be reached: ${names}. ` +
       "Tell the person who runs it. Your changes wait until it is back.",
     disk: "The disk of this node is full. Tell the person who runs it.",
     clock: "The clock of this node seems to be wrong. Tell the person who runs it.",
-    aloneAdvice: "Private values are lost if this node’s disk fails. Make a backup.",
   },
 
   private: {

@@ -12,6 +12,10 @@ const texts = {
     about:
       "A downloaded backup has all data and keys of this node. Only its recovery sheet " +
       "opens the file.",
+    alone: (count: number): string =>
+      `${count} private ${count === 1 ? "value has" : "values have"} no second copy.`,
+    sinceBackup: (time: string): string => `The last backup (${time}) has only the earlier ones.`,
+    aloneAdvice: "Private values are lost if this node’s disk fails. Make a backup.",
     problems: {
       missing: ["This node has no backup.", "If its disk fails, all that only it has is lost."],
       old: ["The last backup is old.", ASK_OPERATOR],
