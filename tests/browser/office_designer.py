@@ -12,7 +12,8 @@ MARKUP = "<img src=x onerror=window.hacked=1>"
 WORKBOOK = write_xlsx(FOLDER / "Calibration.xlsx", {
     "Calibrations": ["Certificate no.;Instrument;Valid until;Deviation;Result", "C1;A1;25.01.2027;0,012;passed",
                      "C2;A1;14.06.2027;0,250;failed", "C3;A2;30.09.2027;-0,004;passed", "C4;A3;02.02.2028;0,000;passed",
-                     "C5;A3;17.03.2028;0,310;failed", "C6;A2;01.12.2028;0,020;passed"],
+                     "C5;A3;17.03.2028;0,310;failed", "C6;A2;01.12.2028;0,020;passed",
+                     "Total;;;0,588;"],
     "Instruments": ["Instruments of our customers", "ID;Maker;Customer;Notes", "A1;Kern;Brauerei Voss;",
                     f"A2;Sauter;Mill Ltd;{MARKUP}", "A3;Kern;Dairy Ltd;"]})
 
@@ -45,6 +46,10 @@ def make_register() -> None:
     admin.click("New register")
     admin.choose_file(WORKBOOK)
     admin.see("Instruments: ID Calibrations: Certificate no., Instrument", ".sentences")
+    admin.see(MARKUP, ".table-preview")
+    admin.see("Row 8 Total · 0,588", ".odd-rows")
+    admin.click("Adjust: Calibrations")
+    admin.click("Adjust: Instruments")
     admin.see(MARKUP, ".examples")
     for column in "Maker", "Valid until", "Result":
         admin.click(f"Public: {column}")
@@ -151,6 +156,7 @@ def continue_after_reload() -> None:
     admin.fill("Name of the register", "Rooms")
     admin.see("“Door no.” is not the key. Row 4 repeats row 3.")
     admin.see("“Date” fits all cells but the one in row 4.")
+    admin.click("Adjust: Rooms")
     admin.fill("Decimals: Rent", "3 decimals")
     admin.fill("Type: Checked", "Date")
     admin.see("The cell in row 4 does not fit.")

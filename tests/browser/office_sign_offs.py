@@ -316,6 +316,7 @@ def make_register() -> None:
     file.write_text("ID;Keeper\nF1;Zoë\nF2;Tom\n")
     officer.go("#design")
     officer.choose_file(file)
+    officer.click("Adjust: Rights and history")
     officer.fill("For how long", "5 years")
     officer.click("Require a reason")
     officer.click("Let a person sign")

@@ -49,7 +49,8 @@ def make_register() -> None:
     page.click("Neues Register")
     page.choose_file(write_xlsx(FOLDER / "Schulungen.xlsx", {
         "Personal": STAFF, "Nachweise": [*LICENCES[:4], ["1061", "STAP", "02.02.2028", Formula("D2", 45.5)]]}))
-    page.see("nicht mehr berechnet: Gebühr (Nachweise): =D2 wird zu Werten")
+    page.see("Gebühr: =D2 wird zu Werten", ".note")
+    page.click("Anpassen: Nachweise")
     page.click("Jedem Eintrag eine laufende Nummer geben", within="Nachweise")
     page.see("Nachweise: Personal-Nr., Kurs")
     page.click("Diese Spalten dürfen dauerhaft öffentlich sein")

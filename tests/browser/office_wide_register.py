@@ -22,6 +22,7 @@ def list_proposals() -> list[str]:
 def propose() -> None:
     page.click("New register")
     page.choose_file(WORKBOOK)
+    page.click("Adjust: Rights and history")
     page.click("Require a reason for each correction and deletion")
     page.click("Let a person sign each record")
     page.click(f"Signs: {ANNA.name}")

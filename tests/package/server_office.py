@@ -36,8 +36,8 @@ ada.go("#records/tools")
 ada.see("Zoë Ünal", "[role=grid]")
 assert ada.run("[location.origin, isSecureContext]") == ["https://forest.example.org", True]
 print(tally)
-# The tally has the buttons.  The others are opening the link, New register, choosing the file, and two tick boxes.
-assert tally.commands == 1 and len(tally.steps) + 5 <= 10, tally
+# The tally has the buttons.  The others are the link, New register, the file, Adjust twice, and two tick boxes.
+assert tally.commands == 1 and len(tally.steps) + 7 <= 10, tally
 
 forest.run("systemctl", "start", "jotchain-backup.service")
 ada.go("#home")

@@ -20,6 +20,7 @@ test("the register does all that the workbook did", async ({office, usualRegiste
     const published = office.locator("section", {hasText: "What becomes public"});
     for (const choice of ["Harbour", "Market stall", "Expired", "Transfer", "Failed"])
       await expect(published).toContainText(choice);
+    await click(office, "Adjust: Rights and history");
     await office.getByText("Different roles for some tables").click();
     await office.getByLabel("Role for Invoices").fill("cashier");
     await expect(office.getByLabel("Writes (cashier)").and(office.locator(":checked"))).toHaveCount(

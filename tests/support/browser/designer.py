@@ -9,6 +9,7 @@ from browser.office import Page
 
 GERMAN = {
     "New register": "Neues Register",
+    "Adjust": "Anpassen",
     "Public": "Öffentlich",
     "These columns may be public permanently": "Diese Spalten dürfen dauerhaft öffentlich sein",
     "Create and import": "Anlegen und importieren",
@@ -32,10 +33,18 @@ def say(page: Page, text: str) -> str:
     return GERMAN[text] if page.run("document.documentElement.lang") == "de" else text
 
 
+def adjust_all(page: Page) -> None:
+    """Opens the forms of all proposed tables, and that of their rights and history."""
+    page.see(say(page, "Adjust"), ".adjust")
+    for label in page.run("[...document.querySelectorAll('.adjust')].map((e) => e.ariaLabel)"):
+        page.click(label)
+
+
 def design_register(page: Page, workbook: pathlib.Path, public: Sequence[str]) -> None:
     """Chooses the file, and makes these columns public."""
     page.click(say(page, "New register"))
     page.choose_file(workbook)
+    adjust_all(page)
     for column in public:
         page.click(f"{say(page, 'Public')}: {column}")
         page.see(column, ".sentences")

@@ -25,8 +25,8 @@ class Tally:
 
 
 class CountedPage(Page):
-    """Counts each press of a button as a step, unless its "…" says that it only opens a form.  Links and tick boxes
-    decide nothing.  It also collects all codes that it shows at a step."""
+    """Counts each press of a button as a step, unless it only opens a form, as *Adjust* and those with "…" do.  Links
+    and tick boxes decide nothing.  It also collects all codes that it shows at a step."""
 
     wallet_file: pathlib.Path
 
@@ -38,7 +38,7 @@ class CountedPage(Page):
     def click(self, label: str, within: str | None = None) -> None:
         self.front()
         tag, text = self.wait(label, f"((e) => e && [e.tagName, e.innerText])({find(BUTTONS, label, within)})")
-        if tag == "BUTTON" and not text.endswith("…"):
+        if tag == "BUTTON" and text != "Adjust" and not text.endswith("…"):
             self.tally.steps.append(text)
             self.tally.codes.update(re.findall(CODE, self.text()))
         super().click(label, within)

@@ -7,6 +7,7 @@ import type {ComponentChildren as Children, JSX} from "preact";
 import {nameMember, showOrganisation, sortedMembers} from "../members/common";
 import {describeCollection} from "../state/descriptions";
 import {isManager, me, members, organisations, status} from "../state/network";
+import {listParts} from "../state/registers";
 import {t} from "../texts";
 import {type Compiled, type Grant, checkGrants} from "./requests";
 
@@ -100,6 +101,32 @@ export const nameReceivers = (role: string, roles: Roles, ticks: Ticks): string[
   listParties()
     .filter((party) => listNewRoles(party, roles, ticks).includes(role))
     .map(({name}) => name);
+
+/** Names those who will have a right in any of the tables. */
+export const nameHolders = (kind: keyof Roles, roles: Roles, ticks: Ticks): string[] =>
+  listParties()
+    .filter((party) =>
+      listRights(roles).some((one) => one.kind === kind && gets(party, one, roles, ticks)),
+    )
+    .map(({name}) => name);
+
+/**
+ * Returns the first ticks for further tables of a register.  Its roles also open its other tables,
+ * so others get none of them.  They read the new private columns if they read all present ones.
+ */
+export function followRegister(contract: string, roles: Roles): Ticks {
+  const reading = listParts(contract)
+    .flatMap(({collections}) => Object.keys(collections))
+    .filter((name) => describeCollection(name).hasPrivate)
+    .map((name) => `reads_${name}`);
+  const needed = reading.length > 0 ? reading : roles.write;
+  const own = new Set([me.value?.id, me.value?.organisation, status.value.wallet]);
+  const ticks: Ticks = {};
+  for (const party of listParties().filter(({id}) => !own.has(id)))
+    for (const {id, kind} of listRights(roles))
+      ticks[`${id} ${party.id}`] = kind === "read" && needed.length > 0 && hasAll(party, needed);
+  return ticks;
+}
 
 /** A tick in a form must not make anybody an admin. */
 export const listGivenRole = (role?: string): string[] => (role && role !== "admin" ? [role] : []);

@@ -107,6 +107,11 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
   return (
     <div class="import designer">
       <Heading title={titleChange(contract.name)} under={t.designer.version(contract.version)}>
+        {listTables([contract]).length > 0 && (
+          <Button icon="import" href={linkTo("design", contract.name, "add")}>
+            {t.register.addWorkbook}
+          </Button>
+        )}
         {query.data && <SourceButton files={[query.data]} />}
       </Heading>
       <div role="status" ref={status} tabIndex={-1}>

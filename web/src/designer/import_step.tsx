@@ -8,7 +8,7 @@ import {type ChosenFile, FileDrop} from "../import/file_drop";
 import {Job} from "../import/job";
 import {FileError} from "../import/preview";
 import {describeFailure} from "../import/remarks";
-import {isChange} from "../import/row";
+import {type Row, isChange} from "../import/row";
 import {SaveStep} from "../import/save_step";
 import {Source} from "../import/source";
 import {findFunction, mayCall} from "../state/network";
@@ -22,6 +22,8 @@ import {type Plan, type PlannedSheet, hashHeaders} from "./plan";
 type SheetProps = {
   sheet: PlannedSheet;
   file: ChosenFile;
+  /** The proposal was made of this very file. */
+  isProposed: boolean;
   onBack: () => void;
   onDone: (job: Job) => void;
 };
@@ -38,14 +40,20 @@ async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
   return new Job(source);
 }
 
-function RunningJob({job, onBack, onDone}: SheetProps & {job: Job}): JSX.Element {
+/** The proposal has named these cells, so the import does not ask again. */
+const hasOnlyAcceptedWarnings = (row: Row): boolean =>
+  isChange(row) && !!row.finding.warnings?.every(({code}) => ["rounded", "emptied"].includes(code));
+
+function RunningJob({job, isProposed, onBack, onDone}: SheetProps & {job: Job}): JSX.Element {
   const phase = job.phase.value;
   const rows = job.rows.value;
   const isPlain =
     job.canSend &&
     !rows.some(
       (row) =>
-        row.isEdited || row.status === "corrected" || (row.remark && row.status !== "unchanged"),
+        row.isEdited ||
+        row.status === "corrected" ||
+        (row.remark && row.status !== "unchanged" && !(isProposed && hasOnlyAcceptedWarnings(row))),
     );
   const hasChanges = rows.some(isChange);
   useEffect(() => {
@@ -122,6 +130,7 @@ type Props = {
 
 export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
   const [jobs] = useState(() => new Map<string, Job>());
+  const [proposedFile] = useState(file);
   const next = plan.sheets.find(({result}) => !result);
   function finish(job: Job): void {
     const faulty = job.rows.value.filter(({status}) => status === "faulty").length;
@@ -154,6 +163,7 @@ export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
           key={sheet.action}
           sheet={sheet}
           file={file}
+          isProposed={file === proposedFile}
           onBack={() => onFile()}
           onDone={finish}
         />

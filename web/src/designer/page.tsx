@@ -1,17 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// The page #design.  Only its components have the file, so a sign-out forgets it.
+// The pages #design and #design/CONTRACT/add.  Only their components have the file, so a sign-out
+// forgets it.
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChosenFile, FileDrop} from "../import/file_drop";
 import {Steps} from "../import/progress";
-import {linkTo} from "../state/router";
+import {listParts} from "../state/registers";
+import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
-import {Button, Heading} from "../ui/basics";
+import {Button, Heading, NotFound} from "../ui/basics";
 import {Approval, OwnGrants} from "./approval";
 import {DesignStep} from "./design_step";
 import {ImportStep} from "./import_step";
 import {PartsStep, isRegistered} from "./parts";
 import {type Plan, loadPlan, storePlan} from "./plan";
+import {Destination} from "./proposal/destination";
 import {findObstacle} from "./submit";
 
 function findStep(file?: ChosenFile, plan?: Plan): number {
@@ -20,7 +23,8 @@ function findStep(file?: ChosenFile, plan?: Plan): number {
   return (plan.parts ?? [plan]).every(({sourceId}) => isRegistered(sourceId)) ? 3 : 2;
 }
 
-function Designer(): JSX.Element {
+function Designer({contract}: {contract?: string}): JSX.Element {
+  const [addTo, setAddTo] = useState(contract);
   const [file, setFile] = useState<ChosenFile>();
   const [plan, setPlan] = useState(loadPlan);
   const step = findStep(file, plan);
@@ -33,15 +37,21 @@ function Designer(): JSX.Element {
   return (
     <div class="import designer">
       <Heading
-        title={designer.title}
+        title={(plan ? plan.isAddition : addTo) ? t.register.addWorkbook : designer.title}
         under={<bdi>{plan?.title ?? file?.name ?? designer.purpose}</bdi>}
       />
       <Steps names={designer.steps} current={step} />
+      {step < 2 && <Destination addTo={addTo} onChange={setAddTo} />}
       {step === 0 && (
         <FileDrop title={designer.drop} advice={designer.dropAdvice} onChoose={setFile} />
       )}
       {step === 1 && (
-        <DesignStep file={file!} onBack={() => changePlan()} onProposed={changePlan} />
+        <DesignStep
+          file={file!}
+          addTo={addTo}
+          onBack={() => changePlan()}
+          onProposed={changePlan}
+        />
       )}
       {step === 2 &&
         (plan!.parts ? (
@@ -59,7 +69,7 @@ function Designer(): JSX.Element {
         <div class="buttons after">
           {step === 4 && <Button href={linkTo("design", plan.contract)}>{designer.change}</Button>}
           <Button onClick={() => changePlan()}>
-            {step === 4 ? designer.another : designer.giveUp}
+            {step === 4 ? (addTo ? t.import.another : designer.another) : designer.giveUp}
           </Button>
         </div>
       )}
@@ -67,7 +77,8 @@ function Designer(): JSX.Element {
   );
 }
 
-export function DesignPage(): JSX.Element {
+export function DesignPage({args: [contract]}: PageProps): JSX.Element {
+  if (contract && listParts(contract).length === 0) return <NotFound />;
   const obstacle = findObstacle();
   return obstacle ? (
     <>
@@ -75,6 +86,6 @@ export function DesignPage(): JSX.Element {
       {obstacle}
     </>
   ) : (
-    <Designer />
+    <Designer contract={contract} />
   );
 }

@@ -25,6 +25,8 @@ export type Plan = {
   contract: string;
   sourceId: string;
   roles: Roles;
+  /** The tables join a register that exists. */
+  isAddition?: boolean;
   /** The id of the transaction, and so of the change if it is proposed.  `parts` replace it. */
   change?: string;
   parts?: Part[];

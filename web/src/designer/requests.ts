@@ -35,6 +35,10 @@ export type SheetChoices = {
   label?: string;
   left_out?: boolean;
   header_row?: number;
+  no_header?: boolean;
+  range?: string;
+  omit_rows?: number[];
+  keep_rows?: number[];
   date_order?: string;
   decimal_mark?: string;
   number?: boolean;
@@ -43,7 +47,8 @@ export type SheetChoices = {
 export type SignChoices = {meaning: string; role: string; not_author: boolean; locks: boolean};
 export type Choices = {
   title: string;
-  role: string;
+  add_to?: string;
+  role?: string;
   encoding?: string;
   sheets: SheetChoices[];
   utc_offset: number;
@@ -57,6 +62,7 @@ export type Choices = {
   drop_downs: boolean;
 };
 
+export type RowNote = {row: number; remark: NodeRemark};
 export type Column = Required<Omit<ColumnChoices, "index">> & {
   header: string;
   examples: string[];
@@ -67,7 +73,8 @@ export type Column = Required<Omit<ColumnChoices, "index">> & {
   types: {type: string; misfits: number; row: number}[];
   missed_type: string;
   choices?: string[];
-  doubt?: {row: number; remark: NodeRemark};
+  doubt?: RowNote;
+  notes: RowNote[];
   formula?: NodeRemark;
 };
 export type Sheet = {
@@ -81,7 +88,10 @@ export type Sheet = {
   key_faults: number;
   columns: Column[];
   questions: Question[];
-  notes: {row: number; remark: NodeRemark}[];
+  notes: RowNote[];
+  range: string;
+  sample: string[][];
+  odd_rows: (RowNote & {cells: string[]})[];
   /** The header of a column, if this table is made of its drop-down. */
   list_of?: string;
   why_left_out?: NodeRemark;
@@ -94,6 +104,14 @@ export type Proposal = {
   order: number[];
   contracts: {name: string; source: string}[];
   obstacle?: NodeRemark;
+  /** With `add_to`: the rules that the new tables get. */
+  register?: {
+    roles: string[];
+    history: boolean;
+    history_years: number;
+    erase_roles: string[];
+    reasons: boolean;
+  };
 };
 export type Grant = {wallet: string; give: string[]};
 

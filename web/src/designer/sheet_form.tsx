@@ -1,112 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
-// What becomes of one sheet.  A control shows the user's choice at once, or else the proposal.
+// The form that adjusts one table.  A control shows the user's choice at once, or else the proposal.
 import type {JSX} from "preact";
-import {useRef} from "preact/hooks";
-import {FileError, type NodeRemark} from "../import/preview";
-import {QuestionField} from "../import/questions";
-import {describeFailure, describeRemark} from "../import/remarks";
-import type {Asked} from "../import/source";
+import type {NodeRemark} from "../import/preview";
+import {Examples} from "../import/questions";
 import {t} from "../texts";
-import {formatNumber} from "../texts/format";
-import {Note} from "../ui/basics";
-import {hasProtocol3, nameType} from "./columns";
-import {Tick, listDecimals} from "./controls";
-import type {Column, ColumnChoices, Sheet, SheetChoices} from "./requests";
+import {hasProtocol3} from "./columns";
+import {TextField, Tick, listDecimals} from "./controls";
+import type {SheetProps} from "./proposal/choices";
+import {PlaceFields} from "./proposal/place_fields";
+import {
+  describeFormula,
+  describeMisfits,
+  isReference,
+  nameColumn,
+  nameProposedType,
+} from "./proposal/wording";
+import type {ColumnChoices, SheetChoices} from "./requests";
 
-type Props = {
-  sheet: Sheet;
-  sheets: Sheet[];
-  chosen: SheetChoices;
-  onChange: (chosen: SheetChoices) => void;
-  onEncoding: (encoding: string) => void;
-};
-
-export const nameColumn = (column: Column, index: number): string =>
-  column.label || t.import.column(index + 1);
-
-/** Says whether the register computes a formula, or why it keeps only its values. */
-export function FormulaNote({column: {formula}}: {column: Column}): JSX.Element | null {
-  const texts: Record<string, (values: Record<string, string | number>) => string> =
-    t.designer.workbookFormulas;
-  return formula ? (
-    <small class="formula">
-      <code>={formula.params.formula}</code>{" "}
-      {[
-        formula.code,
-        ...["today", "decimals", "total", "count"].filter((name) => name in formula.params),
-      ]
-        .map((name) => texts[name](formula.params))
-        .join(" ")}
-    </small>
-  ) : null;
-}
-
-function describeOmission(remark: NodeRemark): string {
-  const texts: Record<string, string> = t.designer.omissions;
-  if (Object.hasOwn(texts, remark.code)) return texts[remark.code];
-  return ["no_table", "no_key"].includes(remark.code)
-    ? describeRemark(remark)
-    : describeFailure(new FileError(remark));
-}
-
-/** Names the first row that does not fit the type, or that has made the column a text. */
-function Misfits({column, type}: {column: Column; type: Column["types"][0]}): JSX.Element | null {
-  const blanks = column.optional || column.key ? 0 : column.blanks;
-  if (column.doubt)
-    return (
-      <small class="error">
-        {t.designer.doubt(column.doubt.row, describeRemark(column.doubt.remark))}
-        {["string", "choice"].includes(type.type) && ` ${t.designer.staysText}`}
-      </small>
-    );
-  const missed = column.types.find((one) => one.type === column.missed_type);
-  if (missed && blanks === 0)
-    return (
-      <small class="error">
-        {t.designer.missedType(
-          nameType(missed.type, String),
-          formatNumber(missed.misfits),
-          missed.row,
-        )}
-      </small>
-    );
-  const count = type.misfits + blanks;
-  if (count === 0) return null;
-  const row = Math.min(type.row || Infinity, blanks > 0 ? column.blank_row : Infinity);
-  const limits: Record<string, string> = t.designer.textLimits;
-  return (
-    <small class="error">
-      {t.designer.misfits(formatNumber(count), row)} {type.misfits > 0 && limits[type.type]}
-    </small>
-  );
-}
-
-function KeyNote({sheet}: Props): JSX.Element | null {
-  const {columns, key_fault: fault, key_faults: count} = sheet;
-  const {designer} = t;
-  let cause = "";
-  if (fault)
-    cause = fault.same_as ? designer.repeats(fault.row, fault.same_as) : designer.lacks(fault.row);
-  if (fault?.column !== undefined)
-    cause = `${designer.missedKey(nameColumn(columns[fault.column], fault.column))} ${cause}`;
-  if (!sheet.number && !columns.some(({key}) => key))
-    return (
-      <Note kind="bad" title={designer.noKey}>
-        {cause} {designer.noKeyAdvice}
-      </Note>
-    );
-  if (count > 0)
-    return (
-      <Note kind="warn" title={designer.keyFaults(formatNumber(count))}>
-        {cause} {designer.correctLater}
-      </Note>
-    );
-  return fault ? (
-    <Note kind="warn" title={cause}>
-      {designer.missedKeyAdvice}
-    </Note>
-  ) : null;
-}
+export const Formula = ({remark}: {remark: NodeRemark}): JSX.Element => (
+  <>
+    <code>={remark.params.formula}</code> {describeFormula(remark)}
+  </>
+);
 
 function changeColumn(chosen: SheetChoices, change: ColumnChoices): SheetChoices {
   const before = chosen.columns.find(({index}) => index === change.index);
@@ -116,14 +31,20 @@ function changeColumn(chosen: SheetChoices, change: ColumnChoices): SheetChoices
   };
 }
 
-function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: number}): JSX.Element {
+function ColumnRow({
+  sheet,
+  sheets,
+  chosen,
+  onChange,
+  index,
+}: SheetProps & {index: number}): JSX.Element {
   const proposed = sheet.columns[index];
   const column = {...proposed, ...chosen.columns.find((one) => one.index === index)};
   const name = nameColumn(proposed, index);
   const type =
     column.types.find((one) => one.type === column.type) ??
     column.types.find((one) => one.type === proposed.type)!;
-  const mustBePublic = proposed.key || /^(ref|table)/.test(type.type);
+  const mustBePublic = proposed.key || isReference(type.type);
   const isComputed = type.type === "computed";
   const change = (part: Partial<ColumnChoices>): void =>
     onChange(changeColumn(chosen, {index, ...part}));
@@ -176,12 +97,7 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
       </th>
       <td class="examples" data-name={t.designer.examples}>
         <span>
-          {column.examples.map((example, at) => (
-            <>
-              {at > 0 && " · "}
-              <bdi>{example}</bdi>
-            </>
-          ))}
+          <Examples texts={column.examples} />
         </span>
       </td>
       <td data-name={t.designer.type}>
@@ -193,7 +109,7 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
         >
           {column.types.map((one) => (
             <option key={one.type} value={one.type}>
-              {nameType(one.type, (number) => sheets[Number(number) - 1].label)}
+              {nameProposedType(one.type, sheets)}
             </option>
           ))}
         </select>
@@ -211,8 +127,12 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
           </select>
         )}
         {!isOut && proposed.choices && <small dir="auto">{proposed.choices.join(" · ")}</small>}
-        {!isOut && <FormulaNote column={proposed} />}
-        {!isOut && <Misfits column={{...column, key: proposed.key}} type={type} />}
+        {!isOut && proposed.formula && (
+          <small class="formula">
+            <Formula remark={proposed.formula} />
+          </small>
+        )}
+        {!isOut && <small class="error">{describeMisfits(proposed)}</small>}
       </td>
       {tick(t.designer.key, column.key ?? proposed.key, changeKey, isOut)}
       {tick(
@@ -232,81 +152,21 @@ function ColumnRow({sheet, sheets, chosen, onChange, index}: Props & {index: num
   );
 }
 
-/** The node no longer asks what is answered, but the user may change an answer. */
-function Questions({sheet, chosen, onChange, onEncoding}: Props): JSX.Element {
-  const asked = useRef(new Map<string, Asked>()).current;
-  for (const question of sheet.questions)
-    asked.set(question.option, {...question, answer: asked.get(question.option)?.answer});
-  for (const [option, {answer}] of asked)
-    if (!answer && !sheet.questions.some((one) => one.option === option)) asked.delete(option);
-  function choose(question: Asked, value: string): void {
-    question.answer = value;
-    if (question.option === "encoding") onEncoding(value);
-    else onChange({...chosen, [question.option.replace("-", "_")]: value});
-  }
-  const names: Record<string, string> = t.import.choices;
-  return (
-    <>
-      {[...asked.values()].map((question) => (
-        <QuestionField
-          key={question.option}
-          question={question}
-          name={`${sheet.name} ${question.option}`}
-          legend={describeRemark(question.remark)}
-          nameOf={(value) => names[value] ?? value}
-          onChoose={(value) => choose(question, value)}
-        />
-      ))}
-    </>
-  );
-}
-
-/** The text for a faulty row is made to stand beside that row, so it lacks its number. */
-function describeNote(row: number, remark: NodeRemark): string {
-  const text = describeRemark({...remark, params: {row, ...remark.params}});
-  return ["too_many_cells", "stray_separator", "summary_row"].includes(remark.code)
-    ? t.designer.doubt(row, text)
-    : text;
-}
-
-function Columns(props: Props): JSX.Element {
+export function SheetForm(props: SheetProps): JSX.Element {
   const {sheet, chosen, onChange} = props;
-  const notes = sheet.notes.map(({row, remark}) => describeNote(row, remark));
-  const chooseHeader = ({valueAsNumber: row}: HTMLInputElement): void =>
-    onChange({...chosen, columns: [], header_row: Number.isInteger(row) && row > 0 ? row : 0});
   const {designer} = t;
+  // The columns to the left of a block are empty.
+  const first = sheet.columns.findIndex(
+    (one) => one.header || one.examples.length > 0 || !one.left_out,
+  );
   return (
     <>
-      <div class="row">
-        <label class="field">
-          {designer.listName}
-          <input
-            dir="auto"
-            value={chosen.label ?? sheet.label}
-            onInput={({currentTarget}) => onChange({...chosen, label: currentTarget.value})}
-          />
-        </label>
-        <label class="field narrow">
-          {t.import.headerRow}
-          <input
-            type="number"
-            min={1}
-            defaultValue={sheet.import.header_row}
-            onInput={({currentTarget}) => chooseHeader(currentTarget)}
-          />
-        </label>
-      </div>
-      <Questions {...props} />
-      {notes.length > 0 && (
-        <Note kind="warn" title={designer.leftBehind}>
-          {[...new Set(notes)].map((note) => (
-            <span key={note}>
-              <br />
-              {note}
-            </span>
-          ))}
-        </Note>
-      )}
+      <TextField
+        label={designer.listName}
+        value={chosen.label ?? sheet.label}
+        onChange={(label) => onChange({...chosen, label})}
+      />
+      <PlaceFields {...props} />
       {hasProtocol3() && (
         <Tick
           label={designer.number}
@@ -321,7 +181,6 @@ function Columns(props: Props): JSX.Element {
           }
         />
       )}
-      <KeyNote {...props} />
       <table class="stack grid columns">
         <thead>
           <tr>
@@ -339,47 +198,15 @@ function Columns(props: Props): JSX.Element {
           </tr>
         </thead>
         <tbody>
-          {sheet.columns.map((_, index) => (
-            <ColumnRow {...props} index={index} />
-          ))}
+          {sheet.columns.map(
+            (_, index) => index >= first && <ColumnRow {...props} index={index} />,
+          )}
         </tbody>
       </table>
+      <p class="under after">{designer.privateAdvice}</p>
       {!hasProtocol3() && sheet.columns.some((one) => one.type === "decimal" && !one.left_out) && (
         <p class="under after">{designer.decimalsStay}</p>
       )}
     </>
-  );
-}
-
-export function SheetForm(props: Props): JSX.Element {
-  const {sheet, sheets, chosen, onChange} = props;
-  const isLeftOut = chosen.left_out ?? sheet.left_out;
-  return (
-    <section>
-      <header class="row">
-        <h2>
-          <bdi>{sheet.list_of ?? (sheet.name || sheet.label)}</bdi>{" "}
-          {!sheet.left_out && (
-            <small class="under">{t.import.rows(formatNumber(sheet.rows))}</small>
-          )}
-        </h2>
-        {sheets.length > 1 && (
-          <label class="tickbox">
-            <input
-              type="checkbox"
-              checked={isLeftOut}
-              onChange={({currentTarget}) => onChange({...chosen, left_out: currentTarget.checked})}
-            />
-            {t.designer.leaveSheetOut}
-          </label>
-        )}
-      </header>
-      {isLeftOut && sheet.why_left_out && (
-        <p class="under">{describeOmission(sheet.why_left_out)}</p>
-      )}
-      {!isLeftOut &&
-        !sheet.left_out &&
-        (sheet.list_of ? <p class="under">{t.designer.listTable}</p> : <Columns {...props} />)}
-    </section>
   );
 }

@@ -54,12 +54,11 @@ export function SignFields({
   );
 }
 
-type Props = {choices: Choices; hasPrivate: boolean; onChange: (choices: Choices) => void};
+type Props = {choices: Choices; hasPrivate: boolean; onChange: (part: Partial<Choices>) => void};
 
 /** Public values stay in any case, so the history is offered only with private columns. */
-export function TrailForm({choices, hasPrivate, onChange}: Props): JSX.Element {
+export function TrailForm({choices, hasPrivate, onChange: change}: Props): JSX.Element {
   const {trail} = t.designer;
-  const change = (part: Partial<Choices>): void => onChange({...choices, ...part});
   return (
     <section class="trail">
       <h2>{trail.title}</h2>

@@ -62,6 +62,13 @@ export type Options = {
   date_order?: string;
   decimal_mark?: string;
   header_row?: number;
+  no_header?: boolean;
+  /** The cells of the table, as in `A1:D40`, and the rows that are no records, as in `2,8-10`. */
+  range?: string;
+  omit_rows?: string;
+  /** In these fields, a cell that does not fit is rounded or emptied. */
+  round?: string[];
+  empty_misfits?: string[];
   maps?: string[];
   joins?: string[];
   check?: boolean;

@@ -25,6 +25,17 @@ function nameChoice(source: Source, {option, remark}: Asked, value: string) {
   return columns.map((column) => nameColumn(source, column)).join(" + ");
 }
 
+export const Examples = ({texts}: {texts: string[]}): JSX.Element => (
+  <>
+    {texts.map((text, index) => (
+      <>
+        {index > 0 && " · "}
+        <bdi>{text}</bdi>
+      </>
+    ))}
+  </>
+);
+
 type FieldProps = {
   question: Asked;
   name: string;
@@ -50,12 +61,7 @@ export function QuestionField({question, name, legend, nameOf, onChoose}: FieldP
             <b>
               <bdi>{nameOf(value)}</bdi>
             </b>{" "}
-            {examples.map((example, index) => (
-              <>
-                {index > 0 && " · "}
-                <bdi>{example}</bdi>
-              </>
-            ))}
+            <Examples texts={examples} />
           </span>
         </label>
       ))}

@@ -27,7 +27,7 @@ export const PAGES = new Map<string, Page>([
   ["changes", {load: async () => (await import("./changes_page")).ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],
   ["import", {load: async () => (await import("../import/page")).ImportPage}],
-  ["design", {load: async ([contract]) => contract
+  ["design", {load: async ([contract, task]) => contract && task !== "add"
     ? (await import("../designer/change_page")).ChangeRegisterPage
     : (await import("../designer/page")).DesignPage}],
   ["rights", {load: async () => (await import("../rights/page")).RightsPage}],

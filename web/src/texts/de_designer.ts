@@ -5,7 +5,7 @@ import type {DesignerTexts} from "./en_designer";
 const texts: DesignerTexts = {
   designer: {
     title: "Neues Register",
-    purpose: "Machen Sie aus einer Tabelle ein Register, und importieren Sie ihre Zeilen.",
+    purpose: "Machen Sie aus einer Datei Tabellen, und importieren Sie ihre Zeilen.",
     steps: ["Datei", "Entwurf", "Freigabe", "Import"],
     onlyAdmins: "Nur ein Admin kann ein Register anlegen oder ändern",
     needsVersion2:
@@ -14,12 +14,50 @@ const texts: DesignerTexts = {
     dropAdvice: "Jedes Blatt wird eine Tabelle. Eine Zeile sollte seine Spalten benennen.",
     registerName: "Name des Registers",
     listName: "Name der Tabelle",
-    privateByDefault: "Eine Spalte ist privat, solange Sie sie nicht öffentlich machen.",
     privateAdvice:
-      "Private Werte liest nur, wen Sie unten wählen, und sie lassen sich löschen. " +
-      "Lassen Sie persönliche Daten privat. Eine öffentliche Spalte können alle Teilnehmer " +
-      "lesen, und ihre Werte bleiben dauerhaft.",
-    leaveSheetOut: "Dieses Blatt auslassen",
+      "Lassen Sie persönliche Daten privat, damit sie sich löschen lassen. Schlüssel, Verweise " +
+      "und Auswahllisten sind immer öffentlich. Wählen Sie für Personen daher den Typ " +
+      "„Tabelle von Namen“ oder „Text“.",
+    adjust: "Anpassen",
+    leaveTableOut: "Diese Tabelle weglassen",
+    isLeftOut: "wird weggelassen",
+    range: "Zellen",
+    omitRows: "Zeilen weglassen",
+    writeLike: (example) => `Schreiben Sie es so: ${example}`,
+    noHeader: "Keine Zeile benennt die Spalten",
+    isHeader: "Sie benennt die Spalten",
+    isRecord: "Sie ist ein Eintrag",
+    oddRows: {
+      title: (count) =>
+        count === "1"
+          ? "1 Zeile sieht anders aus als die übrigen. Ist sie ein Eintrag?"
+          : `${count} Zeilen sehen anders aus als die übrigen. Sind sie Einträge?`,
+      keep: "Behalten",
+      keepAll: "Alle behalten",
+      leaveAllOut: "Alle weglassen",
+      showAll: "Alle zeigen",
+      showFewer: "Weniger zeigen",
+    },
+    rules: {
+      title: "Rechte und Verlauf",
+      nobody: "niemand",
+      history: "Frühere private Werte werden aufbewahrt.",
+      reasons: "Eine Korrektur braucht einen Grund.",
+      sign: "Einträge werden abgezeichnet.",
+    },
+    destination: {
+      title: "Wohin gehören die Tabellen?",
+      advice: "Nur Tabellen desselben Registers können aufeinander verweisen.",
+      own: "In ein neues Register",
+      existing: (name) => `In das Register ${name}`,
+    },
+    addAndImport: "Ergänzen und importieren",
+    noRoom: (name) => `Das Register ${name} hat keinen Platz für diese Tabellen.`,
+    noRoomAdvice:
+      "Nichts wurde geändert. Lassen Sie unter „Anpassen“ Tabellen oder Spalten aus, oder " +
+      "legen Sie ein neues Register an.",
+    changeWaits:
+      "Eine andere Änderung dieses Registers wartet auf Freigabe. Sie muss erst entschieden sein.",
     name: "Name",
     examples: "Beispiele",
     type: "Typ",
@@ -55,8 +93,8 @@ const texts: DesignerTexts = {
     decimalsStay: "Die Zahl der Nachkommastellen lässt sich später nicht ändern.",
     noKey: "Keine Spalte unterscheidet die Zeilen.",
     noKeyAdvice:
-      "Kreuzen Sie die Spalten an, die es gemeinsam tun. Oder ergänzen Sie in Ihrer " +
-      "Datei eine Spalte, die jeder Zeile eine eigene Nummer gibt, und wählen Sie sie erneut.",
+      "Kreuzen Sie unter „Anpassen“ die Spalten an, die es gemeinsam tun. Oder ergänzen Sie in " +
+      "Ihrer Datei eine Spalte, die jeder Zeile eine eigene Nummer gibt, und wählen Sie sie erneut.",
     keyFaults: (count) =>
       (count === "1" ? "1 Zeile hat" : `${count} Zeilen haben`) + " keinen eigenen Schlüssel.",
     correctLater: "Sie können das beim Import korrigieren.",
@@ -65,10 +103,11 @@ const texts: DesignerTexts = {
     missedKey: (column) => `„${column}“ ist nicht der Schlüssel.`,
     missedKeyAdvice:
       "Das ist in Ordnung, wenn sich Werte wiederholen oder fehlen dürfen. Sonst machen Sie " +
-      "diese Spalte zum Schlüssel, und korrigieren Sie ihre Zeilen beim Import.",
+      "diese Spalte unter „Anpassen“ zum Schlüssel, und korrigieren Sie ihre Zeilen beim Import.",
     repeats: (row, other) => `Zeile ${row} wiederholt Zeile ${other}.`,
     lacks: (row) => `Zeile ${row} hat keinen gültigen Wert.`,
-    incomplete: "Beantworten Sie die Fragen oben, und geben Sie jedem Blatt einen Schlüssel.",
+    incomplete: "Klären Sie zuerst, was oben markiert ist.",
+    noTable: "Nehmen Sie mindestens eine Tabelle auf.",
     trail: {
       title: "Prüfpfad",
       introduction: "Jede Änderung bleibt mit Person, Zeit und öffentlichen Werten im Verlauf.",
@@ -117,14 +156,13 @@ const texts: DesignerTexts = {
       "ihr Personal und ihren Knoten weiter. Wenn Sie Ihre leiten, können Sie und dieser " +
       "Knoten sofort schreiben und lesen.",
     whatIsPublic: "Was öffentlich wird",
-    keysArePublic:
-      "Schlüssel und Verweise müssen öffentlich sein, ebenso die Namen der Tabellen und Spalten.",
+    publicAdvice:
+      "Diese Spalten und alle Überschriften können alle Teilnehmer lesen, und niemand kann sie " +
+      "löschen. Die übrigen Spalten sind privat.",
     confirmPublic: "Diese Spalten dürfen dauerhaft öffentlich sein",
     confirmLists: ", ebenso diese Listen",
     listsArePublic:
-      "Auch diese Auswahllisten sind öffentlich und lassen sich nicht löschen. Was in einer " +
-      "privaten Spalte gewählt ist, bleibt privat. Wählen Sie für Personen den Typ " +
-      "„Tabelle von Namen“ oder „Text“.",
+      "Auch diese Auswahllisten werden öffentlich. Sie sollten daher keine Personen nennen.",
     listTable:
       "Diese Auswahlliste wird zu einer Tabelle. Ihre Namen sind privat und lassen sich löschen. " +
       "Andere Tabellen verweisen mit einer öffentlichen Nummer darauf.",
@@ -199,7 +237,6 @@ const texts: DesignerTexts = {
     number: "Jedem Eintrag eine laufende Nummer geben",
     numberAdvice: "Sie ist der Schlüssel. Keine Spalte muss dann die Zeilen unterscheiden.",
     numberLabel: "Nr.",
-    lostFormulas: "Diese Spalten behalten ihre jetzigen Werte und werden nicht mehr berechnet:",
     workbookFormulas: {
       formula_computed: () => "wird bei jeder Änderung berechnet.",
       formula_hard: () => "wird zu Werten, weil ein Register das nicht berechnen kann.",

@@ -451,8 +451,8 @@ const texts: PageTexts = {
       ],
       design: [
         "Register anlegen oder ändern",
-        "Wählen Sie Neues Register und dann eine Tabelle.",
-        "Prüfen Sie Namen und Typen, und entscheiden Sie, was öffentlich ist.",
+        "Wählen Sie Neues Register und dann eine Datei. Ihre Tabellen können auch ein Register ergänzen.",
+        "Prüfen Sie die Tabellen, beantworten Sie Fragen, und bestätigen Sie, was öffentlich wird. Alles Weitere steht unter Anpassen.",
         "Ansichten, Prüfungen und weitere Tabellen finden Sie unter Mehr und Register ändern.",
       ],
       columns: [

@@ -4,6 +4,7 @@ import type {RegisterTexts} from "./en_register";
 const texts: RegisterTexts = {
   register: {
     change: "Register ändern",
+    addWorkbook: "Tabellen aus Datei ergänzen",
     undecidedView: "Diese Ansicht hängt von Werten ab, die Sie nicht sehen können",
     printedOn: (day) => `Gedruckt am ${day}`,
     emptyView: "Diese Ansicht enthält gerade keine Einträge",

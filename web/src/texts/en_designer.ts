@@ -8,7 +8,7 @@ type Values = Record<string, string | number>;
 const texts = {
   designer: {
     title: "New register",
-    purpose: "Make a register of a spreadsheet, and import its rows.",
+    purpose: "Make tables of a spreadsheet, and import its rows.",
     steps: ["File", "Design", "Approval", "Import"],
     onlyAdmins: "Only an admin can make or change a register",
     needsVersion2:
@@ -17,12 +17,47 @@ const texts = {
     dropAdvice: "Each sheet becomes a table. One row should name its columns.",
     registerName: "Name of the register",
     listName: "Name of the table",
-    privateByDefault: "A column is private unless you make it public.",
     privateAdvice:
-      "Only those whom you choose below can read private values, and they can be " +
-      "erased. Keep personal data private. All participants can read a public column, and its " +
-      "values are permanent.",
-    leaveSheetOut: "Leave this sheet out",
+      "Keep personal data private, so that it can be erased. Keys and references must be public. " +
+      "So is a list of choices: for people, choose the type “Table of names” or “Text”.",
+    adjust: "Adjust",
+    leaveTableOut: "Leave this table out",
+    isLeftOut: "is left out",
+    range: "Cells",
+    omitRows: "Rows to leave out",
+    writeLike: (example: string): string => `Write it like this: ${example}`,
+    noHeader: "No row names the columns",
+    isHeader: "It names the columns",
+    isRecord: "It is a record",
+    oddRows: {
+      title: (count: string): string =>
+        count === "1"
+          ? "1 row does not look like the others. Is it a record?"
+          : `${count} rows do not look like the others. Are they records?`,
+      keep: "Keep",
+      keepAll: "Keep all",
+      leaveAllOut: "Leave all out",
+      showAll: "Show all",
+      showFewer: "Show fewer",
+    },
+    rules: {
+      title: "Rights and history",
+      nobody: "nobody",
+      history: "Earlier private values are kept.",
+      reasons: "A correction needs a reason.",
+      sign: "Records are signed off.",
+    },
+    destination: {
+      title: "Where do the tables belong?",
+      advice: "Only the tables of one register can refer to each other.",
+      own: "In a new register",
+      existing: (name: string): string => `In the register ${name}`,
+    },
+    addAndImport: "Add and import",
+    noRoom: (name: string): string => `The register ${name} has no room for these tables.`,
+    noRoomAdvice:
+      "Nothing is changed. Leave out tables or columns under “Adjust”, or make a new register.",
+    changeWaits: "Another change of this register waits for approval. It must be decided first.",
     name: "Name",
     examples: "Examples",
     type: "Type",
@@ -58,8 +93,8 @@ const texts = {
     decimalsStay: "The number of decimals cannot be changed later.",
     noKey: "No column tells the rows apart.",
     noKeyAdvice:
-      "Tick the columns that do so together. Or add a column to your file that gives " +
-      "each row its own number, and choose the file again.",
+      "Under “Adjust”, tick the columns that do so together. Or add a column to your file that " +
+      "gives each row its own number, and choose the file again.",
     keyFaults: (count: string): string =>
       count === "1" ? "1 row has no key of its own." : `${count} rows have no key of their own.`,
     correctLater: "You can correct this during the import.",
@@ -68,10 +103,11 @@ const texts = {
     missedKey: (column: string): string => `“${column}” is not the key.`,
     missedKeyAdvice:
       "That is fine if its values may repeat or be missing. Otherwise make that column the " +
-      "key, and correct its rows during the import.",
+      "key under “Adjust”, and correct its rows during the import.",
     repeats: (row: number, other: number): string => `Row ${row} repeats row ${other}.`,
     lacks: (row: number): string => `Row ${row} has no valid value.`,
-    incomplete: "Answer the questions above, and give each sheet a key.",
+    incomplete: "First settle what is marked above.",
+    noTable: "Include at least one table.",
     trail: {
       title: "Audit trail",
       introduction:
@@ -118,13 +154,12 @@ const texts = {
       "In an organisation, a manager passes these roles on to its staff and its node, " +
       "under Organisations. If you manage yours, you and this node can write and read at once.",
     whatIsPublic: "What becomes public",
-    keysArePublic:
-      "Keys and references must be public, and so are the names of tables and columns.",
+    publicAdvice:
+      "All participants can read these columns and all headings, and nobody can erase them. " +
+      "The other columns are private.",
     confirmPublic: "These columns may be public permanently",
     confirmLists: ", and so may these lists",
-    listsArePublic:
-      "These lists of choices are public too, and cannot be erased. What a record has chosen " +
-      "stays private in a private column. For people, choose the type “Table of names” or “Text”.",
+    listsArePublic: "These lists of choices become public too, so they should not name people.",
     listTable:
       "The list of this drop-down becomes a table. Its names are private and can be erased. " +
       "Other tables refer to them by a public number.",
@@ -195,7 +230,6 @@ const texts = {
     number: "Give each record a running number",
     numberAdvice: "It is the key, so no column has to tell the rows apart.",
     numberLabel: "No.",
-    lostFormulas: "These columns keep their present values, and are no longer computed:",
     workbookFormulas: {
       formula_computed: () => "is computed at each change.",
       formula_hard: () => "becomes values, because a register cannot compute it.",

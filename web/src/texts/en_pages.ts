@@ -410,8 +410,8 @@ const texts = {
       ],
       design: [
         "Make or change a register",
-        "Choose New register, and drop a spreadsheet.",
-        "Check the names and types, and decide what is public.",
+        "Choose New register, and drop a spreadsheet. Its tables can also join a register that exists.",
+        "Look at the tables, answer any questions, and confirm what becomes public. Adjust has the rest.",
         "For views, checks and further tables, choose More and Change the register above a table.",
       ],
       columns: [

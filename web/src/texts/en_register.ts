@@ -6,6 +6,7 @@ import "./en_forms";
 const texts = {
   register: {
     change: "Change the register",
+    addWorkbook: "Add tables from a workbook",
     undecidedView: "This view depends on values that you cannot see",
     printedOn: (day: string): string => `Printed on ${day}`,
     emptyView: "No record is in this view now",

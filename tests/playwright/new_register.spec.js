@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+// New register shows the tables, asks only what is in doubt, and can add them to a register.
+import {execFileSync} from "node:child_process";
+import {expect} from "@playwright/test";
+import {signIn, test} from "./fixtures.js";
+import {expectCell, follow, openTable, takePicture} from "./grid.js";
+
+const WRITE_WORKBOOK =
+  "import json, sys, workbook_files; workbook_files.write_xlsx(sys.argv[1], json.load(sys.stdin))";
+const DUES = [
+  ["ID", "Name", "Paid"],
+  ["Total", "", 150],
+  ...["Ana Berg", "Tom Lind", "Mei Kaya", "Raj Novak", "Ida Rossi"].map((name, at) => [
+    `D${at + 1}`,
+    name,
+    10 * (at + 1),
+  ]),
+];
+const CASH = [
+  ["2025-01-13", "Advance for Ms Quandt", -1850.4],
+  ["2025-01-14", "Stamps", -12.5],
+  ["2025-01-20", "Donation", 200.25],
+  ["2025-01-27", "Paint", -48.9],
+];
+
+const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
+const findSection = (page, name) =>
+  page.locator(".proposed", {has: page.getByRole("heading", {name})});
+
+async function chooseWorkbook(page, path, sheets) {
+  execFileSync("/usr/bin/python3", ["-c", WRITE_WORKBOOK, path], {
+    cwd: new URL("../support", import.meta.url),
+    input: JSON.stringify(sheets),
+  });
+  await page.locator("main input[type=file]").setInputFiles(path);
+}
+
+test.describe(() => {
+  test.use({nodeScript: "licensing_office.py"});
+
+  test("a first workbook gives no false record", async ({office, usualRegister: node}) => {
+    const main = office.locator("main");
+    const [dues, cash, notes] = ["Dues", "Cash", "Notes"].map((name) => findSection(office, name));
+    const file = `${node.folder}/Club.xlsx`;
+
+    await test.step("a clean workbook gets no question", async () => {
+      await follow(office, "New register");
+      await main.locator("input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
+      const licences = findSection(office, "Licences");
+      await expect(licences.locator("th")).toContainText([
+        /Key Public/,
+        /One of Holders\s+Public/,
+        /Expires.*Computed/,
+      ]);
+      await expect(licences.locator("tbody tr").first()).toContainText("Market stall");
+      await expect(main.locator(".question, .note")).toHaveCount(0);
+      await expect(main.locator("input, select, button, summary, a")).toHaveCount(9);
+      await click(main, "Back");
+    });
+
+    await test.step("an odd row is left out unless it is kept", async () => {
+      await chooseWorkbook(office, file, {
+        Dues: DUES,
+        Cash: CASH,
+        Notes: ["Read me", "Ask the treasurer before a change.", "All dues are paid in March."],
+      });
+      await expect(dues.locator(".odd-rows li")).toContainText(["Row 2 Total · 150"]);
+      await expect(dues.getByRole("button", {pressed: true})).toHaveText("Leave out");
+      await click(dues, "Keep");
+      await expect(dues.locator("h2")).toHaveText("Dues 6 rows");
+      await click(dues, "Leave out");
+      await expect(dues.locator("h2")).toHaveText("Dues 5 rows");
+    });
+
+    await test.step("a further row can be left out", async () => {
+      await click(dues, "Adjust: Dues");
+      const field = dues.getByLabel("Rows to leave out");
+      await field.fill("the last");
+      await field.blur();
+      await expect(dues).toContainText("Write it like this: 7, 12");
+      await field.fill("5");
+      await field.blur();
+      await expect(dues.locator("h2")).toHaveText("Dues 4 rows");
+    });
+
+    await test.step("a sheet that is left out can be taken", async () => {
+      await click(notes, "Include: Notes");
+      await expect(notes.locator("table")).toContainText("Ask the treasurer");
+      await click(notes, "Adjust: Notes");
+      await click(notes, "Leave this table out: Notes");
+      await expect(notes.locator("h2")).toHaveText("Notes is left out");
+    });
+
+    await test.step("a doubtful header must be settled", async () => {
+      await expect(main).toContainText("First settle what is marked above.");
+      await cash.getByLabel("It is a record").check();
+      await expect(cash.locator("h2")).toHaveText("Cash 4 rows");
+    });
+
+    await test.step("an interrupted import takes the same rows", async () => {
+      await office.route("**/v1/import/*", (route) => route.abort());
+      await office.getByLabel("may be public permanently").check();
+      await Promise.all([
+        office.waitForRequest("**/v1/import/*"),
+        click(main, "Create and import"),
+      ]);
+      await office.reload();
+      await office.unrouteAll();
+      await signIn(office, node);
+      await follow(office, "New register");
+      await main.locator("input[type=file]").setInputFiles(file);
+      for (const name of ["Dues", "Cash"])
+        await expect(main).toContainText(`${name}: 4 rows are saved.`);
+      expect((await node.get("/v1/contracts/club")).source).not.toContain("Quandt");
+      await openTable(office, "Dues");
+      await expect(main.locator("tr.record th a")).toHaveText(["D1", "D2", "D4", "D5"]);
+      await expect(main.locator(".note")).toHaveCount(0);
+    });
+
+    await test.step("the import warns of an odd row, which can be left out", async () => {
+      await office.goto(`${node.url}/#import/create_due`);
+      await chooseWorkbook(office, file, {Dues: [DUES[0], ["Club", "", 150], ...DUES.slice(2)]});
+      await click(main, "Check the rows");
+      await expect(main.locator(".result")).toContainText(["Warning:"]);
+      await takePicture(office, "import_odd_row");
+      await click(main, "Leave out");
+      await click(main, "Save 1 row");
+      await expect(main).toContainText("1 row is saved.");
+    });
+  });
+});
+
+test.describe(() => {
+  test.use({nodeScript: "lone_office.py"});
+
+  test("only Home warns of second copies, and its button ends that", async ({office}) => {
+    const warning = office.locator("main .note", {hasText: "no second copy"});
+    await expect(warning).toBeVisible();
+    await openTable(office, "Members");
+    await expect(warning).toBeHidden();
+    await follow(office, "Home");
+    await expect(warning).toBeVisible();
+    await takePicture(office, "home_second_copy");
+    await Promise.all([office.waitForEvent("download"), click(office, "Download a backup")]);
+    await expect(office.getByText("The backup is complete.")).toBeVisible();
+    await expect(warning).toBeHidden();
+  });
+});
+
+test.describe(() => {
+  test.use({nodeScript: "licence_register.py"});
+
+  test("a second workbook joins the register", async ({office, usualRegister: node}) => {
+    const main = office.locator("main");
+    const file = `${node.folder}/Visits.xlsx`;
+    const readVersion = async () => (await node.get("/v1/contracts/licensing")).version;
+    const version = await readVersion();
+
+    await test.step("a lack of room is said first", async () => {
+      const names = Array.from({length: 24}, (_, at) => `Measured value (${at})`);
+      const rows = [
+        ["Licence", ...names],
+        ...["L001", "L002"].map((key) => [key, ...names.map((_, at) => at)]),
+      ];
+      await follow(office, "New register");
+      await main.getByLabel("In the register Licensing").check();
+      await chooseWorkbook(office, file, {North: rows, South: rows, East: rows, West: rows});
+      await expect(main).toContainText("The register Licensing has no room for these tables.");
+      await takePicture(office, "second_workbook_no_room");
+      await office.getByLabel("may be public permanently").check();
+      await expect(main.getByRole("button", {name: "Add and import"})).toBeDisabled();
+    });
+
+    await test.step("its sheet refers to a table of the register", async () => {
+      await office.goto(`${node.url}/#design/licensing`);
+      await main.getByRole("link", {name: "Add tables from a workbook"}).click();
+      await chooseWorkbook(office, file, {
+        Visits: [
+          "Visit no.;Licence;Finding;Hours",
+          ["V1", "L007", "Blocked exit", 1.25],
+          ["V2", "L008", "Broken lamp", 100 / 7],
+          ["V3", "L007", "Wet floor", 2.5],
+        ],
+      });
+      await expect(findSection(office, "Visits")).toContainText("One of Licences");
+      await expect(main.locator(".note")).toContainText("Cells of Hours are rounded");
+      await expect(findSection(office, "Rights")).toContainText("Earlier private values are kept.");
+      await expect(main.getByText("Reads private columns")).not.toContainText("Ines Duarte");
+      await takePicture(office, "second_workbook");
+      await office.getByLabel("may be public permanently").check();
+      await click(main, "Add and import");
+      await expect(main).toContainText("Visits: 3 rows are saved.");
+      expect(await readVersion()).toBe(version + 1);
+      await openTable(office, "Visits");
+      await expectCell(office, "V2", "Finding", "Broken lamp");
+    });
+
+    await test.step("All data finds the new rows", async () => {
+      await office.goto(`${node.url}/#records/holders/H007`);
+      await main.getByRole("link", {name: "All data"}).click();
+      await expect(main).toContainText(/Blocked exit.*Wet floor/);
+      await expect(main).not.toContainText("Broken lamp");
+    });
+  });
+});
