@@ -84,6 +84,7 @@ struct ExtraPlaces {
 struct DropDown {
     std::uint64_t last_row = 0;
     std::string source{};  // for DropDownReader; empty if it exceeds kListSourceBytesMax
+    std::uint64_t first_row = 0;
 };
 inline constexpr std::size_t kListSourceBytesMax = 8'000;
 inline constexpr std::size_t kColumnDropDownsMax = 16;

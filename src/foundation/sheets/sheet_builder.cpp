@@ -190,9 +190,10 @@ void SheetBuilder::add_drop_down(const CellRange& range, std::string_view source
         auto& known = current_.drop_downs[column];
         if (const auto same = std::ranges::find(known, source, &DropDown::source);
             same != known.end())
-            same->last_row = std::max(same->last_row, range.last_row);
+            *same = {std::max(same->last_row, range.last_row), std::move(same->source),
+                     std::min(same->first_row, range.first_row)};
         else if (known.size() < kColumnDropDownsMax)
-            known.push_back({range.last_row, std::string{source}});
+            known.push_back({range.last_row, std::string{source}, range.first_row});
         else
             known.back() = {std::max(known.back().last_row, range.last_row), {}};
     }

@@ -71,14 +71,6 @@ std::string choose_block_title(const SheetSurvey& survey) {
     return survey.sheet;
 }
 
-void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why) {
-    survey = {.name = survey.name,
-              .is_left_out = true,
-              .why_left_out = std::move(why),
-              .sheet = survey.sheet,
-              .range = survey.range};
-}
-
 tables::Remark describe_sheet_limit() {
     return {"too_many_sheets", "A register can have 15 sheets."};
 }
@@ -273,13 +265,17 @@ class FileSurveyor {
     void survey_drop_downs(const sheets::Sheet& sheet, SheetSurvey& survey) {
         for (const auto& [index, lists] : sheet.drop_downs) {
             tick_();
-            const auto last = std::ranges::max(lists, {}, &sheets::DropDown::last_row).last_row;
-            if (!survey.has_column(index) || std::cmp_less_equal(last, survey.header_row)) continue;
+            const auto is_in_block = [&survey](const sheets::DropDown& list) {
+                return std::cmp_greater(list.last_row, survey.header_row) &&
+                       list.first_row <= survey.range.last_row + 1;
+            };
+            if (!survey.has_column(index) || std::ranges::none_of(lists, is_in_block)) continue;
             ColumnDropDown found{
                 tables::list_offered_values(drop_downs_, sheet, index, survey.header_row)};
             for (const auto& list : lists)
                 if (auto cells = sheets::parse_reference(list.source))
-                    found.sources.push_back(std::move(*cells));
+                    found.sources.push_back(
+                        {cells->sheet.empty() ? sheet.name : cells->sheet, cells->range});
             survey.columns[index].drop_down = std::move(found);
         }
     }
@@ -296,6 +292,19 @@ class FileSurveyor {
 };
 
 }  // namespace
+
+bool SheetSurvey::has_cells(const sheets::Reference& other) const {
+    return other.sheet == sheet && has_column(other.range.first_column) &&
+           other.range.first_row <= range.last_row && other.range.last_row >= range.first_row;
+}
+
+void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why) {
+    survey = {.name = survey.name,
+              .is_left_out = true,
+              .why_left_out = std::move(why),
+              .sheet = survey.sheet,
+              .range = survey.range};
+}
 
 int SheetSurvey::find_row(const std::function<bool(std::size_t)>& condition) const {
     for (std::size_t row = 0; row < rows; ++row)

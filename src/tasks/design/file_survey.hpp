@@ -63,9 +63,14 @@ struct SheetSurvey {
     [[nodiscard]] bool has_column(std::size_t index) const {
         return index >= range.first_column && index + link_columns < columns.size();
     }
+    /// Whether the first column of a reference crosses the block.
+    [[nodiscard]] bool has_cells(const sheets::Reference& other) const;
     /// Returns the number of the first row whose index satisfies the condition, or 0.
     [[nodiscard]] int find_row(const std::function<bool(std::size_t)>& condition) const;
 };
+
+/// Keeps only the name and the place of the block.
+void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why);
 
 /// Returns the main table of each sheet, and then the other blocks.
 /// Hidden sheets, and those after the first kSheetsMax, are left out unless the user chooses them.

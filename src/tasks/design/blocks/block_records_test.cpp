@@ -133,6 +133,20 @@ TEST(BlocksOfSheet, give_a_column_to_a_remark_beside_a_row) {
     EXPECT_THAT(propose_source(file), HasSubstr("column_3?: private string"));
 }
 
+TEST(BlocksOfSheet, can_be_the_source_of_a_drop_down) {
+    const auto cells = write_kept_sheet({{"Id", "Kind", "", "Tariff", "Fee"},
+                                         {"L1", "Day", "", "Day", "=5"},
+                                         {"L2", "Year", "", "Year", "=90"},
+                                         {"L3", "Day"},
+                                         {"L4", "Day"}});
+    const auto file = sheets::make_xlsx(
+        {{cells + "<dataValidations><dataValidation type='list' sqref='B2:B50'>"
+                  "<formula1>$D$2:$D$3</formula1></dataValidation></dataValidations>"}});
+    const Choices choices{.has_protocol_3 = true, .takes_drop_downs = true};
+    EXPECT_THAT(propose(survey_file(file, choices, [] {}), choices).source,
+                HasSubstr("kind?: ref tariff_a;"));
+}
+
 TEST(BlocksOfSheet, refuse_a_choice_without_cells) {
     for (const auto& chosen : std::vector<SheetChoices>{{.range = "B9:A1"},
                                                         {.range = "all"},

@@ -54,11 +54,16 @@ bool has_half_listed(const ColumnSurvey& column, const std::vector<std::string>&
     return count_references(column, hash_texts(values)) * 2 >= column.filled;
 }
 
+auto find_source_table(const std::vector<SheetSurvey>& surveys, const sheets::Reference& source) {
+    return std::ranges::find_if(surveys,
+                                [&source](const auto& one) { return one.has_cells(source); });
+}
+
 /// Whether the values are the keys of a sheet, to which the column can then refer.
 bool lists_keys(const ColumnDropDown& list, const std::vector<SheetSurvey>& surveys,
                 const Choices& choices) {
     return std::ranges::any_of(list.sources, [&](const sheets::Reference& source) {
-        const auto sheet = std::ranges::find(surveys, source.sheet, &SheetSurvey::name);
+        const auto sheet = find_source_table(surveys, source);
         if (sheet == surveys.end() || sheet->is_left_out) return false;
         const auto& chosen = choices.of(sheet->name);
         return chosen.has_number != true &&
@@ -75,8 +80,7 @@ bool has_separate_lists(const SheetSurvey& sheet, std::span<const SheetSurvey> s
         for (const auto& column : survey.columns) {
             if (!column.drop_down) continue;
             for (const auto& [name, range] : column.drop_down->sources)
-                if (name == sheet.name && range.first_column < sheet.columns.size())
-                    lists.insert(range.first_column);
+                if (sheet.has_cells({name, range})) lists.insert(range.first_column);
         }
     std::erase_if(lists,
                   [&](auto index) { return !select_hashes(sheet.columns[index], true).empty(); });
@@ -95,12 +99,12 @@ std::optional<ColumnPlace> find_listed_names(ColumnPlace place, const ColumnDrop
     if (!choices.takes_drop_downs) return std::nullopt;
     const auto& column = surveys[place.sheet].columns[place.column];
     for (const auto& [name, range] : list.sources) {
-        const auto sheet = std::ranges::find(surveys, name, &SheetSurvey::name);
+        const auto sheet = find_source_table(surveys, {name, range});
         const ColumnPlace found{static_cast<std::size_t>(sheet - surveys.begin()),
                                 range.first_column};
         if (sheet == surveys.end() || sheet->is_left_out || found.sheet == place.sheet ||
             range.last_column != found.column || found.column >= sheet->columns.size() ||
-            !can_name_rows(surveys, found, choices.of(name).of(found.column)))
+            !can_name_rows(surveys, found, choices.of(sheet->name).of(found.column)))
             continue;
         auto hashes = sheet->columns[found.column].hashes;
         std::ranges::sort(hashes);
@@ -162,8 +166,10 @@ std::set<std::pair<std::string, std::size_t>> list_taken_sources(
             if (!column.drop_down ||
                 !(has_plain_list(column) || may_get_list_table(column, choices)))
                 continue;
-            for (const auto& [sheet, range] : column.drop_down->sources)
-                if (sheet != survey.name) taken.emplace(sheet, range.first_column);
+            for (const auto& source : column.drop_down->sources)
+                if (const auto table = find_source_table(surveys, source);
+                    table != surveys.end() && table->name != survey.name)
+                    taken.emplace(table->name, source.range.first_column);
         }
     return taken;
 }
@@ -225,10 +231,7 @@ void leave_out_list_sheets(std::vector<SheetSurvey>& surveys, const Choices& cho
                 (column.filled > remarks && !taken.contains({survey.name, index})))
                 has_only_lists = false;
         if (has_only_lists)
-            survey = {.name = survey.name,
-                      .is_left_out = true,
-                      .why_left_out =
-                          tables::Remark{"only_lists", "It has only the lists of drop-downs."}};
+            leave_out(survey, tables::Remark{"only_lists", "It has only the lists of drop-downs."});
     }
 }
 
