@@ -78,6 +78,11 @@ TEST(OddRows, include_a_calculation_and_headings_but_no_incomplete_record) {
                 ElementsAre("A1:B5 2-3 odd 4 odd 5"));
 }
 
+TEST(TwoRowHeader, never_has_a_record) {
+    EXPECT_THAT(describe_blocks(",Marks,,Bonus,\nA1,1,2,1,2\nA2,3,4,5,6\nA3,2,2,7,1\n"),
+                ElementsAre("A1:E4 2-4"));
+}
+
 TEST(DoubtfulHeader, gives_no_source_until_the_user_has_decided) {
     const std::string cash =
         "2026-05-02,Advance to Quandt,-1850\n2026-05-04,Dues,420\n2026-05-09,Drinks,-88\n";

@@ -27,6 +27,13 @@ bool is_followed_directly(const sheets::Rows& rows, std::size_t index) {
     return index + 1 < rows.size() && rows[index + 1].number() == rows[index].number() + 1;
 }
 
+/// A row that begins with `K1`, above one with `K2`, is a record.
+bool begins_with_id(const sheets::Rows& rows, std::size_t index) {
+    const auto outline = outline_text(rows[index][0].shown);
+    return outline.contains('0') && index + 1 < rows.size() &&
+           outline == outline_text(rows[index + 1][0].shown);
+}
+
 /// Each cell of the upper row heads the columns up to the next one.
 std::vector<ColumnBlock> list_header_groups(const std::vector<std::string>& upper) {
     std::vector<ColumnBlock> groups;
@@ -41,7 +48,7 @@ std::vector<ColumnBlock> list_header_groups(const std::vector<std::string>& uppe
 /// become a part of the names, so the rows must show that the lower one is none: a cell spans both,
 /// two groups have the same name, or the first column is blank only there.
 std::vector<std::string> join_names(const sheets::Rows& rows, std::size_t index) {
-    if (!is_followed_directly(rows, index)) return {};
+    if (!is_followed_directly(rows, index) || begins_with_id(rows, index + 1)) return {};
     auto upper = list_column_names(rows[index]);
     auto names = list_column_names(rows[index + 1]);
     names.resize(std::max(names.size(), upper.size()));
