@@ -15,6 +15,7 @@
 #include "api/access/read_log_access.hpp"
 #include "api/batch_limits.hpp"
 #include "api/contracts/contracts.hpp"
+#include "api/contracts/unerased_values.hpp"
 #include "api/error_pages.hpp"
 #include "api/events/changes.hpp"
 #include "api/functions/functions.hpp"
@@ -302,9 +303,13 @@ Outcome read_submission(std::string_view text, const NodeRequest& request) {
     if (!disclosures.empty() && !request.http.loopback && !request.http.tls)
         return problem(403, "Forbidden", "Send private values only over HTTPS.");
     if (auto refusal = refuse_for_future_block(token, request.view)) return std::move(*refusal);
-    if (query_value(request.http.query, "force") != "true")
-        if (auto reason = find_network_stop(token, request.view, request.info); !reason.empty())
+    if (auto tx = ledger::parse_tx(token);
+        tx && query_value(request.http.query, "force") != "true") {
+        if (auto refusal = refuse_early_retirement(*tx, request.view)) return std::move(*refusal);
+        if (auto reason = find_network_stop(std::move(*tx), request.view, request.info);
+            !reason.empty())
             return problem(kStopsNetwork, std::move(reason));
+    }
     return Command{SubmitToken{std::move(token), std::move(disclosures)}};
 }
 
@@ -572,6 +577,8 @@ constexpr std::array kEndpoints{
              "Lists the versions of a record, newest first."},
     Endpoint{"GET", "/v1/mentions/{collection}", list_mentions, anyone,
              "Lists the keys of the records that have or had a text, also of deleted ones."},
+    Endpoint{"GET", "/v1/unerased/{collection}", list_unerased, anyone,
+             "Lists the records that have or keep private values, also deleted ones."},
     Endpoint{"GET", "/v1/change-log", list_change_log, anyone,
              "Lists the changes of a period with their authors and reasons, newest first."},
     Endpoint{"GET", "/v1/change-log/private", list_private_change_log, reader,

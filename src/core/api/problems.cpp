@@ -49,13 +49,12 @@ ProblemType problem_type_of(const base::Rule& rule) {
 }
 
 std::vector<ProblemType> list_problem_types() {
-    std::vector types{kNotFinal,         kVotesMissing,        kWitnessesReplaced,
-                      kTransactionFails, kPrivateValuesBehind, kBeforeSnapshot,
-                      kNotIndexed,       kIndexBehind,         kStateNotKept,
-                      kStopsNetwork,     kMembersOnly,         kFileUnknown,
-                      kFileErased,       kFileFetching,        kFileKeyWrong,
-                      kFileQuota,        kFileUnclaimed,       kUnknownPosition,
-                      kNoTrails,         kTooManyGroups,       kTotalOverflow};
+    std::vector types{
+        kNotFinal,       kVotesMissing, kWitnessesReplaced, kTransactionFails, kPrivateValuesBehind,
+        kBeforeSnapshot, kNotIndexed,   kIndexBehind,       kStateNotKept,     kStopsNetwork,
+        kValuesUnerased, kMembersOnly,  kFileUnknown,       kFileErased,       kFileFetching,
+        kFileKeyWrong,   kFileQuota,    kFileUnclaimed,     kUnknownPosition,  kNoTrails,
+        kTooManyGroups,  kTotalOverflow};
     types.insert(types.end(), {kSignOnOff, kSignOnRefused, kSignOnUnavailable, kSessionEnded,
                                kConfirmationNeeded});
     types.insert(types.end(), {kKeyUnconfirmed, kAccountsUnavailable, kPrivateMember});

@@ -33,6 +33,8 @@ inline constexpr ProblemType kNoTrails{"no_trails", 409, "The network has no tra
 inline constexpr ProblemType kNotIndexed{"not_indexed", 409, "Old transactions are not indexed"};
 inline constexpr ProblemType kIndexBehind{"index_behind", 503, "Service Unavailable"};
 inline constexpr ProblemType kStopsNetwork{"stops_network", 409, "The network would stop"};
+inline constexpr ProblemType kValuesUnerased{"values_unerased", 409,
+                                             "Private values are not erased"};
 inline constexpr ProblemType kStateNotKept{"state_not_kept", 410, "The state is no longer kept"};
 inline constexpr ProblemType kUnknownPosition{"unknown_position", 409, "Not in this chain"};
 inline constexpr ProblemType kFileUnknown{"file_unknown", 404, "No record names the file"};

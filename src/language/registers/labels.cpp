@@ -62,7 +62,7 @@ std::vector<Label> list_labels(const base::Json& contract, const std::string& pr
                 labels.push_back(
                     {language, base::percent_decode(escaped).value_or(""), *text.string()});
             };
-            if (text.string() == nullptr) continue;
+            if (text.string() == nullptr || language == kColourLanguage) continue;
             if (subject.starts_with(prefix)) add(subject);
             for (const auto& [own, source] : lookups)
                 if (subject.starts_with(source)) add(own + subject.substr(source.size()));

@@ -8,6 +8,10 @@
 
 namespace registers {
 
+/// The labels of this language for private use (RFC 5646) are the colours of choices.  Unlike a new
+/// rule of the language, they give the same contract in the compilers of earlier releases.
+inline constexpr const char* kColourLanguage = "x-colour";
+
 struct Label {
     std::string language;  // empty: for all languages that have none of their own
     std::string subject;   // as in SPEC, such as COLLECTION.PATH=CHOICE, but not escaped

@@ -75,6 +75,7 @@ void add_record_erasures(Database& database, const ledger::RecordKey& key, base:
 
 api::RecordPage read_mentions(Database& database, std::int64_t collection,
                               const api::MentionQuery& query) {
+    constexpr std::size_t kAllRecordsPerPage = 500;
     const std::set<std::string> texts{query.texts.begin(), query.texts.end()};
     const auto first = collection * kRecordsPerCollection;
     auto row = database.query(
@@ -85,7 +86,8 @@ api::RecordPage read_mentions(Database& database, std::int64_t collection,
     std::int64_t record = 0;
     for (std::size_t versions = 0, bytes = 0; row.next(); ++versions) {
         if (row.integer(0) != record &&
-            (versions >= kHistoryVersionsMax || bytes >= kHistoryBytesMax)) {
+            (versions >= kHistoryVersionsMax || bytes >= kHistoryBytesMax ||
+             (query.takes_all && page.rows.size() >= kAllRecordsPerPage))) {
             page.next = std::to_string(row.integer(0));
             break;
         }
@@ -94,7 +96,7 @@ api::RecordPage read_mentions(Database& database, std::int64_t collection,
         bytes += row.view(2).size();
         const auto value = base::parse_json(row.view(2));
         if (!value) throw DamagedFile{"a version of a record is not JSON"};
-        if (std::ranges::any_of(query.members, [&](const std::string& member) {
+        if (query.takes_all || std::ranges::any_of(query.members, [&](const std::string& member) {
                 return mentions_any(base::loose::member_or_null(*value, member), texts);
             }))
             page.rows.push_back({row.text(1), {}, {}});

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <optional>
 
@@ -11,6 +12,7 @@
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
 #include "design/rights/right_edits.hpp"
+#include "registers/labels.hpp"
 
 namespace design {
 
@@ -54,14 +56,25 @@ void replace_retired(EditedCollection& edited, const std::string& name,
     text.insert_before(item.last, write_retired(retired));
 }
 
-/// Adds a statement to the labels for all languages.
-void add_common_label(SourceText& text, const std::string& statement) {
+/// Labels the choice of an edit.  An empty language stands for all.
+void add_choice_label(SourceText& text, const Edit& edit, const std::string& language,
+                      const std::string& label) {
+    const auto statement = fmt::format("{}.{}.{}: {};", edit.collection, edit.member.name,
+                                       base::quote_json(edit.value), base::quote_json(label));
     const auto declarations = text.list_declarations();
     for (const auto block : declarations)
-        if (text.is(block.first, "labels") && text.is(block.first + 1, "{") &&
+        if (text.is(block.first, "labels") &&
+            text.at(block.first + 1).text == (language.empty() ? "{" : language) &&
             !text.list_items(block).empty())
             return text.add_after(text.list_items(block).back(), statement);
-    text.add_after(declarations.back(), "\nlabels {\n    " + statement + "\n}");
+    text.add_after(declarations.back(),
+                   fmt::format("\nlabels {}{{\n    {}\n}}",
+                               language.empty() ? "" : base::quote_json(language) + ' ',
+                               statement));
+}
+
+bool is_label_of_choice(const SourceText& text, TokenRange entry, const std::string& choice) {
+    return text.is(entry.first + 3, ".") && text.at(entry.first + 4).text == choice;
 }
 
 }  // namespace
@@ -97,14 +110,29 @@ void label_choice(EditedCollection& edited, const Edit& edit) {
     auto& text = edited.text();
     bool has_common_label = false;
     for (const auto& [entry, language] : edited.list_labels(name)) {
-        if (!text.is(entry.first + 3, ".") || text.at(entry.first + 4).text != edit.value) continue;
+        if (!is_label_of_choice(text, entry, edit.value)) continue;
         if (language.empty()) has_common_label = true;
         if (language.empty() || language == edit.language)
             text.replace(entry.last - 1, base::quote_json(label));
     }
-    if (!has_common_label)
-        add_common_label(text, fmt::format("{}.{}.{}: {};", edit.collection, name,
-                                           base::quote_json(edit.value), base::quote_json(label)));
+    if (!has_common_label) add_choice_label(text, edit, "", label);
+}
+
+void set_choice_colour(EditedCollection& edited, const Edit& edit) {
+    constexpr std::array kColours{"grey",  "red",  "orange", "yellow",
+                                  "green", "blue", "purple", "brown"};
+    require_stored_choice(edited, edit.member.name, edit.value);
+    const auto& colour = edit.member.label;
+    if (!colour.empty() && std::ranges::count(kColours, colour) == 0)
+        refuse("bad_colour", fmt::format("The colours are {}.", fmt::join(kColours, ", ")));
+    // The import of an earlier release takes any label for its choice, and a cell can say "red".
+    const auto label = "tint-" + colour;
+    auto& text = edited.text();
+    for (const auto& [entry, language] : edited.list_labels(edit.member.name))
+        if (language == registers::kColourLanguage && is_label_of_choice(text, entry, edit.value))
+            return colour.empty() ? text.remove(entry)
+                                  : text.replace(entry.last - 1, base::quote_json(label));
+    if (!colour.empty()) add_choice_label(text, edit, registers::kColourLanguage, label);
 }
 
 void withdraw_choice(EditedCollection& edited, const Edit& edit) {

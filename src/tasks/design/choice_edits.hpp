@@ -13,6 +13,7 @@ namespace design {
 /// A retired choice is offered again.
 void add_choices(EditedCollection& edited, const Member& member);
 void label_choice(EditedCollection& edited, const Edit& edit);
+void set_choice_colour(EditedCollection& edited, const Edit& edit);
 void withdraw_choice(EditedCollection& edited, const Edit& edit);
 /// With steps, a new record has the default, or else the first choice.  This sets that one.
 void make_first_choice(EditedCollection& edited, const Edit& edit);

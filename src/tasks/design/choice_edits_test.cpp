@@ -15,6 +15,7 @@
 #include "design/design_json.hpp"
 #include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
+#include "registers/labels.hpp"
 #include "test_node/test_node.hpp"
 
 namespace design {
@@ -171,5 +172,31 @@ TEST(PrivateViews, do_not_take_an_unreadable_value_for_an_empty_one) {
 }
 
 }  // namespace
+
+TEST(ChoiceColours, follow_renamings_and_are_no_names_of_choices) {
+    const auto colour = [](const std::string& name) {
+        return R"("verb":"colour_choice","member":"tariff","value":"full","label":")" + name + '"';
+    };
+    const auto source = edit_people({colour("red"), kRenameFull, colour("green"),
+                                     R"("verb":"rename","member":"tariff","label":"Rate")"});
+    EXPECT_THAT(source, HasSubstr("\"x-colour\" {\n    people.rate.\"full\": \"tint-green\";\n}"));
+    const auto payload = lang::contract_payload(lang::compile(source).value(), source, {});
+    EXPECT_THAT(registers::list_labels(payload, "people.rate="),
+                testing::ElementsAre(testing::Field(&registers::Label::text, "Adult")));
+    const auto plain = edit_people({colour("red"), colour("")});
+    EXPECT_FALSE(plain.contains("tint-"));
+    EXPECT_TRUE(lang::compile(plain).has_value());
+    EXPECT_EQ(edit_people({colour("#f00")}), "bad_colour");
+}
+
+TEST(RequiredColumns, switch_both_ways_unless_the_contract_sets_the_value) {
+    const char* require = R"("verb":"require","member":"tariff")";
+    EXPECT_THAT(edit_people({require}), HasSubstr("check exists(tariff);"));
+    EXPECT_EQ(edit_people({require, require}), edit_people({require}));
+    EXPECT_EQ(edit_people({require, R"("verb":"make_optional","member":"tariff")"}),
+              edit_people({}));
+    EXPECT_THAT(edit_people({R"("verb":"make_optional","member":"name")"}), HasSubstr("name?: "));
+    EXPECT_EQ(edit_people({R"("verb":"make_optional","member":"id")"}), "fixed_requirement");
+}
 
 }  // namespace design

@@ -17,7 +17,6 @@
 #include "design/rights/right_edits.hpp"
 #include "design/source_edits.hpp"
 #include "design/text_length.hpp"
-#include "lang/compiler.hpp"
 #include "tables/field_reader.hpp"
 #include "text/normal_form.hpp"
 
@@ -92,24 +91,6 @@ std::string move_labels(EditedCollection& edited, const Member& old, const Membe
     return label;
 }
 
-/// The compiler finds each use that has not followed, and each one that does not suit the new type.
-void require_finishable(const std::string& source, const Edit& edit) {
-    const auto last =
-        correct_source(apply_edit(source, {Edit::Verb::remove, edit.collection, edit.member}));
-    const auto compiled = lang::compile(last.source);
-    if (compiled) return;
-    std::vector<std::string> lines;
-    for (const auto& error : compiled.error())
-        if (auto line = text::clean(lang::line_of(last.source, error.position.line));
-            std::ranges::count(lines, line) == 0)
-            lines.push_back(std::move(line));
-    throw tables::ImportError{
-        {"member_used",
-         fmt::format("These lines cannot follow the change, so remove or change them first: {}",
-                     fmt::join(lines, " ")),
-         Json::object({{"lines", Json::Array(lines.begin(), lines.end())}})}};
-}
-
 }  // namespace
 
 std::string write_unconverted_case(const std::string& old, bool tells_by_member) {
@@ -160,7 +141,8 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
     rename_uses(text, {edit.collection, edited.declared().singular, old.name, next.name, false});
     rename_derived_input(edited, old.name, next.name);
     auto source = text.finish();
-    require_finishable(source, edit);
+    require_no_use_left(apply_edit(source, {Edit::Verb::remove, edit.collection, edit.member}),
+                        "member_used");
     return source;
 }
 

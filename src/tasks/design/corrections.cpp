@@ -6,12 +6,15 @@
 #include <algorithm>
 #include <utility>
 
+#include "design/file_survey.hpp"
 #include "design/source_edits.hpp"
 #include "design/source_text.hpp"
 #include "lang/builtins.hpp"
+#include "lang/compiler.hpp"
 #include "lang/registers/faults.hpp"
 #include "registers/differences/contract_difference.hpp"
 #include "templates/adaptations.hpp"
+#include "text/normal_form.hpp"
 
 namespace design {
 
@@ -103,6 +106,22 @@ CorrectedSource correct_source(std::string source) {
                               fault.diagnostic.position.line,
                               registers::make_english_sentence(fault.diagnostic.message)));
     return result;
+}
+
+void require_no_use_left(const std::string& source, const char* code) {
+    const auto last = correct_source(source);
+    const auto compiled = lang::compile(last.source);
+    if (compiled) return;
+    std::vector<std::string> lines;
+    for (const auto& error : compiled.error())
+        if (auto line = text::clean(lang::line_of(last.source, error.position.line));
+            std::ranges::count(lines, line) == 0)
+            lines.push_back(std::move(line));
+    throw tables::ImportError{
+        {code,
+         fmt::format("These lines cannot follow the change, so remove or change them first: {}",
+                     fmt::join(lines, " ")),
+         base::Json::object({{"lines", base::Json::Array(lines.begin(), lines.end())}})}};
 }
 
 }  // namespace design

@@ -17,4 +17,8 @@ struct CorrectedSource {
 /// The source must have no syntax error.  Throws tables::ImportError.
 CorrectedSource correct_source(std::string source);
 
+/// Compiles the last version of a change in several steps, before its first step.  Throws
+/// tables::ImportError with this code and the lines that stand against it.
+void require_no_use_left(const std::string& source, const char* code);
+
 }  // namespace design

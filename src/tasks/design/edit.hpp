@@ -10,6 +10,7 @@
 
 #include "design/choices.hpp"
 #include "design/member.hpp"
+#include "design/retiring/retired_names.hpp"
 
 namespace design {
 
@@ -75,6 +76,12 @@ struct Edit {
         remove_step,      // `right`
         set_first_state,  // `value` is the stored choice
         publish_view,     // `value` is its name.  Without `view.published`, it is unpublished.
+        require,
+        make_optional,
+        colour_choice,      // `value` is the stored choice, and `member.label` its colour or empty
+        close_collection,   // see retiring/table_edits.hpp
+        close_contract,     // the same
+        remove_collection,  // the same
     };
     Verb verb = Verb::rename;
     std::string collection = {};
@@ -93,13 +100,23 @@ struct Edit {
     /// The greatest length of a text, for `set_length`, `add` and `convert`.
     std::optional<std::int64_t> characters = {};
     RightChoices right = {};
+    RetiredNames retired = {};  // for `add_collection`
 };
 
-inline constexpr std::array<std::string_view, 22> kEditVerbNames{
-    "rename",          "add",         "remove",         "correct",       "add_choice",
-    "compute",         "convert",     "add_check",      "remove_check",  "add_sign_off",
-    "add_view",        "remove_view", "add_collection", "rename_choice", "retire_choice",
-    "set_length",      "give_right",  "take_right",     "set_step",      "remove_step",
-    "set_first_state", "publish_view"};
+inline constexpr std::array<std::string_view, 28> kEditVerbNames{
+    "rename",          "add",
+    "remove",          "correct",
+    "add_choice",      "compute",
+    "convert",         "add_check",
+    "remove_check",    "add_sign_off",
+    "add_view",        "remove_view",
+    "add_collection",  "rename_choice",
+    "retire_choice",   "set_length",
+    "give_right",      "take_right",
+    "set_step",        "remove_step",
+    "set_first_state", "publish_view",
+    "require",         "make_optional",
+    "colour_choice",   "close_collection",
+    "close_contract",  "remove_collection"};
 
 }  // namespace design

@@ -43,6 +43,24 @@ void require_successor(EditedCollection& edited, const std::string& name) {
             edited.text().replace(condition, required);
 }
 
+void remove_requirement(EditedCollection& edited, const std::string& name) {
+    for (const auto& [check, condition] : edited.list_checks("exists(" + name + ')'))
+        edited.text().remove(check);
+}
+
+void require_entered_value(const EditedCollection& edited, const std::string& name) {
+    const bool has_formula = find_formula(edited.text(), edited.find_member(name)).first != 0;
+    const auto is_set_by_contract = [](const lang::MemberRules& rules) {
+        return rules.is_key || rules.is_initial || rules.value.has_value();
+    };
+    if (has_formula || is_set_by_contract(edited.find_rules(name)))
+        refuse("fixed_requirement",
+               "A key, a formula or a column with a default cannot become required or optional.");
+    if (!edited.find_rules(name).successor.empty() ||
+        std::ranges::count(edited.declared().members, name, &lang::MemberRules::successor) > 0)
+        refuse("conversion_open", "The type of this column is changing. Finish that first.");
+}
+
 }  // namespace
 
 void rename_member(EditedCollection& edited, const Edit& edit) {
@@ -92,6 +110,22 @@ void add_member(EditedCollection& edited, const Edit& edit) {
     edited.text().add_after(edited.list_members().back(), write_member(member));
 }
 
+void require_value(EditedCollection& edited, const std::string& name) {
+    require_entered_value(edited, name);
+    const auto condition = "exists(" + name + ')';
+    // A message of its own would keep the old label after a renaming.
+    if (edited.describe(name).is_optional && edited.list_checks(condition).empty())
+        edited.text().add_after(edited.list_members().back(), "check " + condition + ';');
+}
+
+void allow_empty_value(EditedCollection& edited, const std::string& name) {
+    require_entered_value(edited, name);
+    auto& text = edited.text();
+    remove_requirement(edited, name);
+    if (!edited.describe(name).is_optional)
+        text.replace(find_member_name(text, edited.find_member(name)), name + '?');
+}
+
 void declare_removed(EditedCollection& edited, const std::string& name) {
     auto& text = edited.text();
     const auto& rules = edited.find_rules(name);
@@ -118,9 +152,7 @@ void remove_member(EditedCollection& edited, const std::string& name) {
     require_no_derived_use(edited, name);
     text.remove(edited.find_member(name));
     for (const auto& [entry, language] : edited.list_labels(name)) text.remove(entry);
-    // After a change of type, this check keeps the member required.
-    for (const auto& [check, condition] : edited.list_checks("exists(" + name + ')'))
-        text.remove(check);
+    remove_requirement(edited, name);
     edited.replace_in_title(name, {});
     remove_from_view_columns(edited, name);
 }

@@ -15,7 +15,6 @@
 #include "design/proposed_source.hpp"
 #include "design/second_workbook/added_tables.hpp"
 #include "lang/cursor.hpp"
-#include "lang/registers/parse_register.hpp"
 
 namespace design {
 
@@ -220,8 +219,9 @@ void delete_view(EditedCollection& edited, const std::string& name) {
 void declare_collection(EditedCollection& model, const Edit& edit) {
     auto taken = list_taken_names(model.file());
     ProposedSheet sheet{.label = require_label(edit.value), .columns = {{edit.member}}};
-    sheet.collection = taken.collections.add(sheet.label, "list");
-    sheet.singular = taken.singulars.add(lang::guess_singular(sheet.collection), "list");
+    const auto table = edit.retired.name_table(sheet.label, "list", taken.collections, taken.singulars);
+    sheet.collection = table.collection;
+    sheet.singular = table.singular;
     sheet.is_owned = model.collection().is_owned;
     auto& members = taken.members;
     members.reserve(sheet.collection);

@@ -204,6 +204,9 @@ api::Response answer_compiler(const tables::TableCall& call) {
                             "The source is larger than 32 KiB. Split the contract.");
     const auto tick = start_time_limit(call);
     check_grants(call.node, grants);
+    for (auto& edit : edits)
+        if (edit.verb == Edit::Verb::add_collection)
+            edit.retired = request_retired_names(call.node);
     const auto next =
         edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
     tick();

@@ -11,6 +11,7 @@
 #include "design/file_survey.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/member_edits.hpp"
+#include "design/retiring/table_edits.hpp"
 #include "design/rights/right_edits.hpp"
 #include "design/rule_edits.hpp"
 #include "design/text_length.hpp"
@@ -45,6 +46,12 @@ std::string apply_edit(const std::string& source, const Edit& edit) {
         case set_step: declare_step(edited, edit); break;
         case remove_step: delete_step(edited, edit); break;
         case set_first_state: make_first_choice(edited, edit); break;
+        case require: require_value(edited, edit.member.name); break;
+        case make_optional: allow_empty_value(edited, edit.member.name); break;
+        case colour_choice: set_choice_colour(edited, edit); break;
+        case close_collection: return close_table(source, edit.collection);
+        case close_contract: return close_all_tables(source);
+        case remove_collection: remove_closed_table(edited); break;
     }
     return edited.text().finish();
 }
@@ -56,6 +63,9 @@ std::string edit_source(std::string source, std::span<const Edit> edits) {
     if (std::ranges::count(edits, Edit::Verb::convert, &Edit::verb) > 1 ||
         std::ranges::count(edits, Edit::Verb::compute, &Edit::verb) > 8)
         refuse("too_many_edits", "One version can change one type and eight formulas.");
+    if (edits.size() > 1 &&
+        std::ranges::count(edits, Edit::Verb::close_collection, &Edit::verb) > 0)
+        refuse("too_many_edits", "A version that closes a table can have no other change.");
     const auto version = parse_edited_source(source).version;
     for (const auto& edit : edits) source = apply_edit(source, edit);
     return lang::with_version(source, std::min(version, base::kJsonIntegerMax) + 1);

@@ -150,10 +150,36 @@ bool run_edit_choice(const Step& step) {
     product.edit({.verb = retires ? Verb::retire_choice : Verb::rename_choice,
                   .member = {.name = column->name, .label = label},
                   .value = "passed"});
+    if (step.dice.chance("colours", 50))
+        product.edit({.verb = Verb::colour_choice,
+                      .member = {.name = column->name, .label = "green"},
+                      .value = "passed"});
     if (!retires && !product.has_disguise()) check_search(step.world, *column, "passed", label);
     for (const auto& record : model.list_records(model.today))
         check_answer(step.world, "a misspelt choice", Expected::refused,
                      product.update(draw_act_with_reason(step, record), {{column->id, "pased"}}));
+    return true;
+}
+
+/// No cell may change.  A record that lacks a required value must get it with its next change.
+bool run_switch_required(const Step& step) {
+    auto& [model, story, product] = step.world;
+    const auto column = choose_column(step, [](const Column& one) {
+        return is_unused(one) && !one.is_computed() && one.default_value.empty();
+    });
+    const auto records = model.list_records(model.today);
+    if (!column || std::ranges::any_of(records, [&](const Version& one) {
+            return model.is_locked(one) || !model.passes_checks(one);
+        }))
+        return false;
+    const bool is_required = !column->is_required;
+    story.push_back(
+        fmt::format("the admin makes {} {}", column->name, is_required ? "required" : "optional"));
+    product.edit({.verb = is_required ? Verb::require : Verb::make_optional,
+                  .member = {.name = column->name}});
+    model.declared.column(column->id).is_required = is_required;
+    for (const auto& record : records)
+        if (is_required && record.cell(column->id).show().empty()) correct_record(step, record);
     return true;
 }
 
@@ -264,7 +290,7 @@ std::vector<StepKind> list_design_steps() {
             {"set a formula", 2, run_set_formula}, {"add a check", 1, run_add_check},
             {"edit a choice", 2, run_edit_choice}, {"take a right away", 2, run_take_right},
             {"add a view", 3, run_add_view},       {"add a sign-off", 1, run_add_sign_off},
-            {"change a type", 4, run_convert}};
+            {"change a type", 4, run_convert},     {"switch required", 2, run_switch_required}};
 }
 
 }  // namespace lives

@@ -89,6 +89,10 @@ Outcome run_life(const Plan& plan) {
         check_read_log(world, Dice{plan.seed}.about("reads"));
         correct_and_delete_all(make_last_step(world, plan));
         check_node(world);
+        // Certificates would have to be withdrawn first.
+        if (declared.has_certificate || !Dice{plan.seed}.chance("retires", 40)) return;
+        retire_register(make_last_step(world, plan));
+        ++outcome.applied["retire the register"];
     });
 }
 

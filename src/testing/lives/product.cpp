@@ -216,6 +216,11 @@ Refusal Product::call(const Act& act, const std::string& action, Json arguments)
     return submit(act, action, std::move(arguments));
 }
 
+Refusal Product::retire() const {
+    return catch_refusal(
+        [&] { admin().submit(R"([{"action":"contract.retire","name":"life"}])"); });
+}
+
 void Product::publish_views() const {
     const auto answer = admin().node.get("/v1/published");
     for (const Json& view : client::list_of(answer, "views")) {

@@ -56,6 +56,7 @@ class Product {
     Refusal skip_numbers(const Act& act, int next) const;
     Refusal certify(const Act& act) const;
     Refusal change_tool(const Act& act, const std::string& serial) const;
+    [[nodiscard]] Refusal retire() const;
     /// Calls an action that takes the key as `id`.
     Refusal call(const Act& act, const std::string& action,
                  base::Json arguments = base::Json::object()) const;

@@ -481,6 +481,8 @@ void add_district_records(const Step& step) {
     }
 }
 
+void correct_record(const Step& step, const Version& record) { correct(step, record, false); }
+
 void correct_and_delete_all(const Step& step) {
     const auto& model = step.world.model;
     for (const auto& record : model.list_records(model.today)) {

@@ -36,5 +36,9 @@ void add_district_records(const Step& step);
 void rename_and_watch_visits(const Step& step);
 /// Ends a life by showing that no record is stuck.
 void correct_and_delete_all(const Step& step);
+/// Changes some values, and fills in each required one.
+void correct_record(const Step& step, const Version& record);
+/// Closes, erases and retires the register.  No private value may outlast that.
+void retire_register(const Step& step);
 
 }  // namespace lives

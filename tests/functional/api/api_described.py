@@ -97,6 +97,7 @@ assert post("/v1/disclosures", {"collection": "students", "values": [value]}, no
 for listed in ("records/students", "private/students", "totals/students", "totals/students/private", "keys/students",
                "keys/students/private"):
     assert call(node, f"/v1/{listed}", node.api_key(), {"query": "key=S001"})[0] == 200, listed
+assert call(node, "/v1/unerased/students", node.api_key())[1]["records"]
 assert call(node, "/v1/reads", node.api_key())[1]["reads"]
 reader = alice.log_in(node)
 post("/v1/own-views", {"id": "a", "collection": "students", "name": "Named", "base": "", "query": "",

@@ -184,6 +184,7 @@ struct MentionQuery {
     std::vector<std::string> texts = {};
     std::vector<std::string> members = {};  // as they are stored
     std::int64_t after = 0;                 // `next` of the previous page
+    bool takes_all = false;                 // it selects each record that exists or has existed
 };
 
 struct ChangeLogPosition {

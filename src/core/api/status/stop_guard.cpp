@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 #include <vector>
 
@@ -26,21 +27,24 @@ using base::Json;
 
 namespace {
 
+Json::Array read_change_actions(const Json& action, const engine::View& view) {
+    if (const auto* proposed = loose::member_or_null(action, "actions").array()) return *proposed;
+    const auto id = loose::text_or_empty(action, "change");
+    const auto change = base::hash_from_hex(id)
+                            ? ledger::find_open_change(view.tip->state, id, view.now)
+                            : std::nullopt;
+    return change ? change->actions : Json::Array{};
+}
+
 /// Whom a list of actions takes out of service.
 class Removals {
   public:
     Removals(const engine::View& view, const base::WalletId& sender)
         : view_{view}, sender_{sender} {}
 
-    void add(const Json::Array& actions, bool is_inner = false) {
-        for (const Json& action : actions) {
-            const auto name = loose::text_or_empty(action, "action");
-            if (name == "propose_change" || name == "approve_change") {
-                if (!is_inner) add(read_change(action), true);
-            } else {
-                add_action(name, action);
-            }
-        }
+    void add(const Json::Array& actions) {
+        for (const Json& action : unwrap_changes(actions, view_))
+            add_action(loose::text_or_empty(action, "action"), action);
     }
 
     [[nodiscard]] bool is_empty() const {
@@ -57,16 +61,6 @@ class Removals {
     [[nodiscard]] const std::vector<base::WalletId>& new_miners() const { return new_miners_; }
 
   private:
-    [[nodiscard]] Json::Array read_change(const Json& action) const {
-        if (const auto* proposed = loose::member_or_null(action, "actions").array())
-            return *proposed;
-        const auto id = loose::text_or_empty(action, "change");
-        const auto change = base::hash_from_hex(id)
-                                ? ledger::find_open_change(view_.tip->state, id, view_.now)
-                                : std::nullopt;
-        return change ? change->actions : Json::Array{};
-    }
-
     void add_action(const std::string& name, const Json& action) {
         const auto wallet = loose::text_or_empty(action, "wallet");
         const auto lists_miner = [&](const char* list) {
@@ -139,6 +133,18 @@ std::string find_mining_stop(const Removals& removals, const engine::View& view,
 
 }  // namespace
 
+Json::Array unwrap_changes(const Json::Array& actions, const engine::View& view) {
+    Json::Array unwrapped;
+    for (const Json& action : actions) {
+        const auto name = loose::text_or_empty(action, "action");
+        if (name == "propose_change" || name == "approve_change")
+            std::ranges::move(read_change_actions(action, view), std::back_inserter(unwrapped));
+        else
+            unwrapped.push_back(action);
+    }
+    return unwrapped;
+}
+
 std::string find_network_stop(const Json::Array& actions, const base::WalletId& sender,
                               const engine::View& view, const NodeInfo& info) {
     Removals removals{view, sender};
@@ -148,17 +154,15 @@ std::string find_network_stop(const Json::Array& actions, const base::WalletId& 
     return reason.empty() ? find_mining_stop(removals, view, info) : reason;
 }
 
-std::string find_network_stop(const std::string& token, const engine::View& view,
+std::string find_network_stop(ledger::Transaction tx, const engine::View& view,
                               const NodeInfo& info) {
-    auto tx = ledger::parse_tx(token);
-    if (!tx) return {};
     // Nobody has checked the signature yet, so no contract may run.
-    auto actions = std::move(tx->actions);
+    auto actions = std::move(tx.actions);
     std::erase_if(actions, [](const Json& action) {
         return ledger::find_protocol_action(loose::text_or_empty(action, "action")) == nullptr;
     });
     if (actions.empty()) return {};
-    const auto sender = ledger::find_wallet_by_key(view.tip->state, tx->jws.kid);
+    const auto sender = ledger::find_wallet_by_key(view.tip->state, tx.jws.kid);
     auto reason = sender ? find_network_stop(actions, sender->id, view, info) : "";
     if (reason.empty()) return {};
     const auto context = chain::next_block_context(*view.tip, view.now);

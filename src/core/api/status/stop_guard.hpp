@@ -8,8 +8,12 @@
 #include "api/status/node_info.hpp"
 #include "base/json.hpp"
 #include "engine/view.hpp"
+#include "ledger/tx.hpp"
 
 namespace api {
+
+/// Replaces each proposal and approval by the actions of its change.  They need not be valid.
+base::Json::Array unwrap_changes(const base::Json::Array& actions, const engine::View& view);
 
 /// Says why no block could be mined or become final after these actions, or returns an empty text.
 /// It looks into proposed and approved changes.  The actions need not be valid.
@@ -17,7 +21,7 @@ std::string find_network_stop(const base::Json::Array& actions, const base::Wall
                               const engine::View& view, const NodeInfo& info);
 
 /// Does the same for a transaction.  Returns an empty text if the rules refuse it anyway.
-std::string find_network_stop(const std::string& token, const engine::View& view,
+std::string find_network_stop(ledger::Transaction tx, const engine::View& view,
                               const NodeInfo& info);
 
 }  // namespace api

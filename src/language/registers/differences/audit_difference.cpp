@@ -9,6 +9,7 @@
 
 #include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
+#include "registers/closed_tables.hpp"
 
 namespace registers {
 
@@ -117,6 +118,9 @@ void describe_audit_changes(const Json& before, const Json& after, ContractDiffe
     }
     for (const auto& [name, entry] : loose::members_or_none(before, "collections")) {
         if (!can_erase_earlier_values(before, name) || can_erase_earlier_values(after, name))
+            continue;
+        // The node takes this version only when the values are erased.
+        if (is_closed_table(entry) && loose::part_or_null(after, {"collections", name}).is_null())
             continue;
         if (entry.find("history") == nullptr) {
             result.say({"history.erase_first",

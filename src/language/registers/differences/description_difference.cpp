@@ -11,6 +11,7 @@
 #include "contract/disclosure.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/closed_tables.hpp"
 #include "registers/differences/limit_difference.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/reader_sources.hpp"
@@ -149,6 +150,7 @@ Json describe_renames(const std::string& collection, Json before, const Json& af
                 move_member(before, part, old, name);
             for (const char* list : {"initial", "readers", "unique"})
                 rename_item(before, list, old, name);
+            rename_item(before, "checks", "exists(" + old + ')', "exists(" + name + ')');
         }
     return before;
 }
@@ -326,12 +328,24 @@ std::vector<std::string> name_reader_sources(const Json& function) {
 
 void describe_checks(const std::string& collection, const Json& before, const Json& after,
                      ContractDifference& result) {
-    describe_list_change(
-        collection, loose::list_texts(before, "checks"), loose::list_texts(after, "checks"),
-        {"collection.check_added",
-         "The table {} now checks `{}`. A stored record that fails this must "
-         "be corrected with its next change."},
-        {"collection.check_removed", "The table {} no longer checks `{}`."}, result);
+    if (is_closed_table(before) != is_closed_table(after))
+        result.say(is_closed_table(after)
+                       ? Wording{"collection.closed",
+                                 "The table {} is closed, so that its private values can be erased "
+                                 "and it can be retired. Nobody can add or change a record."}
+                       : Wording{"collection.reopened", "The table {} is open again."},
+                   collection);
+    const auto list_other_checks = [](const Json& entry) {
+        auto checks = loose::list_texts(entry, "checks");
+        std::erase(checks, kClosingCheck);
+        return checks;
+    };
+    describe_list_change(collection, list_other_checks(before), list_other_checks(after),
+                         {"collection.check_added",
+                          "The table {} now checks `{}`. A stored record that fails this must "
+                          "be corrected with its next change."},
+                         {"collection.check_removed", "The table {} no longer checks `{}`."},
+                         result);
 }
 
 std::map<std::string, Json> list_views_by_name(const Json& description) {

@@ -396,6 +396,7 @@ std::vector<Topic> list_topics() {
         {success, ask_own_views, {"POST /v1/own-views"}},
         {success, ask_keys, {"/v1/keys"}},
         {success, ask_mentions, {"/v1/mentions/{collection}"}},
+        {success, ask_plainly, {"/v1/unerased/{collection}"}},
         {success, ask_designer, {"/v1/design/compile"}},
         {success, ask_proofs, {"/v1/proofs"}},
         {success, ask_applied, {"/v1/applied"}},

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "design/retiring/retired_names.hpp"
+
+#include <fmt/format.h>
+
+#include "base/loose_json.hpp"
+#include "client/client.hpp"
+#include "client/node.hpp"
+#include "lang/registers/parse_register.hpp"
+
+namespace design {
+
+namespace loose = base::loose;
+
+std::string RetiredNames::name_contract(std::string_view label) const {
+    Names names;
+    for (const auto& name : contracts) names.reserve(name);
+    return names.add(label, "register");
+}
+
+TableNames RetiredNames::name_table(std::string_view label, const std::string& context,
+                                    Names& used_collections, Names& used_singulars) const {
+    for (const auto& name : singulars) used_singulars.reserve(name);
+    TableNames names;
+    names.collection = used_collections.add(label, context);
+    // A name with a number has no plural ending, so the singular follows from the first attempt.
+    names.singular = used_singulars.add(lang::guess_singular(names.collection), context);
+    while (collections.contains(names.collection))
+        names.collection = used_collections.add(label, context);
+    return names;
+}
+
+// A contract forgets the tables that it has removed, but their retired functions still name them.
+RetiredNames request_retired_names(const client::Node& node) {
+    RetiredNames retired;
+    const auto functions = node.get("/v1/state/functions");
+    for (const auto& [name, function] : client::members_of(functions)) {
+        if (function.find("retired") == nullptr) continue;
+        retired.singulars.insert(name.substr(name.find('_') + 1));
+        const auto last = fmt::format("{}@{}", name, client::number_of(function, "version"));
+        for (const auto& used :
+             loose::list_texts(loose::member_or_null(functions, last), "collections"))
+            retired.collections.insert(used);
+    }
+    const auto answer = node.get("/v1/contracts");
+    for (const auto& one : client::list_of(answer, "contracts")) {
+        if (one.find("retired") != nullptr) {
+            retired.contracts.insert(client::text_of(one, "name"));
+            continue;
+        }
+        for (const auto& [name, entry] : loose::members_or_none(one, "collections")) {
+            retired.collections.erase(name);
+            retired.singulars.erase(loose::text_or_empty(entry, "singular"));
+        }
+    }
+    return retired;
+}
+
+}  // namespace design
