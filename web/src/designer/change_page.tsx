@@ -23,6 +23,7 @@ import {Approval, useOpenChange} from "./approval";
 import {CollectionForm, type Edits, NewCollections} from "./collection_form";
 import {isCompleteEdit} from "./edit_forms";
 import {Applied, type Sent, useNextVersion} from "./next_version";
+import {RetireButton} from "./retiring/buttons";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
 
 type Props = {contract: Contract; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
@@ -100,6 +101,7 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
       client.request(apiPath("contracts", contract.name)),
     [contract.source_id],
   );
+  const tables = listTables(listParts(contract.name));
   const isApplied = sent?.sourceId === contract.source_id;
   const waiting = open ?? (isApplied ? undefined : sent?.change);
   // The button that has sent the change is gone.
@@ -113,6 +115,7 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
           </Button>
         )}
         {query.data && <SourceButton files={[query.data]} />}
+        {tables.length > 0 && <RetireButton tables={tables} text={t.retiring.register} />}
       </Heading>
       <div role="status" ref={status} tabIndex={-1}>
         {isApplied && <Applied contract={contract} sent={sent} />}
@@ -137,8 +140,10 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
 }
 
 export function ChangeRegisterPage({args: [name]}: PageProps): JSX.Element {
-  const contract = contracts.value.find((one) => one.name === name && !one.retired);
+  const contract = contracts.value.find((one) => one.name === name);
   if (!contract) return <NotFound />;
+  if (contract.retired)
+    return <Heading title={labelOf(name)} under={t.retiring.isRetiredRegister} />;
   const obstacle = findObstacle();
   return obstacle ? (
     <>

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Renames, retires and adds the choices of a column.  None of this changes a record.
+// Renames, colours, retires and adds the choices of a column.  None of this changes a record.
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
+import {COLOURS} from "../registers/choice_colours";
 import {hasSteps} from "../registers/rights";
-import {labelChoice} from "../registers/scope";
+import {colourChoice, labelChoice} from "../registers/scope";
 import {describeCollection, textsOf} from "../state/descriptions";
 import {language, t} from "../texts";
 import {Note} from "../ui/basics";
@@ -12,13 +13,14 @@ import {type TypedColumn, nameColumn} from "./columns";
 import {ChoicesField} from "./controls";
 import type {Edit} from "./requests";
 
-type Choice = {value: string; label: string; isOffered: boolean};
+type Choice = {value: string; label: string; colour: string; isOffered: boolean};
 
 function listChoices({name, path, scope, schema}: TypedColumn): Choice[] {
   const retired = describeCollection(scope.name).retired.get(name) ?? [];
   return textsOf(schema.enum).map((value) => ({
     value,
     label: labelChoice(scope, path, value),
+    colour: colourChoice(scope, path, value) ?? "",
     isOffered: !retired.includes(value),
   }));
 }
@@ -40,6 +42,9 @@ function listEdits(
   for (const [at, {value, label}] of after.entries())
     if (label !== before[at].label)
       edits.push({...about, verb: "rename_choice", value, label, language: language.value});
+  for (const [at, {value, colour}] of after.entries())
+    if (colour !== before[at].colour)
+      edits.push({...about, verb: "colour_choice", value, label: colour});
   if (choices.length > 0) edits.push({...about, verb: "add_choice", choices});
   for (const {value, isOffered} of switched)
     if (!isOffered) edits.push({...about, verb: "retire_choice", value});
@@ -56,7 +61,7 @@ export function ChoicesSheet({basis, column}: ColumnProps): JSX.Element {
   return (
     <ChangeSheet basis={basis} edits={listEdits(column, before, choices, lines)}>
       <ul class="choices">
-        {choices.map(({value, label, isOffered}, at) => (
+        {choices.map(({value, label, colour, isOffered}, at) => (
           <li key={value}>
             <input
               dir="auto"
@@ -64,6 +69,20 @@ export function ChoicesSheet({basis, column}: ColumnProps): JSX.Element {
               value={label}
               onInput={({currentTarget}) => change(at, {label: currentTarget.value})}
             />
+            <select
+              class={colour && "choice"}
+              data-colour={colour}
+              aria-label={words.colourOf(before[at].label)}
+              value={colour}
+              onChange={({currentTarget}) => change(at, {colour: currentTarget.value})}
+            >
+              <option value="">{words.anyColour}</option>
+              {COLOURS.map((one) => (
+                <option key={one} value={one}>
+                  {words.colours[one]}
+                </option>
+              ))}
+            </select>
             <label class="tickbox">
               <input
                 type="checkbox"

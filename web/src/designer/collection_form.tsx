@@ -12,6 +12,8 @@ import {hasProtocol3, listColumns} from "./columns";
 import {startConditions} from "./conditions";
 import {EditForm, hasForm} from "./edit_forms";
 import type {Edit} from "./requests";
+import {RetireButton} from "./retiring/buttons";
+import {CLOSING_CHECK} from "./retiring/tables";
 import {startSignOff} from "./trail_form";
 
 /** The edits of all collections, by a text that identifies their controls. */
@@ -51,15 +53,17 @@ function Rules({collection: {name, entry}, edits, onChange}: Props): JSX.Element
           </>,
         ),
       ),
-    ...textsOf(memberOf(entry, "checks")).map((check) =>
-      item(
-        "remove_check",
-        check,
-        <>
-          {designer.removeCheck} <bdi>{labelExpression(name, check)}</bdi>
-        </>,
+    ...textsOf(memberOf(entry, "checks"))
+      .filter((check) => check !== CLOSING_CHECK)
+      .map((check) =>
+        item(
+          "remove_check",
+          check,
+          <>
+            {designer.removeCheck} <bdi>{labelExpression(name, check)}</bdi>
+          </>,
+        ),
       ),
-    ),
   ];
   return items.length === 0 ? null : (
     <details class="after">
@@ -121,6 +125,11 @@ export function CollectionForm(props: Props): JSX.Element {
         {offer(designer.addView, {verb: "add_view", where: startConditions(shown)})}
         {offer(designer.addCheck, {verb: "add_check", where: startConditions(shown)})}
         {hasProtocol3() && offer(designer.addSignOff, {verb: "add_sign_off", sign: startSignOff()})}
+        <RetireButton
+          tables={[collection.name]}
+          text={t.retiring.table}
+          label={`${t.retiring.table}: ${labelOf(collection.name)}`}
+        />
       </div>
     </section>
   );

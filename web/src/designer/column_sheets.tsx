@@ -19,6 +19,7 @@ import {ConversionSheet} from "./conversion_sheet";
 import {FormulaSheet} from "./formula_sheet";
 import {NewColumnSheet} from "./new_column_sheet";
 import {type Edit, requestSource} from "./requests";
+import {RequiredSheet} from "./required_sheet";
 import {findObstacle} from "./submit";
 
 const hasServiceAccount = (): boolean =>
@@ -71,6 +72,7 @@ const RemoveSheet = ({basis, column}: ColumnProps): JSX.Element => (
 
 const SHEETS = {
   rename: RenameSheet,
+  required: RequiredSheet,
   choices: ChoicesSheet,
   formula: FormulaSheet,
   length: LengthSheet,

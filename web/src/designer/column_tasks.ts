@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user can do with a column in its heading.  The dialogs load only when one is opened.
 import {isSignOff} from "../registers/members";
+import {hasSteps} from "../registers/rights";
 import {contracts, describeCollection} from "../state/descriptions";
 import {hasRole} from "../state/network";
 import type {t} from "../texts";
-import {hasProtocol3, listColumns, listNextTypes} from "./columns";
+import {hasProtocol3, hasRule, listColumns, listNextTypes} from "./columns";
 
 export type ColumnTask = keyof typeof t.column.tasks;
 
@@ -22,13 +23,19 @@ export function listColumnTasks(collection: string, name: string): ColumnTask[] 
   if (replaced.has(name)) return ["type"];
   const hasFormula = !!column.isDerived || computed.has(name);
   const isKey = key.includes(name);
+  const isConverting = [...replaced.values()].includes(name);
+  const isPreset =
+    description.createDefaults.has(name) ||
+    description.today.includes(name) ||
+    hasRule(description, "initial", name);
   const offered: Record<ColumnTask, boolean> = {
     rename: true,
+    required: !isKey && !hasFormula && !isPreset && !isConverting && !hasSteps(collection, name),
     choices: column.kind === "choice" && !hasFormula,
     formula: hasFormula,
     length: ["string", "text"].includes(column.kind) && !hasFormula && !isKey,
     type: hasProtocol3() && listNextTypes(description, column).length > 0,
-    remove: !isKey && ![...replaced.values()].includes(name),
+    remove: !isKey && !isConverting,
   };
   return (Object.keys(offered) as ColumnTask[]).filter((task) => offered[task]);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The conditions of a check, a view or a reading right.  They are in the source, which is public.
 import type {JSX} from "preact";
+import {useState} from "preact/hooks";
 import {labelChoice} from "../registers/scope";
 import {textsOf} from "../state/descriptions";
 import {t} from "../texts";
@@ -64,6 +65,30 @@ export const startConditions = (
     .filter(({isPrivate}) => !isPrivate)
     .slice(-1)
     .map((column) => startCondition(column, dateRelation));
+
+/** A view counts days.  They include each possible leap day, so that no period ends early. */
+const countDaysBack = (years: string): number => -Math.ceil(Number(years) * 365.25) || 0;
+
+function YearsField({
+  days,
+  onChange,
+}: {
+  days?: number;
+  onChange: (days: number) => void;
+}): JSX.Element {
+  const [years, setYears] = useState("");
+  return (
+    <TextField
+      label={t.designer.condition.years}
+      type="number"
+      value={countDaysBack(years) === days ? years : ""}
+      onChange={(text) => {
+        setYears(text);
+        onChange(countDaysBack(text));
+      }}
+    />
+  );
+}
 
 function ConditionFields(props: RowProps): JSX.Element {
   const {columns, isCheck, dateRelation, condition, onChange} = props;
@@ -137,6 +162,9 @@ function ConditionFields(props: RowProps): JSX.Element {
           value={condition.days ? String(condition.days) : ""}
           onChange={(days) => onChange({...condition, days: Math.trunc(Number(days)) || 0})}
         />
+      )}
+      {compares && variable === "today" && (
+        <YearsField days={condition.days} onChange={(days) => onChange({...condition, days})} />
       )}
       {compares && !variable && !other && (
         <ValueField

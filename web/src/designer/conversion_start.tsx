@@ -6,6 +6,7 @@ import {useState} from "preact/hooks";
 import {propertyOf} from "../registers/properties";
 import {type Description, describeCollection, memberOf, textOf} from "../state/descriptions";
 import {useLeaveWarning} from "../state/router";
+import {isRequiredColumn} from "../registers/columns";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
@@ -97,7 +98,12 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   const entry = answer.data?.draft?.contract.collections[collection.name];
   const successor = textOf(memberOf(memberOf(entry, "replaced"), column.name));
   const schema = entry && propertyOf(memberOf(entry, "schema"), successor);
-  const check = useCheck(conversion, survey, schema, collection.required.includes(column.name));
+  const check = useCheck(
+    conversion,
+    survey,
+    schema,
+    isRequiredColumn(collection.name, column.name),
+  );
   const roles = {write: [], read: listNewReadingRoles(answer.data)};
   const consequences = listConsequences(collection, column, edit, survey, successor);
   const isConfirmed = confirmed === consequences.join();

@@ -14,6 +14,7 @@ import {t} from "../texts";
 import {asEnglish, joinTexts} from "../texts/coded_text";
 import "../texts/en_designer";
 import "../texts/en_pages";
+import "../texts/en_retiring";
 import {asSentence, labelOf} from "../texts/format";
 import {NodeText} from "../texts/node_text";
 import {Button, Empty, Note, downloadFile} from "../ui/basics";
@@ -66,6 +67,7 @@ export function describeRefusal(error: unknown): string {
   const {code = "", params = {}} = error instanceof FileError ? error.remark : {};
   const texts: Record<string, string> = t.designer.refusals;
   if (code === "too_many_roles") return t.designer.tooManyRoles(params);
+  if (code === "table_referred_to") return t.retiring.referredTo(labelOf(String(params.referrer)));
   if (code === "name_taken") return t.designer.columnTaken(String(params.label));
   return Object.hasOwn(texts, code)
     ? texts[code].replace(/\$[12]/g, (blank) =>
@@ -91,21 +93,25 @@ function Refusal({error}: {error: unknown}): JSX.Element {
 export const titleChange = (contract: string): string =>
   `${t.designer.change}: ${labelOf(nameRegister(contract))}`;
 
-/** Returns the next version with one edit.  Throws what stands against it, in the user's words. */
-export async function tryEdit(contract: string, edit: Edit): Promise<Compiled> {
-  const {signal} = new AbortController();
-  const compiled = await compile(await requestSource(contract, signal), [edit], signal).catch(
-    (cause: unknown) => Promise.reject(new Error(describeRefusal(cause), {cause})),
-  );
+export function requireNoObstacle(compiled: Compiled): void {
   const obstacles = listObstacles(compiled);
   if (obstacles.length > 0)
     throw new Error(`${t.designer.cannotChange} ${joinTexts(obstacles).text}`);
+}
+
+/** Returns the next version with these edits.  Throws what stands against it, in plain words. */
+export async function tryEdit(contract: string, ...edits: Edit[]): Promise<Compiled> {
+  const {signal} = new AbortController();
+  const compiled = await compile(await requestSource(contract, signal), edits, signal).catch(
+    (cause: unknown) => Promise.reject(new Error(describeRefusal(cause), {cause})),
+  );
+  requireNoObstacle(compiled);
   return compiled;
 }
 
-/** Makes the next version with one edit that needs no new role.  Returns the id of the change. */
-export async function submitEdit(contract: string, edit: Edit): Promise<string> {
-  return register(await tryEdit(contract, edit), [], titleChange(contract));
+/** Makes the next version with edits that need no new role.  Returns the id of the change. */
+export async function submitEdit(contract: string, ...edits: Edit[]): Promise<string> {
+  return register(await tryEdit(contract, ...edits), [], titleChange(contract));
 }
 
 type Props = {

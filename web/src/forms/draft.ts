@@ -6,7 +6,7 @@ import {fileLimits} from "jotchain/file_values";
 import type {Json, Schema} from "jotchain/types";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
-import {isRequiredByCheck} from "../registers/columns";
+import {isRequiredByCheck, mayStayEmpty} from "../registers/columns";
 import {plainSchema} from "../registers/plain_schema";
 import {isPrivate, targetOf} from "../registers/properties";
 import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
@@ -112,11 +112,11 @@ export class Draft {
     return !(number && this.isNewKey) && !replaced.has(this.place) && !this.isFixed;
   }
 
-  /** A record that lacks the value may go on without one, as after an erasure. */
   #isRequiredByCheck(): boolean {
     const {verb, name} = this.scope;
-    return (verb === "create" || (verb === "update" && this.initial !== undefined)) &&
-      isRequiredByCheck(name, this.place);
+    if ((verb !== "create" && verb !== "update") || !isRequiredByCheck(name, this.place))
+      return false;
+    return verb === "create" || this.initial !== undefined || !mayStayEmpty(name, this.place);
   }
 
   #lacksRight(): boolean {

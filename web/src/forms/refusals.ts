@@ -10,6 +10,7 @@ import {isDeclared, listDescriptions, singularOf} from "../state/descriptions";
 import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
 import "../texts/en_register";
+import "../texts/en_retiring";
 import {asSentence, formatList, labelOf} from "../texts/format";
 import type {Draft} from "./draft";
 import {describeMissingRight} from "./missing_rights";
@@ -23,6 +24,10 @@ export const isAboutOwner = (refusal?: Refusal): boolean =>
 export const isAboutRevision = (refusal?: Refusal): boolean => refusal?.code === "record_changed";
 export const isAboutReferences = (refusal?: Refusal): boolean =>
   refusal?.code === "record_referred_to";
+
+/** Returns the column of a failed `check exists(COLUMN)`. */
+const findRequiredColumn = ({values}: Refusal): string | undefined =>
+  /^must satisfy `exists\((\w+)\)`$/.exec(values?.reason ?? "")?.[1];
 
 function wordReason(subject: string, {code, values = {}, message = ""}: Refusal): string {
   switch (code) {
@@ -66,10 +71,13 @@ export function describeRefusal(refusal: Refusal): string {
   if (refusal.code === "signer_is_author") return t.signs.isAuthor;
   if (refusal.code === "own_key") return t.held.needsOwnKey;
   if (refusal.code === "left_out") return t.allowed.recordClosed;
+  if (refusal.message === "this table is being retired") return t.retiring.isClosed;
   const missingRight = describeMissingRight(refusal);
   if (missingRight) return missingRight;
   const {collection, key, path} = refusal.values ?? {};
   if (!isDeclared(collection)) return describeMessage(labelSuccessors(refusal.message ?? ""));
+  const required = findRequiredColumn(refusal);
+  if (required) return t.forms.missing(labelIn(scopeOfCollection(collection), [required]));
   const subject = path
     ? labelIn(scopeOfCollection(collection), path.slice(1).split("."))
     : `${singularOf(collection)} ${showKey(collection, key)}`;
@@ -84,7 +92,7 @@ export function findRefusedMember(error: unknown): string | undefined {
   if (error instanceof MemberError) return error.member;
   if (error instanceof ArgumentError) return error.path[0] === "record" ? error.path[1] : undefined;
   const {values}: Refusal = error instanceof RefusedError ? error.failure : Object(error);
-  return values?.column ?? values?.path?.split(".")[1];
+  return values?.column ?? findRequiredColumn({values}) ?? values?.path?.split(".")[1];
 }
 
 const listDrafts = (draft: Draft): Draft[] => [draft, ...draft.parts.value.flatMap(listDrafts)];

@@ -2,6 +2,7 @@
 // Puts the node's sentences about the next version of a contract into the labels and the words of
 // those who use it.  What exists keeps its present label, so a proposal cannot disguise a column.
 import type {CodedText} from "jotchain/types";
+import {findColour} from "../registers/choice_colours";
 import {ContractWords, entryOf, listSchemas} from "../registers/contract_words";
 import {findKind, nameType} from "../registers/kinds";
 import {entriesOf, memberOf, textOf, textsOf} from "../state/descriptions";
@@ -203,6 +204,16 @@ export class PlainSentences {
         for (const value of textsOf(old.schema(table, column).enum)) {
           const [was, is] = [old, next].map((one) => one.choice(table, column, value));
           if (was !== is) found.push(words.renamed(words.choiceOf(was, subject), is));
+          const [had, has] = [this.before, this.after].map((one) =>
+            findColour(one, `${table}.${column}`, value),
+          );
+          if (had !== has && listSchemas(this.after, table).has(column))
+            found.push(
+              words.coloured(
+                words.choiceOf(was, subject),
+                has ? t.column.colours[has] : t.column.anyColour,
+              ),
+            );
         }
       }
       return found;

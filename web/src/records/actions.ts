@@ -60,11 +60,16 @@ export const keyArguments = (collection: string, stored: unknown) => Object.from
  * that a generated `erase` takes can have earlier ones.
  */
 export function listErasable(
-  {params}: LedgerFunction, {collection, stored}: RecordName & {stored: unknown},
+  called: LedgerFunction, {collection, stored}: RecordName & {stored: unknown},
 ): string[] {
-  const {entry, history, schema, removed} = describeCollection(collection);
-  if (!history) return entriesOf(stored)
+  const filled = entriesOf(stored)
     .filter(([, value]) => findDigests(value).length > 0).map(([name]) => name);
+  return describeCollection(collection).history ? listAllErasable(called, collection) : filled;
+}
+
+/** Returns the names with which a generated `erase` reaches all private values of any record. */
+export function listAllErasable({params}: LedgerFunction, collection: string): string[] {
+  const {entry, schema, removed} = describeCollection(collection);
   const names = propertyOf(params, "erased").items?.enum;
   const all = names ? textsOf(names) : [...[...propertiesOf(schema)]
     .filter(([, member]) => listArguments(member).some((one) => one.isPrivate))

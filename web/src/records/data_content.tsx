@@ -13,7 +13,7 @@ import "../texts/en_forms";
 import {formatNumber} from "../texts/format";
 import {membersOf} from "./differences";
 import {listParts} from "./member_value";
-import {FOLLOWED_MAX, type ReferenceSearch, type Referrer} from "./references";
+import type {ReferenceSearch, Referrer} from "./references";
 
 /** Its `link` is the key to the published certificate. */
 const CERTIFICATE_MEMBERS = ["record", "members", "state", "expires"];
@@ -52,7 +52,7 @@ export const Remarks = ({record: {isDeleted, doubt}}: {record: Referrer}): VNode
 );
 
 /** Says where this search has ended early. */
-export const listGaps = ({isCut, lacksHistory}: ReferenceSearch): string[] => [
-  ...(isCut ? [t.records.searchCut(formatNumber(FOLLOWED_MAX))] : []),
+export const listGaps = ({isCut, limit, lacksHistory}: ReferenceSearch): string[] => [
+  ...(isCut ? [t.records.searchCut(formatNumber(limit))] : []),
   ...(lacksHistory ? [t.records.lacksHistory] : []),
 ];

@@ -155,7 +155,7 @@ function Search({person}: {person: RecordName}) {
   // The erasure of a deleted record changes no record, so only its block tells of it.
   const query = useQuery([":block"], async (signal) => {
     const [newest] = await readVersions(person.collection, person.key, 1);
-    return newest ? findRelated(person, signal) : null;
+    return newest ? findRelated([person], signal) : null;
   });
   return <Loaded query={query}>
     {(found) => found ? <PersonData {...found}/>

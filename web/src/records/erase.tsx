@@ -5,15 +5,17 @@ import {BulkProgress, Monitor} from "../bulk/progress";
 import {saveInOrder} from "../bulk/save_each";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Reason, ReasonField} from "../forms/reason";
+import {makeTitle} from "../registers/titles";
 import {describeAction, isOfCertificate} from "../state/descriptions";
 import {findFunction, mayCall} from "../state/network";
 import {findWords, traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
-import {formatList, labelOf} from "../texts/format";
+import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {Remarks} from "./data_content";
+import {KeptRecords, RecordCounts} from "./erasure_summary";
 import {deletionDay} from "./history";
 import type {Related} from "./related";
 
@@ -27,54 +29,76 @@ export const listAllowedErasures = (records: Related[]): Erasure[] => records.fl
 async function erase(id: string, erasures: Erasure[], monitor: Monitor) {
   if (!erasures.length) throw new Error(t.records.nothingTicked);
   const description = {title: t.records.erased(id), link: location.hash};
-  // The person's own record is the last one, because other actions may need it.
+  // The person's own record is the last one, because other actions may need it.  After an
+  // interruption, it is also still in the view in which the user has ticked it.
   const rows = erasures.toReversed()
     .map(({record: {collection, key}, action}) => ({record: {collection, key}, actions: [action]}));
   const refusal = await saveInOrder(rows, description, monitor);
   if (refusal)
-    showDialog(<Sheet title={t.records.partlyErased}><Note kind="bad" title={refusal}/></Sheet>);
+    showDialog(<Sheet title={t.records.partlyErased}>
+      <Note kind="bad" title={refusal}>{t.erasing.repeat}</Note>
+    </Sheet>);
+  return !refusal;
 }
 
-type Props = {id: string; name: string; records: Related[]; gaps: string[]};
+function nameRecord({collection, key, value}: Related): string {
+  const title = makeTitle(collection, key, value);
+  return title.includes(key) ? title : `${key} ${title}`;
+}
 
-export function EraseSheet({id, name, records, gaps}: Props) {
-  const erasures = listAllowedErasures(records);
-  const kept = records.filter((one) => one.hasValues && listAllowedErasures([one]).length === 0)
-    .map(({collection, key}) => `${labelOf(collection)} ${key}`);
+type Props = {id: string; name: string; records: Related[]; gaps: string[]; onErased?: () => void};
+
+export function EraseSheet({id, name, records, gaps, onErased}: Props) {
+  const [erasures] = useState(() => listAllowedErasures(records));
+  const kept = records.filter((one) => one.hasValues && listAllowedErasures([one]).length === 0);
   const declared = erasures.filter(({action}) => describeAction(action.action)?.verb === "erase");
   // Only an action of a contract with descriptions lacks its reason.
   const [reason] = useState(() => new Reason(erasures.flatMap(({action: {action}}) =>
     (describeAction(action) && findFunction(action)) ?? [])));
   const [monitor] = useState(() => new Monitor());
-  function submit(form: HTMLFormElement) {
-    const ticked = new FormData(form);
+  const [ticks, setTicks] = useState(erasures.map(({isSuggested}) => isSuggested));
+  const chosen = erasures.filter((_, index) => ticks[index]);
+  async function submit() {
     const addReason = reason.read();
-    const chosen = erasures.filter((_, index) => ticked.has(`erase-${index}`))
-      .map((one) => ({...one, action: addReason(one.action)}));
-    return reason.validate() && erase(id, chosen, monitor);
+    const isErased = reason.validate() &&
+      await erase(id, chosen.map((one) => ({...one, action: addReason(one.action)})), monitor);
+    if (isErased) onErased?.();
+    return isErased;
   }
+  const remarks = <>
+    <KeptRecords records={kept}/>
+    {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
+  </>;
+  if (erasures.length === 0)
+    return <Sheet title={t.records.eraseTitle(name)}>
+      {kept.length === 0 && <p>{t.erasing.nothingLeft}</p>}
+      {remarks}
+    </Sheet>;
+  const doubtful = erasures.filter(({record}, index) => record.doubt && !ticks[index]).length;
   const warning = erasures.map(({record: {collection}}) =>
     traitsOf(collection).icon && findWords("erasureWarnings", collection)).find(Boolean);
   return <Sheet title={t.records.eraseTitle(name)} action={t.records.eraseTicked} isDangerous
     onSubmit={submit}>
     <BulkProgress monitor={monitor}/>
+    <RecordCounts records={[...new Set(chosen.map(({record}) => record))]}/>
     <p>{t.records.eraseEffect(deletionDay(Date.now() / 1000))}</p>
     <ErasureEffects collections={declared.map(({record}) => record.collection)}/>
     {warning && <p>{warning}</p>}
     {erasures.some(({action}) => isOfCertificate(action.action)) && <p>{t.records.withdraws}</p>}
-    {kept.length > 0 && <Note kind="warn" title={t.records.notErased}>{formatList(kept)}</Note>}
-    {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
+    {remarks}
+    {doubtful > 0 && <Note kind="warn" title={t.erasing.doubtful(doubtful)}/>}
+    <ReasonField reason={reason}/>
     <fieldset class="after">
       <legend>{t.records.untick}</legend>
-      {erasures.map(({record, action, isSuggested}, index) => <label class="tickbox">
-        <input type="checkbox" name={`erase-${index}`} defaultChecked={isSuggested}/>
+      {erasures.map(({record, action}, index) => <label class="tickbox">
+        <input type="checkbox" name={`erase-${index}`} checked={ticks[index]}
+          onChange={() => setTicks(ticks.with(index, !ticks[index]))}/>
         <span>
           {[labelOf(action.action), ...record.titles.values()].join(": ")}{" "}
-          <small>{record.key}</small>
+          <small><bdi>{nameRecord(record)}</bdi></small>
           <Remarks record={record}/>
         </span>
       </label>)}
     </fieldset>
-    <ReasonField reason={reason}/>
   </Sheet>;
 }

@@ -8,6 +8,7 @@ import {FileName} from "../files/file_name";
 import {FileCard, FileLink} from "../files/file_value";
 import {findMark} from "../registers/derived_values";
 import {type Member, findMember} from "../registers/members";
+import {colourChoice} from "../registers/scope";
 import {type Titles, showValue} from "../registers/titles";
 import {entriesOf, memberOf, textOf} from "../state/descriptions";
 import {linkToRecord} from "../state/router";
@@ -26,7 +27,8 @@ export type ValueProps = {
   isPlain?: boolean;
 };
 
-const COLOURS = 4;
+/** For choices without a colour of their own.  None of these looks like a verdict. */
+const NEUTRAL_COLOURS = ["blue", "purple", "brown", "grey"];
 
 /** Returns the members that an object has, in their order. */
 export function listParts(
@@ -47,7 +49,13 @@ function SimpleValue({member, value, titles, isPlain}: ValueProps & {value: stri
   const text = <bdi>{showDirections(showValue(member, value, titles))}</bdi>;
   if (schema.enum)
     return (
-      <span class="choice" data-colour={schema.enum.indexOf(value) % COLOURS}>
+      <span
+        class="choice"
+        data-colour={
+          colourChoice(member.scope, member.path, value) ??
+          NEUTRAL_COLOURS[schema.enum.indexOf(value) % NEUTRAL_COLOURS.length]
+        }
+      >
         {text}
       </span>
     );

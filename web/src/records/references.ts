@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Follows the references to a person's record backwards, through any number of records.
+// Several ticked records of one table count as one person.
 import {apiPath} from "jotchain/transport";
 import type {Collection, Page, RecordName, Row} from "jotchain/types";
 import {columnOf, joinColumns} from "../registers/columns";
@@ -34,8 +35,8 @@ export type Referrer = RecordName &
     doubt?: Doubt;
   };
 
-/** With this many records, no further references are followed. */
-export const FOLLOWED_MAX = 5000;
+/** With this many records for each person, no further references are followed. */
+const FOLLOWED_MAX = 5000;
 const KEYS_PER_REQUEST = 200,
   KEY_BYTES_PER_REQUEST = 4000;
 
@@ -54,17 +55,24 @@ function listReferringMembers(collection: string, listed: Collection[]): Member[
 export class ReferenceSearch {
   /** By `idOf`, in the order in which they were found. */
   readonly found = new Map<string, Referrer>();
-  /** Is true if FOLLOWED_MAX has ended the search. */
+  /** Is true if `limit` has ended the search. */
   isCut = false;
   /** Is true if the node lacks the history before its snapshot. */
   lacksHistory = false;
+  readonly limit: number;
+  /** The first of the persons. */
+  readonly person: RecordName;
+  #keys: Set<string>;
   #members: Map<string, Member[]>;
 
   constructor(
-    readonly person: RecordName,
+    persons: RecordName[],
     readonly collections: Collection[],
     readonly signal: AbortSignal,
   ) {
+    this.person = persons[0];
+    this.limit = FOLLOWED_MAX * persons.length;
+    this.#keys = new Set(persons.map(({key}) => key));
     this.#members = new Map(
       collections.map(({name}) => [name, listReferringMembers(name, collections)]),
     );
@@ -72,7 +80,7 @@ export class ReferenceSearch {
 
   /** `guessed` are records of undeclared collections that have the person's id. */
   async run(guessed: Referrer[]): Promise<void> {
-    for (const own of await this.#read(this.person.collection, [this.person.key], () => true))
+    for (const own of await this.#read(this.person.collection, [...this.#keys], () => true))
       this.found.set(idOf(own), own);
     for (const record of guessed) this.#add(record);
     const followed = new Set<Referrer>();
@@ -82,7 +90,7 @@ export class ReferenceSearch {
         const open = [...this.found.values()].filter(
           (one) => one.doubt === doubt && !followed.has(one),
         );
-        this.isCut ||= open.length > 0 && followed.size > 0 && this.found.size >= FOLLOWED_MAX;
+        this.isCut ||= open.length > 0 && followed.size > 0 && this.found.size >= this.limit;
         if (open.length === 0 || this.isCut) break;
         for (const one of open) followed.add(one);
         for (const {name} of this.collections) await this.#follow(name, open, doubt);
@@ -109,7 +117,7 @@ export class ReferenceSearch {
 
   #namesOther(collection: string, stored: unknown): boolean {
     return this.#listTargets(collection, stored).some(
-      (one) => one.collection === this.person.collection && one.key !== this.person.key,
+      (one) => one.collection === this.person.collection && !this.#keys.has(one.key),
     );
   }
 

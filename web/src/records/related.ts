@@ -4,6 +4,7 @@ import {findDigests} from "jotchain/disclosures";
 import {canonicalJson, isObject} from "jotchain/encoding";
 import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
 import {completeForDryRun} from "../forms/reason";
+import {describeRefusal} from "../forms/refusals";
 import {type Member, listMembers, listReferences} from "../registers/members";
 import {findCollection} from "../registers/schema";
 import {readTitles} from "../registers/titles";
@@ -25,6 +26,8 @@ export type Related = Referrer & {
   hasValues: boolean;
   /** Each of these actions deletes the record or some of its private values. */
   erasures: Action[];
+  /** Why the contract refuses its `erase`, for example because of a lock. */
+  refusal?: string;
   /** The members that the actions erase.  It is empty if they delete the whole record. */
   erasable: Set<string>;
   /** By member, the names of the other records that it refers to. */
@@ -146,6 +149,7 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   }
   for (const {record, action} of calls) {
     const outcome = outcomes.get(canonicalJson(action))!;
+    if (verb === "erase" && outcome.status !== "applied") record.refusal = describeRefusal(outcome);
     if (!describeCollection(record.collection).history && !record.isDeleted) {
       if (erases(outcome, record, all)) noteErasure(record, action, outcome);
     } else if (verb === "erase" && outcome.status === "applied") {
@@ -156,15 +160,18 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   }
 }
 
-/** The person's own record comes first. */
-export async function findRelated(person: RecordName, signal: AbortSignal) {
+/** The persons are records of one collection.  Their own records come first. */
+export async function findRelated(persons: RecordName[], signal: AbortSignal) {
+  const [person] = persons;
   const collections = (await client.collections())
     .filter(({name, protocol}) => !protocol && !isHiddenCollection(name))
     .sort((a, b) => Number(b.name === person.collection) - Number(a.name === person.collection));
-  const guessed = await Promise.all(collections
-    .filter(({name}) => !isDeclared(name) && !isOfCertificate(name))
-    .map(({name}) => searchCollection(person, name, signal)));
-  const search = new ReferenceSearch(person, collections, signal);
+  const undeclared = collections.filter(({name}) => !isDeclared(name) && !isOfCertificate(name));
+  const guessed: Referrer[][] = [];
+  for (const one of persons)
+    guessed.push(
+      ...await Promise.all(undeclared.map(({name}) => searchCollection(one, name, signal))));
+  const search = new ReferenceSearch(persons, collections, signal);
   await search.run(guessed.flat());
   const records: Related[] = [];
   for (const one of search.found.values())

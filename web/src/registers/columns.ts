@@ -56,8 +56,8 @@ export const listConverted = (collection: string, older: unknown, newer: unknown
     .filter((column) => !describeCollection(collection).removed.includes(column));
 
 /**
- * After a change of type, a check keeps a column required.  Until the conversion ends, it accepts a
- * record that has only the old member.
+ * A check demands a column that has become required, or has changed its type.  Until a conversion
+ * ends, it accepts a record that has only the old member.
  */
 export function isRequiredByCheck(collection: string, column: string): boolean {
   const required = `exists(${column})`;
@@ -66,6 +66,13 @@ export function isRequiredByCheck(collection: string, column: string): boolean {
   const open = [`${required} || exists(${old})`, `${required} || revision > 1`];
   return checks.some((check) => check === required || (!!old && open.includes(check)));
 }
+
+export const isRequiredColumn = (collection: string, column: string): boolean =>
+  describeCollection(collection).required.includes(column) || isRequiredByCheck(collection, column);
+
+/** After a change of type, a record that lacks a required value can go on without it. */
+export const mayStayEmpty = (collection: string, column: string): boolean =>
+  listPredecessors(collection).has(column);
 
 /** Takes the number from a name that a change of type has made. */
 export function withoutNumber(collection: string, name: string): string {

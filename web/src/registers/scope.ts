@@ -3,6 +3,7 @@
 import type {LedgerFunction} from "jotchain/types";
 import {
   type Verb,
+  contracts,
   describeAction,
   describeCollection,
   itemsOf,
@@ -11,6 +12,7 @@ import {
   textOf,
 } from "../state/descriptions";
 import {givenLabels, inWords, labelOf} from "../texts/format";
+import {type Colour, findColour} from "./choice_colours";
 import {withoutNumber} from "./columns";
 import {propertyOf, targetOf} from "./properties";
 
@@ -81,6 +83,12 @@ export function labelChoice(scope: Scope, path: string[], choice: string): strin
     labels.get(`${findLookedUp(scope.name, column)}=${choice}`) ??
     choice
   );
+}
+
+export function colourChoice(scope: Scope, path: string[], choice: string): Colour | undefined {
+  const owner = describeCollection(scope.name).contract;
+  const contract = contracts.value.find(({name}) => name === owner);
+  return findColour(contract, findLookedUp(scope.name, pathIn(scope, path)), choice);
 }
 
 /** Returns the comment of the source, unless the labels have one for the user's language. */

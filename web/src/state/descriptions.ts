@@ -247,7 +247,8 @@ export function singularOf(collection: string, labels = givenLabels.value): stri
   return (
     labels.get(`singular:${collection}`) ??
     (name === collection ? labels.get(name) : undefined) ??
-    inWords(name)
+    // The successor of a retired table has a number in its names, but not in its label.
+    inWords(/\D$/.test(labels.get(collection) ?? "") ? name.replace(/_\d+$/, "") : name)
   );
 }
 

@@ -6,12 +6,16 @@ import {openBulkAction} from "../records/bulk";
 import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
 import {type Offer, listOffers, listStepOffers} from "../records/offers";
+import {isDeclared} from "../state/descriptions";
+import {me} from "../state/network";
 import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_grid";
+import "../texts/en_retiring";
 import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
+import {showDialog} from "../widgets/sheet";
 import {ListOutput} from "./list_output";
 import {showWork} from "./work_status";
 import type {Worksheet} from "./worksheet";
@@ -47,6 +51,14 @@ function listTicked({rows, ticked: {value: ticked}}: Worksheet): unknown[] | und
 }
 
 const isDangerous = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
+
+async function openErasure({collection, ticked}: Worksheet): Promise<void> {
+  const keys = [...ticked.value];
+  const {EraseTickedSheet} = await import("../records/erase_ticked");
+  showDialog(
+    <EraseTickedSheet {...{collection, keys}} onErased={() => (ticked.value = new Set())} />,
+  );
+}
 
 export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}): VNode | null {
   const keys = [...sheet.ticked.value];
@@ -87,6 +99,14 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
       <Menu label={t.grid.moreActions} icon="dots">
         <ListOutput list={{...sheet.list, options: {key: keys, sort: sheet.list.options.sort}}} />
         {offers.filter(isDangerous).map(show)}
+        {me.value && isDeclared(sheet.collection) && !added.offered && (
+          <Button
+            class="danger"
+            onClick={() => openErasure(sheet).catch(reportFailure(t.erasing.withLinked))}
+          >
+            {t.erasing.withLinked}
+          </Button>
+        )}
       </Menu>
       <Button
         class="quiet"

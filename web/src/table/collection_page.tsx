@@ -3,6 +3,7 @@
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
 import {ConversionNote} from "../designer/conversion_note";
+import {RetiringNote} from "../designer/retiring/buttons";
 import type {ListAdditions} from "../records/additions";
 import {
   ColumnsSheet,
@@ -178,6 +179,20 @@ function NoRows({list, change, isUndecided}: NoRowsProps): VNode {
   );
 }
 
+const listOtherFilters = ({filters}: ShownList, {member}: Filter): Filter[] =>
+  filters.filter((one) => one.member !== member);
+
+function editFilter(list: ShownList, first: Member, change: Change): void {
+  showDialog(
+    <FilterSheet
+      members={listFilterable(list.members)}
+      first={first}
+      filters={list.filters}
+      onApply={(filter) => change({filters: [...listOtherFilters(list, filter), filter]})}
+    />,
+  );
+}
+
 type ToolsProps = {
   sheet: Worksheet;
   list: ShownList;
@@ -192,16 +207,7 @@ type ToolsProps = {
 function Tools({sheet, list, q, change, showColumns, isPlain, children}: ToolsProps): VNode {
   const {collection, members, filters, view} = list;
   const filterable = listFilterable(members);
-  const others = ({member}: Filter): Filter[] => filters.filter((one) => one.member !== member);
-  const edit = (first: Member): void =>
-    showDialog(
-      <FilterSheet
-        members={filterable}
-        first={first}
-        filters={filters}
-        onApply={(filter) => change({filters: [...others(filter), filter]})}
-      />,
-    );
+  const edit = (first: Member): void => editFilter(list, first, change);
   const addFilter = (): void =>
     edit(filterable.find(({name}) => name === sheet.member?.name) ?? filterable[0]);
   const chooseColumns = (): void =>
@@ -237,7 +243,7 @@ function Tools({sheet, list, q, change, showColumns, isPlain, children}: ToolsPr
         members={withInnerReferences(members)}
         {...{filters, view}}
         onEdit={edit}
-        onRemove={(filter) => change({filters: others(filter)})}
+        onRemove={(filter) => change({filters: listOtherFilters(list, filter)})}
       />
     </>
   );
@@ -310,6 +316,7 @@ export function CollectionPage(given: Props): VNode {
       </Heading>
       {members.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <ConversionNote collection={collection} />
+      <RetiringNote collection={collection} />
       <PublishingPrompt />
       {lostFilters.map(({member}) => (
         <Note
@@ -353,6 +360,7 @@ export function CollectionPage(given: Props): VNode {
               sort: sort.replace(/^(-?)key$/, "$1"),
               onSort: (next) => change({sort: next}),
             }}
+            onFilter={(member) => editFilter(list, member, change)}
             onHide={(name) =>
               showColumns(listShownNames(list.columns).filter((one) => one !== name))
             }

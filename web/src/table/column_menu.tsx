@@ -8,16 +8,17 @@ import {
   openColumnTask,
   openNewColumn,
 } from "../designer/column_tasks";
+import {listConditions} from "../records/filters";
+import {isRequiredColumn} from "../registers/columns";
 import type {Member} from "../registers/members";
 import {t} from "../texts";
 import "../texts/en_columns";
-import {Button} from "../ui/basics";
+import {Button, Icon} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import type {ShownList} from "./shown_list";
 
-/** The first column cannot be hidden. */
-export const hasColumnMenu = ({collection, columns}: ShownList, column: number): boolean =>
-  !!columns[column]?.member && (column > 0 || mayChangeColumns(collection));
+export const hasColumnMenu = ({columns}: ShownList, column: number): boolean =>
+  !!columns[column]?.member;
 
 /** Returns false if the cell has no menu. */
 export function openColumnMenu(cell: Element): boolean {
@@ -26,20 +27,44 @@ export function openColumnMenu(cell: Element): boolean {
   return !!button;
 }
 
-type Props = {member: Member; onHide?: (name: string) => void};
+type Props = {
+  member: Member;
+  /** The ascending order of the column, if the user can sort by it. */
+  sort?: string;
+  onSort: (sort: string) => void;
+  onFilter: (member: Member) => void;
+  onHide?: (name: string) => void;
+};
 
-function Items({member: {name, scope}, onHide}: Props): VNode {
+function Items({member, sort, onSort, onFilter, onHide}: Props): VNode {
+  const {name, scope} = member;
   const collection = scope.name;
   const tasks = listColumnTasks(collection, name);
+  const isRequired = isRequiredColumn(collection, name);
   useLayoutEffect(() => document.querySelector<HTMLElement>(":popover-open button")?.focus(), []);
   return (
     <>
       {tasks.map((task) => (
-        <Button key={task} onClick={() => openColumnTask(collection, name, task)}>
+        <button
+          key={task}
+          type="button"
+          aria-pressed={task === "required" ? isRequired : undefined}
+          onClick={() => openColumnTask(collection, name, task)}
+        >
           {t.column.tasks[task]}
-        </Button>
+          {task === "required" && isRequired && <Icon name="check" />}
+        </button>
       ))}
       {tasks.length > 0 && <hr />}
+      {sort !== undefined && (
+        <>
+          <Button onClick={() => onSort(sort)}>{t.column.ascending}</Button>
+          <Button onClick={() => onSort(`-${sort}`)}>{t.column.descending}</Button>
+        </>
+      )}
+      {listConditions(member).length > 0 && (
+        <Button onClick={() => onFilter(member)}>{t.column.filter}</Button>
+      )}
       {onHide && <Button onClick={() => onHide(name)}>{t.column.hide}</Button>}
       {mayChangeColumns(collection) && (
         <Button onClick={() => openNewColumn(collection)}>{t.column.add}</Button>

@@ -154,7 +154,12 @@ export function Grid({sheet, list, sorting, totals, onTotal, ...props}: GridProp
           {...makeMouseHandlers(editing)}
         >
           <thead>
-            <HeaderLine {...describe(HEADER)} sorting={sorting} onHide={props.onHide} />
+            <HeaderLine
+              {...describe(HEADER)}
+              sorting={sorting}
+              onFilter={props.onFilter}
+              onHide={props.onHide}
+            />
           </thead>
           <tbody>{renderBody(sheet, viewport, describe)}</tbody>
           {sheet.hasTotals && (

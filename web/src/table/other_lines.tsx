@@ -2,6 +2,7 @@
 // The lines of the grid that are no records: the header, the headings of groups, and the totals.
 import type {Totals} from "jotchain/types";
 import type {VNode} from "preact";
+import type {Member} from "../registers/members";
 import {describeCollection} from "../state/descriptions";
 import type {TotalKind} from "../state/list_views";
 import type {Query} from "../state/query";
@@ -17,9 +18,13 @@ import {type LineProps, describeCell, describeLine} from "./record_line";
 import {Total, TotalChoice, listTotalKinds} from "./totals";
 import {WidthHandle} from "./widths";
 
-export type HeaderProps = {sorting: Sorting; onHide: (member: string) => void};
+export type HeaderProps = {
+  sorting: Sorting;
+  onFilter: (member: Member) => void;
+  onHide: (member: string) => void;
+};
 
-export function HeaderLine({sorting, onHide, ...props}: LineProps & HeaderProps): VNode {
+export function HeaderLine({sorting, onFilter, onHide, ...props}: LineProps & HeaderProps): VNode {
   const {
     editing: {sheet},
     columns,
@@ -59,7 +64,13 @@ export function HeaderLine({sorting, onHide, ...props}: LineProps & HeaderProps)
             <Icon name="function" />
           )}
           {hasColumnMenu(sheet.list, index) && (
-            <ColumnMenu member={column.member!} onHide={index > 0 ? onHide : undefined} />
+            <ColumnMenu
+              member={column.member!}
+              sort={column.sort}
+              onSort={sorting.onSort}
+              onFilter={onFilter}
+              onHide={index > 0 ? onHide : undefined}
+            />
           )}
           <WidthHandle sheet={sheet} column={index} />
         </ColumnHeader>

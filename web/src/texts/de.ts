@@ -17,6 +17,7 @@ import organisationTexts from "./de_organisations";
 import ownRecordTexts from "./de_own_record";
 import pageTexts from "./de_pages";
 import registerTexts from "./de_register";
+import retiringTexts from "./de_retiring";
 import nodeSentences from "./de_sentences";
 import rightTexts from "./de_rights";
 import sharingTexts from "./de_sharing";
@@ -30,6 +31,7 @@ const texts: Texts = {
   ...auditTexts,
   ...backupTexts,
   ...columnTexts,
+  ...retiringTexts,
   ...incidentTexts,
   ...designerTexts,
   ...fileTexts,
@@ -137,6 +139,7 @@ const texts: Texts = {
     token_not_yet_valid: "Die Uhr dieses Computers geht vor. Stellen Sie sie richtig.",
     unknown_action: "Das ist in diesem Netzwerk nicht mehr möglich.",
     missing_role: "Dafür fehlt Ihnen die Rolle. Ein Admin kann sie Ihnen geben.",
+    values_unerased: "Die Tabelle hat noch private Werte. Setzen Sie dort die Stilllegung fort.",
     stops_network: "Das Netzwerk bliebe stehen. Starten Sie zuerst den Knoten eines anderen Miners, " +
       "oder entziehen Sie einem Zeugen die Rolle, solange sein Knoten noch läuft.",
     seq_used: "Ihr Wallet hat gerade anderswo gespeichert. Versuchen Sie es erneut.",

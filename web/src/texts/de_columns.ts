@@ -7,9 +7,35 @@ const texts: ColumnTexts = {
     menuHint: "Alt+↓ öffnet das Menü dieser Spalte.",
     hide: "Spalte ausblenden",
     add: "Spalte hinzufügen",
+    ascending: "Aufsteigend sortieren",
+    descending: "Absteigend sortieren",
+    filter: "Nach dieser Spalte filtern",
+    required: {
+      on: "Die Spalte wird zur Pflichtangabe. Jeder neue Eintrag braucht dann einen Wert.",
+      off: "Die Spalte wird freiwillig, ihre Zellen können also leer sein. Alle Werte bleiben.",
+      noneEmpty: "Kein Eintrag hat hier eine leere Zelle.",
+      empty: (count) => `Einträge mit leerer Zelle: ${count}.`,
+      uncounted: "Sie können nicht sehen, ob Einträge eine leere Zelle haben.",
+      fillLater:
+        "Sie bleiben, wie sie sind, aber die nächste Änderung eines solchen Eintrags muss die Zelle füllen. Filtern Sie nach dieser Spalte, um sie zu finden.",
+      mayStayEmpty: "Sie bleiben, wie sie sind, und lassen sich weiter ändern.",
+    },
+    colourOf: (label) => `Farbe: ${label}`,
+    anyColour: "Automatisch",
+    colours: {
+      grey: "Grau",
+      red: "Rot",
+      orange: "Orange",
+      yellow: "Gelb",
+      green: "Grün",
+      blue: "Blau",
+      purple: "Violett",
+      brown: "Braun",
+    },
     tasks: {
       rename: "Umbenennen",
-      choices: "Auswahl bearbeiten",
+      required: "Pflichtangabe",
+      choices: "Auswahl bearbeiten und färben",
       formula: "Formel bearbeiten",
       length: "Länge ändern",
       type: "Typ ändern",
@@ -69,7 +95,7 @@ const texts: ColumnTexts = {
       invalid: "nicht berechenbar",
     },
     undecided: (count) =>
-      `Ausgelassene Einträge, deren gefilterter Wert verborgen oder ohne Ergebnis ist: ${count}.`,
+      `Ausgelassene Einträge, deren gefilterter Wert gelöscht, verborgen oder ohne Ergebnis ist: ${count}.`,
     notSigned: (labels) =>
       `Die Abzeichnung gilt nur für die Werte oben, nicht für daraus Berechnetes: ${labels}.`,
     notStated: (labels) =>
@@ -83,6 +109,7 @@ const texts: ColumnTexts = {
     forDevelopers: "Technische Einzelheiten",
     quote: (text) => `„${text}“`,
     renamed: (subject, label) => `${subject} heißt künftig ${label}.`,
+    coloured: (choice, colour) => `${choice} erhält die Farbe „${colour}“.`,
     choiceOf: (choice, column) => `Der Wert ${choice} von ${column}`,
     hasType: (label, type) => `${label} hat den Typ „${type}“.`,
     hasChoices: (label, choices) => `${label} bietet ${choices} zur Auswahl an.`,

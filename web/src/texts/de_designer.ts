@@ -302,6 +302,7 @@ const texts: DesignerTexts = {
         organisation: "der eigenen Organisation",
       },
       days: "Plus Tage",
+      years: "Oder Jahre zurück",
       value: "Wert",
       add: "Bedingung hinzufügen",
       number: (number) => `Bedingung ${number}`,
@@ -391,6 +392,10 @@ const texts: DesignerTexts = {
       no_update:
         "In diesem Register lässt sich nicht jeder Eintrag korrigieren, also auch nicht " +
         "umwandeln. Der Typ lässt sich nur im Quelltext ändern.",
+      fixed_requirement:
+        "Das Register setzt den Wert dieser Spalte, daher lässt sich das nicht umschalten.",
+      table_used:
+        "Diese Teile des Registers nutzen die Tabelle. Entfernen Sie sie zuerst, oder legen Sie das ganze Register still.",
       member_used:
         "Der Typ lässt sich nicht ändern, solange diese Teile des Registers die " +
         "Spalte verwenden. Ansichten und Prüfungen entfernen Sie unter " +

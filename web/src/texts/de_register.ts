@@ -5,7 +5,8 @@ const texts: RegisterTexts = {
   register: {
     change: "Register ändern",
     addWorkbook: "Tabellen aus Datei ergänzen",
-    undecidedView: "Diese Ansicht hängt von Werten ab, die Sie nicht sehen können",
+    undecidedView:
+      "Diese Ansicht hängt von Werten ab, die Sie nicht sehen können oder die gelöscht wurden",
     printedOn: (day) => `Gedruckt am ${day}`,
     emptyView: "Diese Ansicht enthält gerade keine Einträge",
     entries: (count) => `${count} ${count === 1 ? "Eintrag" : "Einträge"}`,

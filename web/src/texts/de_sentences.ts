@@ -79,6 +79,9 @@ const texts: NodeSentences = {
   "collection.reader_added": "Neue private Werte von $1 sind auch für die Organisation in $2.",
   "collection.reader_removed":
     "Neue private Werte von $1 müssen nicht für die Organisation in $2 sein.",
+  "collection.closed":
+    "Die Tabelle $1 wird geschlossen, um ihre privaten Werte zu löschen und sie stillzulegen. Niemand kann Einträge anlegen oder ändern.",
+  "collection.reopened": "Die Tabelle $1 ist wieder offen.",
   "collection.check_added":
     "Die Tabelle $1 prüft jetzt `$2`. Ein Eintrag, der das nicht erfüllt, muss bei seiner " +
     "nächsten Änderung korrigiert werden.",

@@ -88,6 +88,7 @@ const texts = {
     token_not_yet_valid: "This computer’s clock is fast. Set it right, then try again.",
     unknown_action: "This can no longer be done on this network.",
     missing_role: "You do not have the role for this. An admin can give it to you.",
+    values_unerased: "The table still has private values. Open it, and continue the retirement.",
     stops_network: "The network would stop. First start the node of another miner, or take the " +
       "role of a witness while its node still runs.",
     seq_used: "Your wallet has just saved something elsewhere. Try again.",

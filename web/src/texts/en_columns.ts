@@ -8,9 +8,35 @@ const texts = {
     menuHint: "Alt+↓ opens the menu of this column.",
     hide: "Hide the column",
     add: "Add a column",
+    ascending: "Sort ascending",
+    descending: "Sort descending",
+    filter: "Filter by this column",
+    required: {
+      on: "The column becomes required, so each new record needs a value.",
+      off: "The column becomes optional, so its cells can be empty. All values stay.",
+      noneEmpty: "No record has an empty cell in it.",
+      empty: (count: string): string => `Records with an empty cell: ${count}.`,
+      uncounted: "You cannot see whether records have an empty cell.",
+      fillLater:
+        "They stay as they are, but the next change of such a record must fill in the cell. To find them, filter by this column.",
+      mayStayEmpty: "They stay as they are, and can still be changed.",
+    },
+    colourOf: (label: string): string => `Colour: ${label}`,
+    anyColour: "Automatic",
+    colours: {
+      grey: "Grey",
+      red: "Red",
+      orange: "Orange",
+      yellow: "Yellow",
+      green: "Green",
+      blue: "Blue",
+      purple: "Purple",
+      brown: "Brown",
+    },
     tasks: {
       rename: "Rename",
-      choices: "Edit the choices",
+      required: "Required",
+      choices: "Edit the choices and colours",
       formula: "Edit the formula",
       length: "Change the length",
       type: "Change the type",
@@ -69,7 +95,7 @@ const texts = {
       invalid: "cannot be calculated",
     },
     undecided: (count: string): string =>
-      `Records left out because a filter needs a value that is hidden or has no result: ${count}.`,
+      `Records left out because a filter needs a value that is erased, is hidden or has no result: ${count}.`,
     notSigned: (labels: string): string =>
       `The sign-off covers only the values above, not what is calculated from them: ${labels}.`,
     notStated: (labels: string): string =>
@@ -82,6 +108,7 @@ const texts = {
     forDevelopers: "Details for developers",
     quote: (text: string): string => `“${text}”`,
     renamed: (subject: string, label: string): string => `${subject} is renamed to ${label}.`,
+    coloured: (choice: string, colour: string): string => `${choice} gets the colour “${colour}”.`,
     choiceOf: (choice: string, column: string): string => `The choice ${choice} of ${column}`,
     hasType: (label: string, type: string): string => `${label} has the type “${type}”.`,
     hasChoices: (label: string, choices: string): string => `${label} has the choices ${choices}.`,

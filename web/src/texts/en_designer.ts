@@ -289,6 +289,7 @@ const texts = {
       aValue: "a fixed value",
       variables: {today: "today", caller: "the user", organisation: "the user’s organisation"},
       days: "Plus days",
+      years: "Or years ago",
       value: "Value",
       add: "Add a condition",
       number: (number: number): string => `Condition ${number}`,
@@ -374,6 +375,9 @@ const texts = {
       no_update:
         "This register does not let users correct every record, so they could not all " +
         "be converted. A developer can change the type in the source.",
+      fixed_requirement: "The register sets the value of this column, so this cannot be switched.",
+      table_used:
+        "These parts of the register use the table. Remove them first, or retire the whole register.",
       member_used:
         "The type cannot change while these parts of the register use the column. You " +
         "can remove a view or a check under “Change the register”, and a formula in its " +

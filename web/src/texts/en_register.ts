@@ -7,7 +7,7 @@ const texts = {
   register: {
     change: "Change the register",
     addWorkbook: "Add tables from a workbook",
-    undecidedView: "This view depends on values that you cannot see",
+    undecidedView: "This view depends on values that you cannot see, or that were erased",
     printedOn: (day: string): string => `Printed on ${day}`,
     emptyView: "No record is in this view now",
     entries: (count: number): string => `${count} ${count === 1 ? "entry" : "entries"}`,

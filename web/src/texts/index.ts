@@ -20,6 +20,7 @@ import type {OrganisationTexts} from "./en_organisations";
 import type {OwnRecordTexts} from "./en_own_record";
 import type {PageTexts} from "./en_pages";
 import type {RegisterTexts} from "./en_register";
+import type {RetiringTexts} from "./en_retiring";
 import type {RightTexts} from "./en_rights";
 import type {SharingTexts} from "./en_sharing";
 import type {SignOnTexts} from "./en_sign_on";
@@ -29,7 +30,7 @@ import type {NodeSentences} from "./coded_text";
 
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
   RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts & OwnRecordTexts;
-export type Texts = BackupTexts & ColumnTexts & IncidentTexts & SharingTexts &
+export type Texts = BackupTexts & ColumnTexts & IncidentTexts & RetiringTexts & SharingTexts &
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts & RightTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */
