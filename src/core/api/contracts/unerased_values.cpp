@@ -18,6 +18,7 @@
 #include "ledger/members.hpp"
 #include "ledger/private_values/index_entries.hpp"
 #include "registers/closed_tables.hpp"
+#include "registers/table.hpp"
 
 namespace api {
 
@@ -81,7 +82,8 @@ std::set<std::string> list_guarded_tables(const Json& action, const ledger::Stat
     bool has_closed = false;
     for (const auto& [name, entry] : loose::members_or_none(present, "collections")) {
         if (loose::member_or_null(next, "collections").find(name) != nullptr) continue;
-        tables.insert(name);
+        // The index only shares the reasons of other records.
+        if (!registers::Table::parse(entry).is_hidden) tables.insert(name);
         has_closed = has_closed || registers::is_closed_table(entry);
     }
     if (!has_closed) tables.clear();
