@@ -263,6 +263,12 @@ test("a table and then the register are retired", async ({
     const {changes} = await node.get("/v1/attention");
     await node.cli("approve", changes[0].id);
   }
+  async function approveAsIvo() {
+    await expect(office.getByRole("link", {name: "Show the proposal"})).toBeVisible();
+    const {changes} = await node.get("/v1/attention");
+    await ivo.goto(`${node.url}/#approvals/${changes[0].id}`);
+    await ivo.getByRole("button", {name: /^Approve/}).click();
+  }
   async function resume(page) {
     await page.goto(`${node.url}/#records/holders`);
     await click(page, "Continue the retirement");
@@ -291,14 +297,26 @@ test("a table and then the register are retired", async ({
     await resume(office);
     await confirm(office, "Erase and retire");
     await expect(dialog).toContainText("after the approval");
-    const {changes} = await node.get("/v1/attention");
-    await ivo.goto(`${node.url}/#approvals/${changes[0].id}`);
-    await ivo.getByRole("button", {name: /^Approve/}).click();
+    await approveAsIvo();
     await expect(dialog).toContainText("The retirement is complete.");
     await takePicture(office, "retire_done");
     await expect(office.locator("nav.side")).not.toContainText("Holders");
     for (const record of ["holders/H001", "holders/H010", "holders/H501", "licences/L001"])
       expect(await listFates(node, record)).toEqual(["erased"]);
+  });
+
+  await test.step("a workbook with the same names becomes a new register", async () => {
+    await office.goto(`${node.url}/#design`);
+    await office.locator("main input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
+    await office.getByLabel("may be public permanently").check();
+    await office.getByRole("button", {name: /^Propose/}).click();
+    await approveAsIvo();
+    await expect(office.getByText("The register is ready.")).toBeVisible();
+    await openTable(office, "Holders");
+    await expect(office.getByRole("button", {name: "Add holder", exact: true})).toBeVisible();
+    await takePicture(office, "retire_created_again");
+    expect((await node.get("/v1/records/holders_2")).total).toBe(100);
+    expect((await node.get("/v1/contracts/licensing_2")).source).toContain("ref holders_2");
   });
   await ivo.close();
 });

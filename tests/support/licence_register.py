@@ -7,8 +7,8 @@ Since the first day, Town was renamed to City, and Fax was removed.  H010 and F0
 was deleted, and so was F061, a fee of L010.  Only H007 is called Quentin Zabriskie.
 
 Anna is the admin, and may do everything.  Ivo is a clerk who may not erase.  Ines, a trainee, sees only the names and
-districts of the holders.  Their wallets are the files NAME.jwe in the working directory, beside licensing.jot.
-The script serves a browser as usual_register.py does."""
+districts of the holders.  Their wallets are the files NAME.jwe in the working directory, beside licensing.jot
+and the workbook of licensing_office.py.  The script serves a browser as usual_register.py does."""
 import csv
 import os
 import pathlib
@@ -16,7 +16,7 @@ import pathlib
 from browser.office import ANNA, INES, IVO, create_office
 from harness import FOLDER, Node, cache_passphrase_keys
 from laboratories import sign_in
-from licensing_office import DISTRICTS, FIRST_NAMES, SURNAMES, TRADES
+from licensing_office import DISTRICTS, FIRST_NAMES, SURNAMES, TRADES, write_workbook
 from releases.register import wait_until_readable
 from usual_register import serve_browser
 
@@ -90,6 +90,7 @@ def register_version(node: Node, source: str) -> None:
 def start_licence_register() -> Node:
     cache_passphrase_keys()
     os.chdir(FOLDER)
+    write_workbook(FOLDER / "Licensing.xlsx")
     for person in IVO, INES:
         (FOLDER / f"{person.name}.jwe").symlink_to(person.wallet_file)
     wallets = [*IVO.registration(",".join(CLERK_ROLES)), *INES.registration("trainee")]

@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 
+#include "design/retiring/retired_names.hpp"
 #include "lang/utc_offset.hpp"
 
 namespace design {
@@ -85,6 +86,7 @@ struct Choices {
     bool takes_drop_downs = false;
     std::string add_to = {};  // a contract of the register that gets the sheets
     StatedChoices stated = {};
+    RetiredNames retired = {};
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

@@ -16,7 +16,6 @@
 #include "design/names.hpp"
 #include "design/proposed_formulas.hpp"
 #include "design/proposed_source.hpp"
-#include "lang/registers/parse_register.hpp"
 #include "registers/types/kind.hpp"
 #include "text/latin_name.hpp"
 
@@ -118,9 +117,11 @@ class Proposer {
         sheet.label = choose_label(surveys_[index], choices_);
         sheet.role = choices_of(index).role.empty() ? choices_.role : choices_of(index).role;
         if (!choices_of(index).role.empty()) check_role(sheet.role);
-        sheet.collection =
-            context_.collections.add(sheet.label + (list_of.empty() ? "" : " list"), "sheet");
-        sheet.singular = context_.singulars.add(lang::guess_singular(sheet.collection), "sheet");
+        const auto names =
+            choices_.retired.name_table(sheet.label + (list_of.empty() ? "" : " list"), "sheet",
+                                        context_.collections, context_.singulars);
+        sheet.collection = names.collection;
+        sheet.singular = names.singular;
     }
 
     void mark_name_columns(std::size_t sheet) {
@@ -262,7 +263,7 @@ bool ProposedSheet::has_private_members() const {
 Proposal propose(const std::vector<SheetSurvey>& surveys, const Choices& choices,
                  const std::function<void()>& tick) {
     check_roles(choices);
-    const auto contract = Names{}.add(make_label(choices.title), "register");
+    const auto contract = choices.retired.name_contract(make_label(choices.title));
     ProposalContext context{contract, reserve_collection_names(contract)};
     for (std::size_t part = 1; part < kSheetsMax; ++part)
         context.collections.reserve(name_part(contract, part) + "_index");

@@ -219,7 +219,8 @@ void delete_view(EditedCollection& edited, const std::string& name) {
 void declare_collection(EditedCollection& model, const Edit& edit) {
     auto taken = list_taken_names(model.file());
     ProposedSheet sheet{.label = require_label(edit.value), .columns = {{edit.member}}};
-    const auto table = edit.retired.name_table(sheet.label, "list", taken.collections, taken.singulars);
+    const auto table =
+        edit.retired.name_table(sheet.label, "list", taken.collections, taken.singulars);
     sheet.collection = table.collection;
     sheet.singular = table.singular;
     sheet.is_owned = model.collection().is_owned;

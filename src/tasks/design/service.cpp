@@ -81,6 +81,7 @@ api::Response answer_proposal(const tables::TableCall& call) {
         refuse("needs_protocol_3", "History, reasons and sign-offs need protocol version 3. The "
                                    "admins switch with `jotchain network params "
                                    "--protocol-version 3`.");
+    choices.retired = request_retired_names(call.node);
     const auto surveys = survey_file(body.substr(end + 1), choices, tick);
     Json described;
     if (choices.add_to.empty()) {

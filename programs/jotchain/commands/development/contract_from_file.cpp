@@ -134,8 +134,11 @@ class ProposalCommand {
         check_record_options(options_.records, choices_, surveys_);
         for (const auto ask : {ask_about_headers, ask_about_odd_rows})
             if (is_at_terminal() && ask(surveys_, choices_)) survey_sheets();
-        if (!options_.add_to.empty())
-            register_ = design::request_register(options_.common.node(), options_.add_to, [] {});
+        if (!options_.add_to.empty()) {
+            const auto asked = options_.common.node();
+            register_ = design::request_register(asked, options_.add_to, [] {});
+            choices_.retired = design::request_retired_names(asked);
+        }
         for (const auto& sheet : options_.sheets)
             if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
                 throw UsageError{"The file has no sheet " + sheet + ". Correct --sheet."};

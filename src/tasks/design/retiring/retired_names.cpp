@@ -21,13 +21,12 @@ std::string RetiredNames::name_contract(std::string_view label) const {
 TableNames RetiredNames::name_table(std::string_view label, const std::string& context,
                                     Names& used_collections, Names& used_singulars) const {
     for (const auto& name : singulars) used_singulars.reserve(name);
-    TableNames names;
-    names.collection = used_collections.add(label, context);
-    // A name with a number has no plural ending, so the singular follows from the first attempt.
-    names.singular = used_singulars.add(lang::guess_singular(names.collection), context);
-    while (collections.contains(names.collection))
-        names.collection = used_collections.add(label, context);
-    return names;
+    for (const auto& name : collections) used_collections.reserve(name);
+    const auto collection = used_collections.add(label, context);
+    // A name with a number has no plural ending.
+    const auto plain = Names{}.add(label, context);
+    const auto singular = lang::guess_singular(collections.contains(plain) ? plain : collection);
+    return {collection, used_singulars.add(singular, context)};
 }
 
 // A contract forgets the tables that it has removed, but their retired functions still name them.
