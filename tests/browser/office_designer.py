@@ -136,7 +136,7 @@ def change_register() -> None:
     admin.see("Manufacturer Customer Notes Location", "thead")
     admin.click("Change the register")
     source = admin.download("Download the source").read_text()
-    assert "manufacturer: string(1..100) was maker;" in source and "version 3;" in source, source
+    assert "manufacturer?: string(1..100) was maker;" in source and "version 3;" in source, source
     clerk.go("#records/instruments/A2")
     clerk.see("Manufacturer Sauter", ".facts")
     clerk.see("Location Unknown room", ".facts")

@@ -23,6 +23,10 @@ constexpr std::array kEventWords{"_invoice",     "_bill",       "_payment", "_re
                                  "_transaction", "_order",      "_booking", "_loan",
                                  "_visit",       "_inspection", "rechnung", "zahlung",
                                  "buchung",      "bestellung",  "_beleg",   "_ausleih"};
+/// Such a paper is issued for one event, and so numbers the rows of a table of events.
+constexpr std::array kDocumentWords{"_certificate", "_report",      "_ticket",    "_receipt",
+                                    "_voucher",     "_transaction", "zertifikat", "bericht",
+                                    "_quittung",    "_beleg"};
 constexpr std::array kChargeTables{"_fees_",     "_dues_",    "_fines_",  "_sales_",
                                    "_expenses_", "gebuhren_", "beitrage_"};
 constexpr std::array kChargeHeaders{"_amount_", "_paid_",  "_due_",     "_vat_",
@@ -64,6 +68,7 @@ bool is_referred_to(const ColumnSurvey& column, std::span<const SheetSurvey> all
 
 /// Whether each row describes the thing that `id` names, and not something that has happened to it.
 bool describes_subject(const SheetSurvey& sheet, const std::string& label, const ColumnSurvey& id) {
+    if (mentions_any(id.header, kDocumentWords)) return true;
     if (mentions_any(label, kEventWords) || mentions_any(label, kChargeTables)) return false;
     if (mentions_any(id.header, kEventWords)) return true;
     bool has_name = false;

@@ -52,6 +52,7 @@ TEST(RowIds, are_known_by_their_header_or_their_form) {
     for (const std::string header : {"#", "ID", "Lfd. Nr.", "Mitgliedsnummer", "PersonID"})
         EXPECT_EQ(name_proposed_key("Mitglieder", header + ",Name\n17,Ann\n4,Bo\n"), header);
     EXPECT_EQ(name_proposed_key("Readings", "Keeper,Hive no.\nAnn,H1\nBo,H2\n"), "Hive no.");
+    EXPECT_EQ(name_proposed_key("Payments", "Receipt no.,Paid\n7,2027-03-01\n"), "Receipt no.");
     EXPECT_EQ(name_proposed_key("Stock", "Part,Count\nP-01,3\nP-07,3\n"), "Part");
     EXPECT_EQ(name_proposed_key("Invoices", "Invoice,Net\n1001,3\n1002,3\n"), "Invoice");
 }

@@ -12,6 +12,7 @@
 #include "client/sealing.hpp"
 #include "design/service.hpp"
 #include "design/workbook_fixture.hpp"
+#include "sheets/sheet_fixture.hpp"
 #include "tables/remark.hpp"
 #include "test_node/test_node.hpp"
 
@@ -101,6 +102,35 @@ TEST_F(SecondWorkbook, takes_free_names_stated_choices_and_the_contract_to_which
                              "town_2", "by bosun;\n    erase by officer;"})
         EXPECT_THAT(source, HasSubstr(part));
     admin.register_source(source);
+}
+
+TEST_F(SecondWorkbook, makes_no_second_table_of_the_people_in_a_drop_down) {
+    const auto sheet = write_kept_sheet({{"Id", "Owner"}, {"B1", "Person 7"}}) +
+                       "<dataValidations><dataValidation type='list' sqref='B2:B9'><formula1>"
+                       "\"Person 3,Person 7\"</formula1></dataValidation></dataValidations>";
+    const auto proposal =
+        request(sheets::make_xlsx({{sheet}}), R"({"add_to":"club","drop_downs":true})");
+    EXPECT_THAT(source_of(proposal), HasSubstr("owner?: ref people"));
+    EXPECT_EQ(client::list_of(proposal, "sheets").size(), 1U);
+}
+
+TEST_F(SecondWorkbook, takes_no_amount_for_a_running_number) {
+    const std::string boats = "Berth,Fee\nNorth,4\nSouth,5\n";
+    add(boats);
+    admin.import_table("boats", boats);
+    EXPECT_THAT(
+        source_of(request("Boat no.,Boat fee\n1,2\n2,1\n", R"({"add_to":"club","title":"Sails"})")),
+        HasSubstr("boat_no?: ref boats label \"Boat no.\";\n    boat_fee?: private int;"));
+}
+
+TEST_F(SecondWorkbook, follows_a_register_of_organisations_that_has_no_records) {
+    admin.register_source(R"(contract yard version 1;
+        collection sheds owned { key id: string(1..9); name: private(owner) string(1..9);
+                                 create, update by admin, clerk; })");
+    const auto source =
+        source_of(request("Id,Berth\nB1,North\n", R"({"add_to":"yard","title":"Boats"})"));
+    for (const char* part : {"boats owned {", "berth?: private(owner) ", "delete by admin, clerk;"})
+        EXPECT_THAT(source, HasSubstr(part));
 }
 
 TEST_F(SecondWorkbook, says_that_the_contract_is_missing_or_has_no_room) {

@@ -265,6 +265,18 @@ Questions ask_designer(const Subject& subject, const Endpoint& endpoint) {
          base::write_json(Json::object({{"edits", Json::Array(1, edit)}, {"source", source}}))});
 }
 
+/// The proposal compares each cell with the names of records.
+Questions ask_second_workbook(const Subject& subject, const Endpoint& endpoint) {
+    std::string header = "Id";
+    std::string row = "1";
+    for (const auto& word : subject.words) {
+        header += "\tGuess";
+        row += '\t' + word;
+    }
+    constexpr const char* kChoices = R"({"add_to":"life","sheets":[{"name":"","header_row":1}]})";
+    return post_each(subject, endpoint, {fmt::format("{}\n{}\n{}\n", kChoices, header, row)});
+}
+
 Questions ask_changes(const Subject& subject, const Endpoint& endpoint) {
     return ask_with(subject, endpoint,
                     {"collection=items&collection=tools&limit=1000", "collection=items&after=start",
@@ -398,6 +410,7 @@ std::vector<Topic> list_topics() {
         {success, ask_mentions, {"/v1/mentions/{collection}"}},
         {success, ask_plainly, {"/v1/unerased/{collection}"}},
         {success, ask_designer, {"/v1/design/compile"}},
+        {success, ask_second_workbook, {"/v1/design/proposal"}},
         {success, ask_proofs, {"/v1/proofs"}},
         {success, ask_applied, {"/v1/applied"}},
         {success, ask_about_others, {"/v1/rights", "/v1/attention", "/v1/transactions"}},
@@ -434,7 +447,7 @@ std::vector<Topic> list_topics() {
             "/v1/mail/unsubscribe", "/v1/join-requests", "/v1/join-requests/decline",
             "/v1/organisation-requests", "/v1/organisation-requests/{request}",
             "/v1/organisations/{organisation}", "/v1/protocol-check", "/v1/vouchers",
-            "/v1/checkpoint", "/v1/design/proposal", "/v1/design/cells", "/v1/own-views/remove"}}};
+            "/v1/checkpoint", "/v1/design/cells", "/v1/own-views/remove"}}};
     // clang-format on
 }
 
