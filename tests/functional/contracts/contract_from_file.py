@@ -62,9 +62,9 @@ DESK = write_xlsx(FOLDER / "desk.xlsx", {"Rooms": ["Id;Floor", "R1;2"], "Calls":
 shown = propose("--public", "Why", "--writer", "calls=porter", "--yes", file=DESK)
 assert "--give clerk,porter," in shown and "delete by porter;" in (FOLDER / "desk.jot").read_text(), shown
 assert "the collection calls." in shown, shown
-CSV.write_text("ID,Name,\n1,Hall,x\n2,Shed,x\n")
+CSV.write_text("ID,Name\n1,Hall,x\n2,Shed,x\n")
 assert "Every row of rooms is faulty, so nothing was written. Row 2: " in propose("--yes", file=CSV, code=2)
-CSV.write_text("".join(",".join(f"{row}{column}" for column in range(66)) + "\n" for row in "ab"))
+CSV.write_text("".join(",".join(f"{row}{column}" for column in range(66)) + "\n" for row in ("Part ", "b")))
 assert "64 can be private" in propose("--yes", file=CSV, code=1)
 CSV.write_text("Name,Fee\nAnn,1\nBo,2\n")
 OLD = ("--home", str(FOLDER / "old"))

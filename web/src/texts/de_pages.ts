@@ -157,7 +157,7 @@ const texts: PageTexts = {
       odd_rows: ({rows}) =>
         `Diese Zeilen sehen nicht wie Einträge aus und werden weggelassen: ${rows}.`,
       prepared_rows: ({rows}) =>
-        `Diese Zeilen haben nur Formeln oder eine Kennung und werden weggelassen: ${rows}.`,
+        `Diese Zeilen haben nur Formeln oder eine Nummer und werden weggelassen: ${rows}.`,
       omitted_rows: ({rows}) => `Diese Zeilen werden wie gewählt weggelassen: ${rows}.`,
       outside_table: ({cells}) =>
         `Diese Zellen liegen außerhalb der Tabelle und werden weggelassen: ${cells}.`,

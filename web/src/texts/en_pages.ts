@@ -135,7 +135,7 @@ const texts = {
       odd_rows: ({rows}: Values) =>
         `These rows do not look like the records, and are left out: ${rows}.`,
       prepared_rows: ({rows}: Values) =>
-        `These rows have only formulas or an ID, and are left out: ${rows}.`,
+        `These rows have only formulas or a number, and are left out: ${rows}.`,
       omitted_rows: ({rows}: Values) => `These rows are left out, as chosen: ${rows}.`,
       outside_table: ({cells}: Values) =>
         `These cells are outside the table, and are left out: ${cells}.`,

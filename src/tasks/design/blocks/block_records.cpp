@@ -120,8 +120,8 @@ std::set<int> choose_omitted_rows(const tables::Area& area, const NamedBlock& na
                                        tables::describe_oddity(oddity), is_kept});
     }
     note_rows(odd, "odd_rows", "These rows do not look like the records, and are left out", survey);
-    note_rows(prepared, "prepared_rows", "These rows have only formulas or an id, and are left out",
-              survey);
+    note_rows(prepared, "prepared_rows",
+              "These rows have only formulas or a number, and are left out", survey);
     note_rows(omitted, "omitted_rows", "These rows are left out, as chosen", survey);
     omitted.merge(odd);
     omitted.merge(prepared);

@@ -100,7 +100,7 @@ TEST(KeptWorkbook, has_no_record_for_a_formula_in_an_empty_row) {
                                   true);
     EXPECT_THAT(orders.records, ElementsAre(2));
     EXPECT_THAT(orders.source, HasSubstr("gross = net + 5;"));
-    EXPECT_THAT(orders.notes, HasSubstr("only formulas or an id, and are left out: 3-4"));
+    EXPECT_THAT(orders.notes, HasSubstr("only formulas or a number, and are left out: 3-4"));
     EXPECT_THAT(
         read_kept(
             make_kept_workbook(

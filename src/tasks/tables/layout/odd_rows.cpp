@@ -170,9 +170,12 @@ class OddRowFinder {
 
     std::optional<Oddity> classify(std::size_t index) {
         if (is_total(index)) return Oddity::total;
-        if (is_prepared(index)) return Oddity::prepared;
-        if (score(index) < kOddScoreMin) return std::nullopt;
         const auto& row = compared_[index];
+        // A code or a date says more than a running number, so the user decides.
+        if (is_prepared(index))
+            return row.inputs == 0 || usual_[lead_].look == CellLook::number ? Oddity::prepared
+                                                                             : Oddity::other;
+        if (score(index) < kOddScoreMin) return std::nullopt;
         return row.inputs == 1 && row.label ? Oddity::heading : Oddity::other;
     }
 
