@@ -10,7 +10,7 @@ from workbook_files import write_xlsx
 STEPS_MAX = 10
 MARKUP = "<img src=x onerror=window.hacked=1>"
 WORKBOOK = write_xlsx(FOLDER / "Calibration.xlsx", {
-    "Calibrations": ["Certificate no.;Instrument;Valid until;Deviation;Result", "C1;A1;25.01.2027;0,012;passed",
+    "Calibrations": ["Calibration no.;Instrument;Valid until;Deviation;Result", "C1;A1;25.01.2027;0,012;passed",
                      "C2;A1;14.06.2027;0,250;failed", "C3;A2;30.09.2027;-0,004;passed", "C4;A3;02.02.2028;0,000;passed",
                      "C5;A3;17.03.2028;0,310;failed", "C6;A2;01.12.2028;0,020;passed",
                      "Total;;;0,588;"],
@@ -45,7 +45,7 @@ def make_register() -> None:
     admin.clicks = 0
     admin.click("New register")
     admin.choose_file(WORKBOOK)
-    admin.see("Instruments: ID Calibrations: Certificate no., Instrument", ".sentences")
+    admin.see("Instruments: ID Calibrations: Calibration no., Instrument", ".sentences")
     admin.see(MARKUP, ".table-preview")
     admin.see("Row 8 Total · 0,588", ".odd-rows")
     admin.click("Adjust: Calibrations")
@@ -53,7 +53,7 @@ def make_register() -> None:
     admin.see(MARKUP, ".examples")
     for column in "Maker", "Valid until", "Result":
         admin.click(f"Public: {column}")
-    admin.see("Instruments: ID, Maker Calibrations: Certificate no., Instrument, Valid until, Result", ".sentences")
+    admin.see("Instruments: ID, Maker Calibrations: Calibration no., Instrument, Valid until, Result", ".sentences")
     admin.check_accessibility("designer_form")
     assert admin.run("document.querySelector('button.main').ariaDisabled") == "true"
     admin.click("These columns may be public permanently")

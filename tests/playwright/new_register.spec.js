@@ -94,6 +94,7 @@ test.describe(() => {
     await test.step("a doubtful header must be settled", async () => {
       await expect(main).toContainText("First settle what is marked above.");
       await cash.getByLabel("It is a record").check();
+      await expect(main).not.toContainText("First settle");
       await expect(cash.locator("h2")).toHaveText("Cash 4 rows");
     });
 

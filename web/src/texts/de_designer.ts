@@ -25,8 +25,8 @@ const texts: DesignerTexts = {
     omitRows: "Zeilen weglassen",
     writeLike: (example) => `Schreiben Sie es so: ${example}`,
     noHeader: "Keine Zeile benennt die Spalten",
-    isHeader: "Sie benennt die Spalten",
-    isRecord: "Sie ist ein Eintrag",
+    isHeader: "Sie benennt die Spalten und wird öffentlich:",
+    isRecord: "Sie ist ein Eintrag:",
     oddRows: {
       title: (count) =>
         count === "1"

@@ -27,8 +27,8 @@ const texts = {
     omitRows: "Rows to leave out",
     writeLike: (example: string): string => `Write it like this: ${example}`,
     noHeader: "No row names the columns",
-    isHeader: "It names the columns",
-    isRecord: "It is a record",
+    isHeader: "It names the columns, and becomes public:",
+    isRecord: "It is a record:",
     oddRows: {
       title: (count: string): string =>
         count === "1"

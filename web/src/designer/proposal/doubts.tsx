@@ -2,6 +2,7 @@
 // What the user must decide or know about a sheet.  A clean sheet has none of this.
 import type {JSX} from "preact";
 import {useRef} from "preact/hooks";
+import type {NodeRemark} from "../../import/preview";
 import {QuestionField} from "../../import/questions";
 import {describeRemark} from "../../import/remarks";
 import type {Asked} from "../../import/source";
@@ -23,6 +24,10 @@ const HARMLESS = new Set([
   "left_validations",
   "left_drop_downs",
 ]);
+
+/** Single cells outside a table are titles or remarks. */
+const isHarmless = ({code, params}: NodeRemark): boolean =>
+  HARMLESS.has(code) || (code === "outside_table" && !String(params.cells).includes(":"));
 
 function nameAnswer({option, remark}: Asked, value: string): string {
   const names: Record<string, string> = t.import.choices;
@@ -97,10 +102,10 @@ const losesResults = ({type, formula}: Column): boolean =>
 
 /** Lists the cells that would be lost or changed, and what else is left behind. */
 function Losses({sheet}: {sheet: Sheet}): JSX.Element {
-  const describe = (isHarmless: boolean): string[] => [
+  const describe = (areHarmless: boolean): string[] => [
     ...new Set(
       sheet.notes
-        .filter(({remark: {code}}) => code !== "odd_rows" && HARMLESS.has(code) === isHarmless)
+        .filter(({remark}) => remark.code !== "odd_rows" && isHarmless(remark) === areHarmless)
         .map(describeNote),
     ),
   ];
