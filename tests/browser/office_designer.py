@@ -147,7 +147,7 @@ def change_register() -> None:
 def continue_after_reload() -> None:
     rooms, swapped, narrow = FOLDER / "Calibration.csv", FOLDER / "swapped.csv", FOLDER / "narrow.csv"
     rooms.write_text("Room;Name;Checked;Rent;Door no.\nR1;Zoë Ünal;03/04/2027;45;1\nR2;Tom Berg;05/06/2027;7,50;2\n"
-                     "R3;Eva Lind;soon;9;2\n")
+                     "R3;Eva Lind;week 32;9;2\n")
     swapped.write_text("Name;Room;Checked;Rent;Door no.\nZoë Ünal;R1;03/04/2027;45;1\n")
     narrow.write_text("Room;Name\nR1;Zoë Ünal\n")
     admin.go("#design")
