@@ -49,11 +49,18 @@ async function confirm(page, action) {
   await click(page.getByRole("dialog"), action);
 }
 
-/** The page loses its connection after the first transactions, and is closed. */
+/** The page loses its connection after the first transaction, and is closed. */
 async function interrupt(page, start, countLeft) {
   const before = await countLeft();
   let sent = 0;
-  await page.route("**/v1/tokens**", (route) => (sent++ > 0 ? route.abort() : route.continue()));
+  await page.route(/\/v1\/(batches|tokens)/, async (route) => {
+    const body = route.request().postData();
+    const first = body.startsWith("{")
+      ? {transactions: JSON.parse(body).transactions.slice(0, 1)}
+      : body;
+    if (sent++ === 0) await route.fetch({postData: first});
+    await route.abort();
+  });
   await start();
   await expect.poll(countLeft).toBeLessThan(before);
   await page.close();
@@ -290,6 +297,7 @@ test("a table and then the register are retired", async ({
     await expect(page.getByRole("dialog")).toContainText("Holders: 501 records");
     await takePicture(page, "retire_continue");
     await interrupt(page, () => confirm(page, "Erase the data"), countLeft);
+    expect(await countLeft()).toBeGreaterThan(0);
     expect(await listUnerased(node, "licences")).toHaveLength(60);
   });
 

@@ -6,11 +6,12 @@ import {saveInOrder} from "../bulk/save_each";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Reason, ReasonField} from "../forms/reason";
 import {makeTitle} from "../registers/titles";
-import {describeAction, isOfCertificate} from "../state/descriptions";
+import {describeAction, isDeclared, isOfCertificate} from "../state/descriptions";
 import {findFunction, mayCall} from "../state/network";
 import {findWords, traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
+import "../texts/en_retiring";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
@@ -42,8 +43,8 @@ async function erase(id: string, erasures: Erasure[], monitor: Monitor) {
 }
 
 function nameRecord({collection, key, value}: Related): string {
-  const title = makeTitle(collection, key, value);
-  return title.includes(key) ? title : `${key} ${title}`;
+  const title = isDeclared(collection) ? makeTitle(collection, key, value) : key;
+  return title.includes(key) ? title : `${title} ${key}`;
 }
 
 type Props = {id: string; name: string; records: Related[]; gaps: string[]; onErased?: () => void};
@@ -66,7 +67,7 @@ export function EraseSheet({id, name, records, gaps, onErased}: Props) {
     return isErased;
   }
   const remarks = <>
-    <KeptRecords records={kept}/>
+    <KeptRecords title={t.records.notErased} records={kept}/>
     {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
   </>;
   if (erasures.length === 0)

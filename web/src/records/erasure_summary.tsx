@@ -42,10 +42,10 @@ function nameRecords(records: RecordName[]): string {
 }
 
 /** There is one note for each cause. */
-export const KeptRecords = ({records}: {records: KeptRecord[]}): VNode => (
+export const KeptRecords = ({title, records}: {title: string; records: KeptRecord[]}): VNode => (
   <>
     {[...Map.groupBy(records, explain)].map(([cause, group]) => (
-      <Note key={cause} kind="warn" title={t.records.notErased}>
+      <Note key={cause} kind="warn" title={title}>
         {nameRecords(group)}
         {cause && `. ${cause}`}
       </Note>

@@ -32,6 +32,7 @@ const texts = {
     twoApprovals: "The other admins approve twice: before anything is erased, and at the end.",
     adminFinishes: "When all private values are erased, an admin finishes the retirement.",
     comeBack: "If a step is left after the approval, continue above the table.",
+    waitsFor: "The retirement cannot end until these records are erased:",
     whatGoes: "What is erased",
     valuesGo: (day: string): string =>
       `All private values, files and reasons are erased, also those of deleted records, earlier versions and removed columns. All offices remove them from their computers on ${day}.`,

@@ -112,7 +112,10 @@ function RetireForm({tables, title, parts}: FormProps): JSX.Element {
           <>
             <Objections versions={[]} errors={[query.error ?? last.error]} advice="" />
             {waiting && <Approval id={waiting} advice={words.comeBack} />}
-            <KeptRecords records={last.kept?.length ? last.kept : forbidden} />
+            <KeptRecords
+              title={words.waitsFor}
+              records={last.kept?.length ? last.kept : forbidden}
+            />
             {query.data && (
               <>
                 <p>
