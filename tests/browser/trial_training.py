@@ -53,6 +53,8 @@ def open_proofs() -> None:
 
 def make_register() -> None:
     designer.design_register(page, FOLDER / "Schulungsnachweise.xlsx", ["Titel", "Datum"])
+    page.click("Schlüssel: Kürzel")
+    page.see("Schulungen: Kürzel, Titel", ".sentences")
     page.see("=C2+365 wird bei jeder Änderung berechnet.")
     page.check_accessibility("training_design")
     designer.create_register(page)
