@@ -160,6 +160,9 @@ std::string write_address(std::uint64_t row, std::uint64_t column) {
 }
 
 std::string write_range(const CellRange& range) {
+    if (range.last_row == kRowNumberMax)
+        return write_address(range.first_row, range.first_column) + ':' +
+               write_column_letters(range.last_column);
     const auto first = write_address(range.first_row, range.first_column);
     const auto last = write_address(range.last_row, range.last_column);
     return first == last ? first : first + ':' + last;

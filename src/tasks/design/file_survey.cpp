@@ -76,8 +76,7 @@ tables::Remark describe_sheet_limit() {
 }
 
 tables::Remark describe_side_block() {
-    return {"side_block",
-            "It stands beside a table, and may be a note, a list of choices or a calculation."};
+    return {"side_block", "It may be a note, a list of choices or a calculation."};
 }
 
 /// An index has a column with the names of other sheets, and notes are one column of sentences.

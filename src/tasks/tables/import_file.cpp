@@ -211,6 +211,17 @@ bool ImportFile::has_open_questions() const {
     return std::ranges::any_of(questions_, &Question::is_open);
 }
 
+bool ImportFile::has_same_rows(const ImportFile& other) const {
+    const auto list_rows = [](const ImportFile& file) {
+        std::vector<std::pair<int, bool>> rows;
+        for (const auto index : file.layout_.body())
+            rows.emplace_back(file.sheet_.rows[index].number(),
+                              file.layout_.find_fault(file.sheet_.rows[index]).has_value());
+        return rows;
+    };
+    return header() == other.header() && list_rows(*this) == list_rows(other);
+}
+
 FileFormat ImportFile::format() const {
     const char* kind = sheet_.format == sheets::Format::csv    ? "csv"
                        : sheet_.format == sheets::Format::xlsx ? "xlsx"
@@ -370,16 +381,16 @@ void ImportFile::read_computed_cells(sheets::Row source_row, ImportRow& row) con
     }
 }
 
-/// In a range the user has chosen the rows, and an export has only records.
+/// An export has only records.  A range gets warnings too, because its rows may have moved.
 void ImportFile::warn_of_odd_rows(std::vector<ImportRow>& rows) const {
-    if (!choices_.range.empty() || columns_.is_export()) return;
+    if (columns_.is_export()) return;
     std::vector<sheets::Row> body;
     for (const auto index : layout_.body()) body.push_back(sheet_.rows[index]);
     Grid grid{body, 0, header().size()};
     // A new record has no running number.
     if (const auto* first = grid.end > 0 ? columns_.fields().find(columns_.paths()[0]) : nullptr)
         grid.begin = first->about.is_number ? 1 : 0;
-    for (const auto& odd : find_odd_rows(grid, sheet_.rows[header_index_]))
+    for (const auto& odd : find_odd_rows(grid, sheet_.rows[header_index_], sheet_.merged_rows))
         std::ranges::lower_bound(rows, odd.row.number(), {}, &ImportRow::number)
             ->warnings.push_back(describe_oddity(odd.oddity));
 }

@@ -51,6 +51,8 @@ class ImportFile {
     [[nodiscard]] std::vector<ImportRow> read_rows(client::NormalTexts& texts,
                                                    client::PartyNames* parties = nullptr) const;
 
+    /// Whether another reading of the file has the same header, and takes the same rows.
+    [[nodiscard]] bool has_same_rows(const ImportFile& other) const;
     [[nodiscard]] FileFormat format() const;
     [[nodiscard]] int header_row() const { return sheet_.rows[header_index_].number(); }
     [[nodiscard]] const std::vector<std::string>& header() const { return columns_.header(); }

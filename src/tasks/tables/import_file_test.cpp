@@ -141,7 +141,7 @@ TEST(SheetLayout, leaves_out_what_is_no_data_and_says_so) {
     EXPECT_THAT(list_notes(kHeader), ElementsAre("1 no_rows"));
 }
 
-TEST(SheetLayout, only_warns_of_an_odd_row_unless_the_rows_are_chosen) {
+TEST(SheetLayout, only_warns_of_an_odd_row_unless_it_is_omitted) {
     const std::string text = "id,name,department,seats\nAll,pupils,together,137\nP1,Ann,Art,"
                              "100\nP2,Bo,Art,30\nP3,Cy,Art,7\nTotal,3,3\n";
     EXPECT_THAT(read(text), ElementsAre("All|pupils|together ~odd_total", kAnn, "P2|Bo|Art",
@@ -149,7 +149,7 @@ TEST(SheetLayout, only_warns_of_an_odd_row_unless_the_rows_are_chosen) {
     EXPECT_THAT(read(text, {.range = "a1:c4", .omitted_rows = "2"}),
                 ElementsAre(kAnn, "P2|Bo|Art"));
     EXPECT_THAT(read(text, {.range = "A:D", .omitted_rows = "2, 4-5"}),
-                ElementsAre(kAnn, "Total|3|3"));
+                ElementsAre(kAnn, "Total|3|3 ~odd_total"));
     EXPECT_THAT(read("P1,Ann,Art",
                      {.maps = {"#1=id", "#2=name", "Column 3=department"}, .lacks_header = true}),
                 ElementsAre(kAnn));

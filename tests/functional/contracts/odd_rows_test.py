@@ -43,7 +43,11 @@ def test_the_printed_commands_import_only_the_records():
     assert "May Day" not in exported
     assert "2 unchanged" in node.cli(*holidays, "--yes")
     pathlib.Path("dues.csv").write_text(DUES + "Ida,Chess,5,,,\n")
-    assert "below the chosen range" in node.cli(*dues, "--yes")
+    assert "1 new" in node.cli(*dues[:-1], "2-5", "--add-unnumbered", "--dry-run")
+    moved = node.cli(*dues[:-1], "3", "--add-unnumbered", "--dry-run")
+    assert "These rows look like records, but --omit-rows leaves them out: 3." in moved
+    assert "The row does not look like the other rows." in moved
+    assert "--omit-rows" not in propose("fees", "Id,Fee\nF1,4\nF2,5\nTotal,9\n")
 
     assert "--header-row none" in propose("cash", CASH, code=2)
     follow(node, propose("cash", CASH, "--header-row", "none"))

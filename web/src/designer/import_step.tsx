@@ -40,9 +40,10 @@ async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
   return new Job(source);
 }
 
-/** The proposal has named these cells, so the import does not ask again. */
+/** The proposal has named these cells and rows, so the import does not ask again. */
 const hasOnlyAcceptedWarnings = (row: Row): boolean =>
-  isChange(row) && !!row.finding.warnings?.every(({code}) => ["rounded", "emptied"].includes(code));
+  isChange(row) &&
+  !!row.finding.warnings?.every(({code}) => /^(rounded$|emptied$|odd_)/.test(code));
 
 function RunningJob({job, isProposed, onBack, onDone}: SheetProps & {job: Job}): JSX.Element {
   const phase = job.phase.value;

@@ -159,6 +159,8 @@ const texts: PageTexts = {
       prepared_rows: ({rows}) =>
         `Diese Zeilen haben nur Formeln oder eine Nummer und werden weggelassen: ${rows}.`,
       omitted_rows: ({rows}) => `Diese Zeilen werden wie gewählt weggelassen: ${rows}.`,
+      omitted_records: ({rows}) =>
+        `Diese Zeilen sehen wie Einträge aus, werden aber weggelassen: ${rows}.`,
       outside_table: ({cells}) =>
         `Diese Zellen liegen außerhalb der Tabelle und werden weggelassen: ${cells}.`,
       below_range: ({row}) =>

@@ -137,6 +137,8 @@ const texts = {
       prepared_rows: ({rows}: Values) =>
         `These rows have only formulas or a number, and are left out: ${rows}.`,
       omitted_rows: ({rows}: Values) => `These rows are left out, as chosen: ${rows}.`,
+      omitted_records: ({rows}: Values) =>
+        `These rows look like records, but are left out: ${rows}.`,
       outside_table: ({cells}: Values) =>
         `These cells are outside the table, and are left out: ${cells}.`,
       below_range: ({row}: Values) =>

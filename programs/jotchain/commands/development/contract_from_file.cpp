@@ -141,7 +141,8 @@ class ProposalCommand {
         }
         for (const auto& sheet : options_.sheets)
             if (std::ranges::count(surveys_, sheet, &design::SheetSurvey::name) == 0)
-                throw UsageError{"The file has no sheet " + sheet + ". Correct --sheet."};
+                throw UsageError{"The file has no sheet " + sheet +
+                                 ". Correct --sheet, or choose cells with --range."};
         if (surveys_.front().name.empty()) choose_sheet(0).label = name_file();  // CSV
         propose();
         apply_column_options();
@@ -151,7 +152,8 @@ class ProposalCommand {
                 print((design::names_other_block(survey.name) ? "The area " : "The sheet ") +
                       survey.name + " is left out." +
                       (survey.why_left_out ? ' ' + survey.why_left_out->message +
-                                                 " To use it nevertheless, pass --sheet."
+                                                 " To use it nevertheless, pass --sheet for it and "
+                                                 "for each other table."
                                            : ""));
         require_complete_sheets();
         const auto contracts = partition();
@@ -447,8 +449,11 @@ class ProposalCommand {
         auto unguided = sheet.import;
         unguided.maps.clear();
         unguided.header_row = 0;
-        const tables::ImportFile guessed{bytes_, fields, unguided};
         const tables::ImportFile guided{bytes_, fields, sheet.import};
+        loosen_range(unguided, [&](const tables::ImportChoices& other) {
+            return guided.has_same_rows({bytes_, fields, other});
+        });
+        const tables::ImportFile guessed{bytes_, fields, unguided};
         auto command = fmt::format("jotchain import {} --action {}",
                                    quote_option_value(options_.file), action.name);
         const auto add = [&command](const char* option, const std::string& value) {

@@ -74,7 +74,7 @@ void add_contract_new(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract new",
          .summary = "Create a contract from a template, or from a spreadsheet.",
-         .details = "With --from, it proposes a collection for each sheet, shows which columns "
+         .details = "With --from, it proposes a collection for each table, shows which columns "
                     "become public, and asks. Columns are private, except for keys and references. "
                     "A COLUMN is a header, a member of the proposal, or COLLECTION.MEMBER. Repeat "
                     "an option for each column.",

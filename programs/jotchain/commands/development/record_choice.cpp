@@ -85,6 +85,10 @@ void check_record_options(const RecordOptions& options, const design::Choices& c
         if (survey.is_left_out || !(is_main(survey) || choices.sheets.contains(survey.name)))
             continue;
         const auto& chosen = choices.of(survey.name);
+        for (const int row : chosen.kept_rows)
+            if (chosen.omitted_rows.contains(row))
+                throw client::UsageError{
+                    fmt::format("Both --keep-rows and --omit-rows have row {}.", row)};
         for (const auto* rows : {&chosen.kept_rows, &chosen.omitted_rows})
             for (const int row : *rows)
                 if (row <= survey.header_row || std::cmp_greater(row, survey.range.last_row))
@@ -136,12 +140,29 @@ std::vector<tables::Question> name_sheet_in(std::vector<tables::Question> questi
     return questions;
 }
 
+void loosen_range(tables::ImportChoices& choices,
+                  const std::function<bool(const tables::ImportChoices&)>& takes_same_rows) {
+    if (choices.range.empty()) return;
+    auto plain = choices;
+    plain.range.clear();
+    plain.omitted_rows.clear();
+    auto open = choices;
+    auto cells = tables::parse_range(choices.range);
+    cells.last_row = sheets::kRowNumberMax;
+    open.range = sheets::write_range(cells);
+    if (takes_same_rows(plain))
+        choices = std::move(plain);
+    else if (takes_same_rows(open))
+        choices = std::move(open);
+}
+
 void print_odd_rows(const design::SheetSurvey& survey, const std::string& sheet) {
     std::set<int> rows;
     for (const auto& odd : survey.odd_rows) {
         if (odd.is_kept) continue;
         rows.insert(odd.row);
-        if (rows.size() <= kPrintedOddRowsMax) print("    " + show_row(survey, odd.row, odd.cells));
+        if (rows.size() <= kPrintedOddRowsMax)
+            print("    " + show_row(survey, odd.row, odd.cells) + "\n      " + odd.remark.message);
     }
     if (!rows.empty())
         print(

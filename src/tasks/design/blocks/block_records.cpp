@@ -82,24 +82,16 @@ tables::Question ask_for_range(sheets::Row header, const sheets::CellRange& own,
         one};
 }
 
-void note_rows(const std::set<int>& rows, const char* code, const char* sentence,
-               SheetSurvey& survey) {
-    if (rows.empty()) return;
-    const auto list = tables::describe_row_list(rows);
-    survey.notes.push_back(
-        {*rows.begin(),
-         {code, fmt::format("{}: {}.", sentence, list), Json::object({{"rows", list}})}});
-}
-
 /// Returns the rows below the header that are no records.
-std::set<int> choose_omitted_rows(const tables::Area& area, const NamedBlock& named,
-                                  SheetSurvey& survey) {
+std::set<int> choose_omitted_rows(const sheets::Sheet& sheet, const tables::Area& area,
+                                  const NamedBlock& named, SheetSurvey& survey) {
     const auto& choices = named.choices;
     const auto first =
         std::ranges::upper_bound(area.rows, survey.import.header_row, {}, &sheets::Row::number);
     const auto body = area.grid().slice(static_cast<std::size_t>(first - area.rows.begin()));
-    auto found = tables::find_odd_rows(body, first == area.rows.begin() ? std::nullopt
-                                                                        : std::optional{first[-1]});
+    auto found = tables::find_odd_rows(
+        body, first == area.rows.begin() ? std::nullopt : std::optional{first[-1]},
+        sheet.merged_rows);
     if (const auto& declared = named.block.declared;
         declared && declared->has_totals && !body.rows.empty() &&
         std::cmp_equal(body.rows.back().number(), declared->range.last_row) &&
@@ -119,10 +111,11 @@ std::set<int> choose_omitted_rows(const tables::Area& area, const NamedBlock& na
             survey.odd_rows.push_back({row.number(), list_shown_cells(row, area.range),
                                        tables::describe_oddity(oddity), is_kept});
     }
-    note_rows(odd, "odd_rows", "These rows do not look like the records, and are left out", survey);
-    note_rows(prepared, "prepared_rows",
-              "These rows have only formulas or a number, and are left out", survey);
-    note_rows(omitted, "omitted_rows", "These rows are left out, as chosen", survey);
+    tables::note_rows(odd, "odd_rows", "These rows do not look like the records, and are left out",
+                      survey.notes);
+    tables::note_rows(prepared, "prepared_rows",
+                      "These rows have only formulas or a number, and are left out", survey.notes);
+    tables::note_rows(omitted, "omitted_rows", "These rows are left out, as chosen", survey.notes);
     omitted.merge(odd);
     omitted.merge(prepared);
     return omitted;
@@ -168,6 +161,14 @@ void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is
                     SheetSurvey& survey) {
     const auto& [name, block, choices] = named;
     const tables::Area area{sheet.rows, block.range};
+    if (choices.header_row != 0 &&
+        std::ranges::count(area.rows, choices.header_row, &sheets::Row::number) == 0)
+        throw tables::ImportError{
+            {"bad_choice",
+             fmt::format("The table has no cell in row {}. Correct --header-row.",
+                         choices.header_row),
+             Json::object(
+                 {{"option", "header-row"}, {"value", std::to_string(choices.header_row)}})}};
     survey.range = block.range;
     if (block.declared) survey.declared_name = block.declared->name;
     auto& import = survey.import;
@@ -179,7 +180,7 @@ void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is
     if (!is_open && !choices.lacks_header)
         import.header_row = choices.header_row != 0 ? choices.header_row : block.header_row;
     import.lacks_header = import.header_row == 0;
-    import.omitted_rows = tables::write_row_list(choose_omitted_rows(area, named, survey));
+    import.omitted_rows = tables::write_row_list(choose_omitted_rows(sheet, area, named, survey));
     const auto table = std::make_shared<sheets::Sheet>(sheet);
     tables::select_table(*table, import);
     const bool needs_range = read_selected_rows(*table, survey);

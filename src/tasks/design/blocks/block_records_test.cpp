@@ -78,6 +78,35 @@ TEST(OddRows, include_a_calculation_and_headings_but_no_incomplete_record) {
                 ElementsAre("A1:B5 2-3 odd 4 odd 5"));
 }
 
+TEST(OddRows, include_all_that_follows_a_table_without_looking_like_it) {
+    const std::string pay =
+        "Name,Hours,Pay\nAnna Berg,3,23\nTom Fuchs,7,41\nLea Roth,2,17\nJan Vogel,9,58\n";
+    EXPECT_THAT(describe_blocks(pay + "\nLast year,40,300\nPlan,45,320\n"),
+                ElementsAre("A1:C8 2-5 odd 7 odd 8"));
+    EXPECT_THAT(describe_blocks(pay + "Room,Seats,Rent\nHall,80,200\n"),
+                ElementsAre("A1:C7 2-5 odd 6 odd 7"));
+    EXPECT_THAT(describe_blocks(pay + "Team Nord,21,139\nMia Kern,4,36\n"),
+                ElementsAre("A1:C7 2-5,7 odd 6"));
+    EXPECT_THAT(describe_blocks(pay + "Ute Alt,,\n\nMia Kern,4,36\n"), ElementsAre("A1:C8 2-6,8"));
+    EXPECT_THAT(describe_blocks("Item,Stock,Order\nScrews,500,100\nNuts,23,3\nPins,41,7\n"),
+                ElementsAre("A1:C4 2-4"));
+}
+
+TEST(OddRows, include_the_further_lines_of_a_merged_amount) {
+    const auto cells =
+        write_kept_sheet({{"Part", "Price"}, {"Board", "=86"}, {"Ask Ute"}, {"Case", "=9"}});
+    EXPECT_THAT(describe_blocks(sheets::make_xlsx(
+                    {{cells + "<mergeCells><mergeCell ref='B2:B3'/></mergeCells>"}})),
+                ElementsAre("A1:B4 2,4 odd 3"));
+}
+
+TEST(BlocksOfSheet, make_no_name_of_a_remark_beside_the_header) {
+    for (const char* remark : {"SUM(B2:B3)=>64", "Ms Alt owes 200"})
+        EXPECT_THAT(describe_blocks(make_workbook(
+                        {{"Pay", {{"Name", "Pay", remark}, {"Ann", "=23"}, {"Bo", "=41"}}}})),
+                    ElementsAre("A1:B3 2-3"));
+}
+
 TEST(TwoRowHeader, never_has_a_record) {
     EXPECT_THAT(describe_blocks(",Marks,,Bonus,\nA1,1,2,1,2\nA2,3,4,5,6\nA3,2,2,7,1\n"),
                 ElementsAre("A1:E4 2-4"));
@@ -92,7 +121,8 @@ TEST(DoubtfulHeader, gives_no_source_until_the_user_has_decided) {
                 testing::AllOf(HasSubstr("column_2"), Not(HasSubstr("uandt"))));
     EXPECT_THAT(describe_blocks(cash, {.header_row = 1}), ElementsAre("A1:C3 2-3"));
     for (const char* texts :
-         {"Ann Lee,Ulm\nBo Berg,Kiel\nCy Dahl,Bonn\n", "Gate,open\nShed,shut\nLoft,open\n"})
+         {"Ann Lee,Ulm\nBo Berg,Kiel\nCy Dahl,Bonn\n", "Ute Alt,absent\nBo Berg,3\nCy Dahl,4\n",
+          "Gate,open\nShed,shut\nLoft,open\n"})
         EXPECT_THAT(describe_blocks(texts), ElementsAre("A1:B3 1-3 doubtful_header"));
     EXPECT_THAT(describe_blocks("Town,2025,2026\nUlm,4,6\nKiel,9,3\n"), ElementsAre("A1:C3 2-3"));
 }
@@ -113,8 +143,8 @@ TEST(BlocksOfSheet, follow_the_declared_tables_and_the_rows_typed_below_them) {
 
 TEST(BlocksOfSheet, end_at_an_empty_row_only_before_another_header) {
     const std::string boats = "Boat,Class,Seats\nHeron,Single,1\nOtter,Double,2\nPike,Single,1\n\n";
-    EXPECT_THAT(describe_blocks(boats + "Carp,Double,2\nEel,Four,4\nRay,Four,4\n"),
-                ElementsAre("A1:C8 2-4,6-8"));
+    EXPECT_THAT(describe_blocks(boats + "Carp,Double,2\nEel,Four,4\nRay,Four,4\nCod,Single,1\n"),
+                ElementsAre("A1:C9 2-4,6-9"));
     EXPECT_THAT(describe_blocks(boats + "Door,Keys\nGate,2\nShed,5\n"),
                 ElementsAre("A1:C4 2-4", "A6:B8 7-8"));
     EXPECT_THAT(describe_blocks(boats + "Door,Held by\nGate,Lena\nShed,Omar\n"),

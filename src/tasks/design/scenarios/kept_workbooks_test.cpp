@@ -69,12 +69,13 @@ KeptReading read_kept(const std::string& file, bool is_second_column_public = fa
 
 TEST(KeptWorkbook, has_no_record_for_a_total_or_a_footnote) {
     const std::string hours = "Task,Remark,Hours\nPaint,,4\nSweep,twice,2\nMow,,3\n";
-    for (const char* last :
-         {"Sum of hours,,9", "March total,,9.00", ",,9", "Total,,10", "Jahressumme,,€ 9",
-          "Sum of hours,,9\nAverage hours,,3", "Source: the office"})
+    for (const char* last : {"Sum of hours,,9", "March total,,9.00", ",,9", "Total,,10",
+                             "Jahressumme,,€ 9", "Sum of hours,,9\nAverage hours,,3",
+                             "Source: the office", "Total 2026,,8", "Class average,,3.1"})
         EXPECT_THAT(read_kept(hours + last).records, ElementsAre(2, 3, 4)) << last;
-    for (const char* last : {"Count stock,,2", "Dig,,9", "Total overhaul,,8"})
+    for (const char* last : {"Count stock,,2", "Dig,,9"})
         EXPECT_THAT(read_kept(hours + last).records, ElementsAre(2, 3, 4, 5)) << last;
+    EXPECT_THAT(read_kept(hours + "Total overhaul,,8\nDig,,1").records, ElementsAre(2, 3, 4, 5, 6));
     EXPECT_THAT(
         read_kept(hours + "May total,,9\nDig,,1\nSow,,5\nJune total,,6\nYear total,,15").records,
         ElementsAre(2, 3, 4, 6, 7));
@@ -113,7 +114,8 @@ TEST(KeptWorkbook, has_no_record_of_a_second_table) {
     const std::string hours = "Task,Hours\nPaint,4\nMow,3\n";
     EXPECT_THAT(read_kept(hours + "Total,7\n\nRate,20\n").notes, HasSubstr("left out: 4, 6."));
     EXPECT_THAT(read_kept(hours + "\nRates,\nDay,20\n").notes, HasSubstr("left out: 5-6."));
-    EXPECT_EQ(read_kept(hours + "\nDig,2\n").notes, "");
+    EXPECT_THAT(read_kept(hours + "\nMaximum,9\nBank,2\n").notes, HasSubstr("left out: 5-6."));
+    EXPECT_EQ(read_kept("Task,Hours\nT1,4\nT2,3\n\nT3,2\n").notes, "");
 }
 
 TEST(KeptWorkbook, keeps_its_header_beside_a_legend) {

@@ -82,6 +82,11 @@ Relation relate_rows(const Grid& upper, const Grid& lower, const HeaderGuess& gu
     bool has_same_name = false;
     for (auto column = upper.begin; column < upper.end; ++column) {
         const auto name = header[column].shown;
+        if (guess.is_doubtful && upper.rows.size() > 3 && above[column].is_filled &&
+            below[column].is_filled && above[column].look == CellLook::words &&
+            above[column].contradicts(below[column].look))
+            return Relation::doubtful;
+        if (guess.is_doubtful) continue;
         if (guess.names < 2 &&
             (above[column].confirms(header[column]) || above[column].values.contains(name)))
             return Relation::same_table;
@@ -92,6 +97,7 @@ Relation relate_rows(const Grid& upper, const Grid& lower, const HeaderGuess& gu
         has_same_values = has_same_values || shares_value(one, other);
         has_same_name = has_same_name || (!name.empty() && name == upper.rows[0][column].shown);
     }
+    if (guess.is_doubtful) return Relation::same_table;
     if (has_same_name || guess.names > 1 || (guess.names == 1 && differs))
         return Relation::other_table;
     // `Ann Lee, absent` begins a further group of names.
@@ -165,7 +171,7 @@ std::vector<AreaPart> split_by_rows(const Area& area) {
         const auto lower =
             grid.slice(borders[band], std::min(end - borders[band], kComparedRowsMax));
         const auto guess = guess_header(lower);
-        if (guess.is_doubtful || guess.index >= size) continue;
+        if (guess.index >= size || (guess.is_doubtful && size < 3)) continue;
         const auto upper = grid.slice(
             borders[first_band], std::min(borders[band] - borders[first_band], kComparedRowsMax));
         const auto relation = relate_rows(upper.slice(guess_header(upper).index),

@@ -130,7 +130,27 @@ class BlockFinder {
             table.range = below.range;
         }
         if (is_doubtful) table.has_doubtful_header = true;
+        cut_remark_from_header(table);
         blocks_.push_back(std::move(table));
+    }
+
+    /// A total or a sentence at the end of a header, with nothing below it, must not become a
+    /// public name.
+    void cut_remark_from_header(Block& table) {
+        auto& range = table.range;
+        const Area body{
+            sheet_.rows,
+            {range.first_row + 1, range.last_row, range.first_column, range.last_column}};
+        const CellRange rest{range.first_row, range.first_row, body.range.last_column + 1,
+                             range.last_column};
+        const Area names{sheet_.rows, rest};
+        if (names.rows.empty() || table.has_doubtful_header) return;
+        const auto last = names.rows[0][rest.last_column];
+        if (last.origin != sheets::CellOrigin::summary &&
+            (std::ranges::count(last.shown, ' ') < 3 || names.cells > 1))
+            return;
+        blocks_.push_back({.range = names.range, .is_titles = true});
+        range.last_column = body.range.last_column;
     }
 
     bool split_parts(const std::vector<AreaPart>& parts, int depth, bool is_doubtful) {

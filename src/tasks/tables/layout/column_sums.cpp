@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <string_view>
 
 #include "tables/layout/total_words.hpp"
 
@@ -59,12 +61,13 @@ std::size_t ColumnSums::count_addends(sheets::Row row, std::size_t column, Decim
 
 ColumnSums::Found ColumnSums::find_sums(sheets::Row row) {
     Found found;
+    std::set<std::string_view> values;  // a copy of a column proves nothing more
     for (const auto column : body_.list_filled(row)) {
         const auto addends = std::max(count_addends(row, column, DecimalMark::point),
                                       count_addends(row, column, DecimalMark::comma));
         if (addends > 0) ++found.columns;
-        if (addends < 2) continue;
         const auto value = row[column].value;
+        if (addends < 2 || !values.insert(value).second) continue;
         found.weight +=
             addends +
             (value.size() > 2 && !value.ends_with("00") && !value.ends_with("50") ? 1 : 0);
@@ -72,36 +75,13 @@ ColumnSums::Found ColumnSums::find_sums(sheets::Row row) {
     return found;
 }
 
-/// The best row of a ranking is a maximum too, but its figures are no rounder than the others.
-bool ColumnSums::is_maximum(sheets::Row row, std::size_t column) const {
-    const auto read = [column](sheets::Row one) {
-        return read_figure(one[column], DecimalMark::point);
-    };
-    const double figure = read(row);
-    const auto below = list_rows_below(row);
-    const auto is_round = [&read](sheets::Row one) { return std::fmod(read(one), 5) == 0; };
-    return is_round(row) && std::ranges::count_if(below, is_round) + 1 < std::ssize(below) &&
-           std::ranges::none_of(below, [&](auto one) { return read(one) > figure; });
-}
-
-bool ColumnSums::is_mean(sheets::Row row, std::size_t column) {
-    const double figure = read_figure(row[column], DecimalMark::point);
-    const auto& all = add_up(column, DecimalMark::point).all;
-    const auto last = records_.back()[column];
-    return all.addends > 2 && figure != read_figure(last, DecimalMark::point) &&
-           std::abs((all.value / static_cast<double>(all.addends)) - figure) <=
-               std::min(0.05, figure / 500);
-}
-
-bool ColumnSums::is_bound_or_mean(sheets::Row row) {
-    int columns = 0;
-    for (auto column = body_.begin; column < body_.end; ++column) {
-        const auto cell = row[column];
-        if (find_look(cell) != CellLook::number || !cell.is_entered()) continue;
-        if (!(records_.empty() ? is_maximum(row, column) : is_mean(row, column))) return false;
-        ++columns;
-    }
-    return columns > 1;
+bool ColumnSums::closes_section(sheets::Row row) {
+    for (const auto column : body_.list_filled(row))
+        for (const auto mark : {DecimalMark::point, DecimalMark::comma})
+            if (const double figure = read_figure(row[column], mark);
+                figure != 0 && add_up(column, mark).section.gives(figure))
+                return true;
+    return false;
 }
 
 }  // namespace tables

@@ -29,17 +29,13 @@ class ColumnSums {
     void end_section() { section_ = records_.size(); }
     [[nodiscard]] bool follows_total() const { return section_ > 0 && section_ == records_.size(); }
     [[nodiscard]] const std::vector<sheets::Row>& records() const { return records_; }
-    /// Returns the records since the last total.
-    [[nodiscard]] std::span<const sheets::Row> list_section() const {
-        return std::span{records_}.subspan(section_);
-    }
+    [[nodiscard]] std::size_t count_before_section() const { return section_; }
 
     /// Finds the cells that are the sum of all records, or of those since the last total.  Above
     /// the first record, it compares them with the sums of the rows below.
     Found find_sums(sheets::Row row);
-    /// Whether its figures are the maxima of the rows below the first one, as in `Points possible`,
-    /// or the means of all records.
-    [[nodiscard]] bool is_bound_or_mean(sheets::Row row);
+    /// Whether a cell is the sum of the records since the last total.
+    bool closes_section(sheets::Row row);
 
   private:
     struct Sum {
@@ -59,8 +55,6 @@ class ColumnSums {
     [[nodiscard]] std::span<const sheets::Row> list_rows_below(sheets::Row row) const;
     const Column& add_up(std::size_t column, DecimalMark mark);
     std::size_t count_addends(sheets::Row row, std::size_t column, DecimalMark mark);
-    [[nodiscard]] bool is_maximum(sheets::Row row, std::size_t column) const;
-    bool is_mean(sheets::Row row, std::size_t column);
 
     Grid body_;
     std::vector<sheets::Row> records_;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -37,27 +38,48 @@ bool has_counting_numbers(const Grid& grid, sheets::Row row) {
     for (const auto column : grid.list_filled(row))
         if (find_look(row[column]) == CellLook::number)
             numbers.push_back(read_figure(row[column], DecimalMark::point));
-    std::size_t steps = 0;
+    std::map<double, std::size_t> differences;
     for (std::size_t at = 1; at < numbers.size(); ++at)
-        if (numbers[at] == numbers[at - 1] + 1 || numbers[at] == numbers[at - 1] - 1) ++steps;
+        ++differences[numbers[at] - numbers[at - 1]];
+    const auto steps = std::max(differences[1], differences[-1]);
     const bool are_years = !numbers.empty() && numbers[0] > 1900 && numbers[0] < 2100;
     return steps >= (are_years ? 1U : 3U) && (steps + 1) * 4 > numbers.size() * 3;
+}
+
+/// Returns true for `Address1`.
+bool is_numbered_name(std::string_view code) {
+    return outline_text(code).ends_with('0') && outline_text(code).size() <= 4;
 }
 
 HeaderEvidence compare_with_columns(const Grid& grid, sheets::Row row,
                                     const std::vector<UsualCell>& usual) {
     HeaderEvidence evidence;
-    const bool counts = has_counting_numbers(grid, row);
+    // After an id, the marks of a record count up only by chance.
+    const auto& lead = usual[grid.begin];
+    const bool has_id = lead.look != CellLook::number && lead.confirms(row[grid.begin]);
+    const bool counts = !has_id && has_counting_numbers(grid, row);
     for (const auto column : grid.list_filled(row)) {
         const auto cell = row[column];
         const auto look = find_look(cell);
         if (!usual[column].is_typed() || look == CellLook::any) continue;
         const bool is_value =
             usual[column].confirms(cell) && !(look == CellLook::number && counts) &&
-            (look != CellLook::code || usual[column].count_outline(cell.shown) > 0);
+            (look != CellLook::code || usual[column].count_outline(cell.shown) > 0 ||
+             !is_numbered_name(cell.shown));
         ++(is_value ? evidence.values : evidence.names);
     }
     return evidence;
+}
+
+/// Beside `Ann Lee`, the word `absent` is hardly the name of a column.
+bool has_lower_case_names(const Grid& grid, sheets::Row row, const std::vector<UsualCell>& usual) {
+    const auto filled = grid.list_filled(row);
+    const auto is_lower = [row](std::size_t column) {
+        return outline_text(row[column].shown).starts_with('a');
+    };
+    return !is_lower(filled[0]) && std::ranges::all_of(filled, [&](auto column) {
+        return !usual[column].is_typed() || is_lower(column);
+    });
 }
 
 bool has_usual_name(const Grid& grid, sheets::Row row) {
@@ -71,7 +93,7 @@ bool has_usual_name(const Grid& grid, sheets::Row row) {
     });
 }
 
-/// In a table of texts, only a value that returns, a long sentence or a full name, shows that a row
+/// In a table of texts, only a value that returns, a long sentence or a full name shows that a row
 /// is a record.
 bool has_texts_of_records(const Grid& grid, sheets::Row row, const std::vector<UsualCell>& usual) {
     bool has_full_name = false;
@@ -83,7 +105,7 @@ bool has_texts_of_records(const Grid& grid, sheets::Row row, const std::vector<U
             return true;
         const auto alike = usual[column].count_outline(shown);
         if (alike > 1 && outline_text(shown) == "Aa Aa") has_full_name = true;
-        if (alike == 0) has_same_outlines = false;
+        if (alike == 0 && !usual[column].is_typed()) has_same_outlines = false;
     }
     return has_full_name && has_same_outlines;
 }
@@ -125,10 +147,11 @@ HeaderGuess guess_header(const Grid& grid) {
     const auto row = grid.rows[best];
     if (best != wide) usual = learn_usual_row(grid.slice(best + 1, kRowsBelowHeaderMax));
     evidence = compare_with_columns(grid, row, usual);
-    const bool is_doubtful = evidence.values > 0
-                                 ? evidence.weigh() <= 0
-                                 : evidence.names == 0 && !has_usual_name(grid, row) &&
-                                       has_texts_of_records(grid, row, usual);
+    const bool is_doubtful =
+        evidence.values > 0
+            ? evidence.weigh() <= 0
+            : (evidence.names == 0 || has_lower_case_names(grid, row, usual)) &&
+                  !has_usual_name(grid, row) && has_texts_of_records(grid, row, usual);
     return {best, evidence.names, is_doubtful};
 }
 

@@ -16,12 +16,14 @@ namespace tables {
 namespace {
 
 constexpr int kOddScoreMin = 3;
+constexpr std::size_t kItemBytesMax = 40;  // a longer text is a note
 
 /// How the cells of one row compare with the usual ones.
 struct RowComparison {
     std::string looks = {};  // a byte for each usual cell
     int inputs = 0;          // the cells other than usual formulas, zeros and errors
     int gaps = 0;
+    int text_gaps = 0;  // in usual cells other than amounts
     int confirmed = 0;
     int contradictions = 0;
     int contradicting_texts = 0;  // the different ones
@@ -32,7 +34,7 @@ struct RowComparison {
     std::optional<std::size_t> label = {};  // the column of its first text
     bool has_id = false;
     bool lacks_id = false;
-    bool lacks_text = false;  // or another cell that is no amount
+
     bool has_result = false;
     bool has_inner_summary = false;  // in a usual cell, and not beside them
 };
@@ -51,13 +53,19 @@ class OddRowFinder {
             ++company_[compared_[index].looks];
     }
 
-    std::vector<OddRow> run(const std::optional<sheets::Row>& header) {
+    std::vector<OddRow> run(const std::optional<sheets::Row>& header,
+                            std::span<const int> merged_rows) {
         std::vector<OddRow> found;
         for (std::size_t index = 0; index < compared_.size(); ++index) {
             const auto row = body_.rows[index];
-            if (body_.follows_empty_row(index)) is_apart_ = true;
-            const auto oddity =
-                header && repeats_names(body_, row, *header) ? Oddity::header : classify(index);
+            if (body_.follows_empty_row(index)) note_break();
+            auto oddity = classify(index);
+            const bool is_merged = std::ranges::binary_search(merged_rows, row.number());
+            if (is_merged && index > 0 && continues_row_above(index)) oddity = Oddity::other;
+            if (header &&
+                (repeats_names(body_, row, *header) ||
+                 (index == 0 && compared_[0].confirmed == 0 && shares_name(row, *header))))
+                oddity = Oddity::header;
             if (!oddity) {
                 sums_.add_record(row);
                 has_records_ = true;
@@ -65,26 +73,73 @@ class OddRowFinder {
                 continue;
             }
             found.push_back({row, *oddity});
-            if (oddity == Oddity::total) sums_.end_section();
-            // If the first group has no heading, one after an empty row may begin something else.
-            if (oddity == Oddity::heading && !std::exchange(has_headings_, true) && is_apart_)
-                sums_.end_section();
-            if (index + 1 >= complete_end_) is_apart_ = true;
+            if (oddity == Oddity::total) end_section(row);
+            if (oddity == Oddity::heading) has_headings_ = true;
+            if (index + 1 >= complete_end_ || compared_[index].contradictions > 1) note_break();
         }
-        add_rows_after_total(found);
+        add_appendix(found);
         return found;
     }
 
   private:
-    /// A few rows without an id below the last total are usually what follows from it, such as a
-    /// tax.
-    void add_rows_after_total(std::vector<OddRow>& found) const {
-        const auto rest = sums_.list_section();
-        const auto above = sums_.records().size() - rest.size();
-        if (above == 0 || rest.size() > std::max<std::size_t>(above / 2, 3)) return;
-        for (const auto row : rest)
-            if (!compare(row).has_id) found.push_back({row, Oddity::other});
+    void note_break() {
+        is_apart_ = true;
+        if (has_records_) breaks_.insert(sums_.records().size());
+    }
+
+    /// A total that adds up shows that the rows above it are records.
+    void end_section(sheets::Row total) {
+        if (sums_.closes_section(total)) breaks_.clear();
+        sums_.end_section();
+        if (has_records_) breaks_.insert(sums_.records().size());
+    }
+
+    /// A few rows after the end of a table are usually a calculation or notes.  So each must show
+    /// that it is a record.  In a table with groups, only the last total is such an end.
+    void add_appendix(std::vector<OddRow>& found) const {
+        const std::span records{sums_.records()};
+        const auto is_end = [&records](std::size_t above) {
+            return above > 1 &&
+                   records.size() - above <= std::max(above / 2, std::min<std::size_t>(above, 3));
+        };
+        const auto end = !breaks_.empty() && is_end(*breaks_.begin())
+                             ? *breaks_.begin()
+                             : sums_.count_before_section();
+        if (!is_end(end)) return;
+        for (const auto row : records.subspan(end))
+            if (!compare(row).has_id && !has_familiar_text(row))
+                found.push_back({row, Oddity::other});
         std::ranges::sort(found, {}, [](const OddRow& one) { return one.row.number(); });
+    }
+
+    /// Whether it has a full name like the others, or a text that several of them have.
+    [[nodiscard]] bool has_familiar_text(sheets::Row row) const {
+        return std::ranges::any_of(body_.list_filled(row), [&](std::size_t column) {
+            const auto& usual = usual_[column];
+            const auto same = usual.values.find(row[column].shown);
+            return usual.look == CellLook::words && usual.is_filled &&
+                   (usual.resembles_phrase(row[column].shown) ||
+                    (same != usual.values.end() && same->second > 1));
+        });
+    }
+
+    /// A name that spans two rows makes the lower one a part of the header.
+    [[nodiscard]] bool shares_name(sheets::Row row, sheets::Row header) const {
+        return std::ranges::any_of(body_.list_filled(row), [&](std::size_t column) {
+            return usual_[column].is_filled && row[column].shown == header[column].shown &&
+                   find_look(row[column]) == CellLook::words;
+        });
+    }
+
+    /// Amounts that are merged over several lines of a text belong to one record.
+    [[nodiscard]] bool continues_row_above(std::size_t index) const {
+        const auto row = body_.rows[index];
+        auto own = body_.list_filled(row);
+        std::erase_if(own, [&](auto column) {
+            return row[column].shown == body_.rows[index - 1][column].shown;
+        });
+        return own.empty() || (own.size() == 1 && compared_[index].numbers > 0 &&
+                               own[0] == compared_[index].label);
     }
 
     /// A code or a date tells what a row is about.  So does a number in the first column.
@@ -111,14 +166,14 @@ class OddRowFinder {
                 contradicting.insert(cell.shown);
             }
             if ((column == lead_ || (identifies(column) && is_distinct(column))) &&
-                (look == CellLook::blank || usual.contradicts(look)))
+                (look == CellLook::blank || (column == lead_ && usual.contradicts(look))))
                 result.lacks_id = true;
             if (look != CellLook::blank) {
                 count_cell(result, column, cell, look);
             } else if (usual.is_filled) {
                 ++result.gaps;
                 // A number to the left of the amounts, such as that of a student, is none of them.
-                if (usual.look != CellLook::number || result.numbers == 0) result.lacks_text = true;
+                if (usual.look != CellLook::number || result.numbers == 0) ++result.text_gaps;
             }
         }
         result.contradicting_texts = static_cast<int>(contradicting.size());
@@ -175,30 +230,30 @@ class OddRowFinder {
         if (is_prepared(index))
             return row.inputs == 0 || usual_[lead_].look == CellLook::number ? Oddity::prepared
                                                                              : Oddity::other;
-        if (score(index) < kOddScoreMin) return std::nullopt;
+        if (is_begun_record(index) || score(index) < kOddScoreMin) return std::nullopt;
         return row.inputs == 1 && row.label ? Oddity::heading : Oddity::other;
     }
 
     bool is_total(std::size_t index) {
         const auto& row = compared_[index];
+        if (row.texts > 2 && !row.lacks_id && !row.has_inner_summary) return false;
         // A record with further values may estimate one of them as an average.
         if (row.summaries > 0 && (row.has_inner_summary || row.gaps > 0 || usual_count_ < 2))
             return row.inputs - row.summaries < 2 ||
                    !(row.has_id || (row.gaps == 0 && !is_at_edge(index)));
-        if (row.numbers == 0 || (row.has_id && row.gaps == 0) || (row.texts > 2 && !row.lacks_id))
-            return false;
+        if (row.numbers == 0 || (row.has_id && row.gaps == 0)) return false;
         const auto label = read_label(index);
-        const bool begins_so = begins_like_total(label);
+        const bool has_hint = names_statistic(label);
         if (row.texts == 1 && !row.has_id &&
-            (is_total_label(label) || (begins_so && (row.gaps > 0 || is_apart_))))
+            (is_total_label(label) || (has_hint && (row.gaps > 0 || is_at_edge(index)))))
             return true;
         // A figure can be the sum of a few others by chance.
         const auto [columns, weight] = sums_.find_sums(body_.rows[index]);
         const bool has_mostly_sums = columns * 2 >= row.numbers;
-        if (begins_so || hints_at_total(label)) return has_mostly_sums || weight > 3;
-        if (weight > 3) return row.lacks_id || is_at_edge(index);
+        if (has_hint) return has_mostly_sums || weight > 3;
+        if (weight > 3) return row.lacks_id || is_at_edge(index) || (has_mostly_sums && weight > 5);
         return weight == 3 && has_mostly_sums &&
-               (row.lacks_id || (row.lacks_text && is_at_edge(index)));
+               (row.lacks_id || (row.text_gaps > 0 && is_at_edge(index)));
     }
 
     [[nodiscard]] bool is_prepared(std::size_t index) const {
@@ -208,18 +263,32 @@ class OddRowFinder {
                compared_.size() - filled_end_ > 2;
     }
 
-    /// A row with one cell is a heading or a note, unless that is an id or a full name like the
-    /// others.
-    [[nodiscard]] int score_lone_cell(std::size_t index) const {
+    [[nodiscard]] bool has_only_lead(std::size_t index) const {
+        if (index >= compared_.size()) return false;
         const auto& row = compared_[index];
-        if (row.has_id) return row.label || row.gaps < 2 ? 0 : 3;
-        if (row.gaps < 2) return has_headings_ ? 2 : 1;
-        const bool is_usual = row.label && has_records_ && !has_headings_ &&
-                              usual_[*row.label].resembles_phrase(read_label(index));
-        return is_usual ? 0 : 2;
+        return row.inputs == 1 && row.label == lead_ && row.contradictions == 0 &&
+               read_label(index).size() <= kItemBytesMax;
     }
 
-    int score(std::size_t index) {
+    /// Unlike a heading, an item that was only begun has the formulas of its row, or a full name
+    /// like the others, or two neighbours of its kind.
+    [[nodiscard]] bool is_begun_record(std::size_t index) const {
+        if (!has_only_lead(index) || is_apart_ || has_headings_) return false;
+        std::size_t first = index;
+        while (index - first < 2 && has_only_lead(first - 1)) --first;
+        const bool is_in_list = has_only_lead(first + 1) && has_only_lead(first + 2) &&
+                                body_.rows[first + 2].number() == body_.rows[first].number() + 2;
+        return is_in_list || compared_[index].numbers > 0 ||
+               usual_[lead_].resembles_phrase(read_label(index));
+    }
+
+    /// A row with one cell is a heading or a note, unless that is an id.
+    [[nodiscard]] int score_lone_cell(const RowComparison& row) const {
+        if (row.has_id) return row.label || row.gaps < 2 ? 0 : 3;
+        return row.gaps < 2 && !has_headings_ ? 1 : 2;
+    }
+
+    [[nodiscard]] int score(std::size_t index) const {
         const auto& row = compared_[index];
         const auto label = read_label(index);
         const bool has_only_figures = row.texts <= 1 && row.numbers > 0 && is_at_edge(index);
@@ -230,21 +299,24 @@ class OddRowFinder {
         for (const bool differs :
              {row.gaps > 0, row.gaps * 2 > usual_count_, row.lacks_id && !row.has_id,
               is_apart_ && (index + 1 >= complete_end_ || row.inputs == 1),
-              is_mostly_other && !has_records_, has_only_figures && row.lacks_text,
+              is_mostly_other && !has_records_, has_only_figures && row.text_gaps > 0,
+              has_only_figures && row.text_gaps > 1 && !has_records_,
               has_only_figures && row.formulas == row.numbers,
+              row.contradicting_texts > 1 && row.confirmed == 0,
               is_at_edge(index) && has_strange_label(index)})
             if (differs) ++score;
         if (row.inputs == 1 && row.gaps > 0) {
-            score += score_lone_cell(index);
-        } else if (const auto alike = company_.find(row.looks); alike != company_.end() &&
-                                                                alike->second > 2 &&
-                                                                alike->second * 5 > complete_end_) {
+            score += score_lone_cell(row);
+        } else if (const auto alike = company_.find(row.looks);
+                   row.gaps > 0 && alike != company_.end() && alike->second > 2 &&
+                   alike->second * 5 > complete_end_) {
             --score;
         }
         if (row.has_id) return score - 2;
         if (row.texts > 2 && row.confirmed > row.contradictions + 1) --score;
-        if (score > 0 && is_total_label(label)) score += 2;
-        return has_only_figures && sums_.is_bound_or_mean(body_.rows[index]) ? kOddScoreMin : score;
+        if (score > 0 && (is_total_label(label) || (is_mostly_other && names_statistic(label))))
+            score += 2;
+        return score;
     }
 
     Grid body_;
@@ -257,6 +329,7 @@ class OddRowFinder {
     std::size_t filled_end_ = 0;                  // that after the last row with several inputs
     std::map<std::string, std::size_t> company_;  // the number of rows, by their looks
     // Of the rows above the present one:
+    std::set<std::size_t> breaks_;  // the number of records above each empty row, total or header
     bool has_records_ = false;
     bool has_headings_ = false;
     bool is_apart_ = false;  // an empty row, or the end of the table, has followed the last record
@@ -264,8 +337,9 @@ class OddRowFinder {
 
 }  // namespace
 
-std::vector<OddRow> find_odd_rows(const Grid& body, const std::optional<sheets::Row>& header) {
-    return OddRowFinder{body}.run(header);
+std::vector<OddRow> find_odd_rows(const Grid& body, const std::optional<sheets::Row>& header,
+                                  std::span<const int> merged_rows) {
+    return OddRowFinder{body}.run(header, merged_rows);
 }
 
 Remark describe_oddity(Oddity oddity) {

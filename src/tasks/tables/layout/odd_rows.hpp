@@ -8,6 +8,7 @@
 #pragma once
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "tables/layout/usual_row.hpp"
@@ -29,7 +30,8 @@ struct OddRow {
 };
 
 /// `body` has the rows below the header, none of which is blank.  The time is linear in the cells.
-std::vector<OddRow> find_odd_rows(const Grid& body, const std::optional<sheets::Row>& header);
+std::vector<OddRow> find_odd_rows(const Grid& body, const std::optional<sheets::Row>& header,
+                                  std::span<const int> merged_rows);
 
 Remark describe_oddity(Oddity oddity);
 

@@ -7,9 +7,11 @@
 #include <cctype>
 #include <charconv>
 #include <cstdint>
+#include <optional>
 #include <ranges>
 #include <utility>
 
+#include "tables/layout/odd_rows.hpp"
 #include "tables/layout/sheet_header.hpp"
 
 namespace tables {
@@ -37,6 +39,39 @@ int parse_row_number(std::string_view text) {
     std::uint64_t number = 0;
     const bool is_whole = std::from_chars(text.begin(), text.end(), number).ptr == text.end();
     return is_whole && number <= sheets::kRowNumberMax ? static_cast<int>(number) : 0;
+}
+
+/// Cuts a long list, and has a space after each comma.
+std::string describe_row_list(const std::set<int>& rows) {
+    constexpr std::size_t kBytesMax = 300;
+    std::string text;
+    for (const char c : write_row_list(rows)) {
+        if (c == ',' && text.size() > kBytesMax)
+            return fmt::format("{}, … ({})", text, rows.size());
+        text += c == ',' ? ", " : std::string{c};
+    }
+    return text;
+}
+
+/// If rows were inserted since the option was written, it names a record instead of a total.
+std::vector<RowNote> describe_omitted_rows(const sheets::Sheet& sheet, const Area& area,
+                                           const std::set<int>& omitted,
+                                           const ImportChoices& choices) {
+    const auto header =
+        choices.lacks_header || area.rows.empty() ? std::nullopt : std::optional{area.rows[0]};
+    std::set<int> records;
+    std::set<int> others;
+    for (const auto& odd :
+         find_odd_rows(area.grid().slice(header ? 1 : 0), header, sheet.merged_rows))
+        if (omitted.contains(odd.row.number())) others.insert(odd.row.number());
+    for (const auto row : area.rows)
+        if (omitted.contains(row.number()) && !others.contains(row.number()))
+            records.insert(row.number());
+    std::vector<RowNote> notes;
+    note_rows(others, "omitted_rows", "These rows are left out, as chosen", notes);
+    note_rows(records, "omitted_records",
+              "These rows look like records, but --omit-rows leaves them out", notes);
+    return notes;
 }
 
 /// In CSV, a cell beyond the end of the header gets no name, because a stray separator may have
@@ -131,7 +166,7 @@ std::set<int> parse_row_list(const char* option, std::string_view text) {
                 sheets::kRowsMax + sheets::kOtherRowsMax)
             refuse_selection(
                 option, text,
-                fmt::format("--{} needs the numbers of up to 110,000 rows, such as 2,8-10.",
+                fmt::format("--{} needs rows from 1 on, such as 2,8-10, and at most 110,000.",
                             option));
         for (int row = first; row <= last; ++row) rows.insert(row);
     }
@@ -149,15 +184,13 @@ std::string write_row_list(const std::set<int>& rows) {
     return text;
 }
 
-std::string describe_row_list(const std::set<int>& rows) {
-    constexpr std::size_t kBytesMax = 300;
-    std::string text;
-    for (const char c : write_row_list(rows)) {
-        if (c == ',' && text.size() > kBytesMax)
-            return fmt::format("{}, … ({})", text, rows.size());
-        text += c == ',' ? ", " : std::string{c};
-    }
-    return text;
+void note_rows(const std::set<int>& rows, const char* code, const char* sentence,
+               std::vector<RowNote>& notes) {
+    if (rows.empty()) return;
+    const auto list = describe_row_list(rows);
+    notes.push_back(
+        {*rows.begin(),
+         {code, fmt::format("{}: {}.", sentence, list), Json::object({{"rows", list}})}});
 }
 
 std::vector<RowNote> select_table(sheets::Sheet& sheet, const ImportChoices& choices) try {
@@ -171,14 +204,11 @@ std::vector<RowNote> select_table(sheets::Sheet& sheet, const ImportChoices& cho
         const auto range = has_range ? parse_range(choices.range) : kWholeSheet;
         const auto omitted = parse_row_list("omit-rows", choices.omitted_rows);
         Area area{sheet.rows, range};
+        if (!omitted.empty()) notes = describe_omitted_rows(sheet, area, omitted, choices);
         std::erase_if(area.rows, [&](sheets::Row row) { return omitted.contains(row.number()); });
         if (area.rows.empty())
             refuse_selection("range", choices.range,
                              "No cell is left. Correct --range or --omit-rows.");
-        if (const auto list = describe_row_list(omitted); !omitted.empty())
-            notes.push_back({*omitted.begin(),
-                             {"omitted_rows", "These rows are left out, as chosen: " + list + '.',
-                              Json::object({{"rows", list}})}});
         if (const Area below{
                 sheet.rows,
                 {range.last_row + 1, sheets::kRowNumberMax, range.first_column, range.last_column}};

@@ -46,8 +46,9 @@ int parse_header_row(std::string_view text);
 /// Reads `2,8-10`, with at most as many rows as a sheet can have.  Throws ImportError.
 std::set<int> parse_row_list(const char* option, std::string_view text);
 std::string write_row_list(const std::set<int>& rows);
-/// Cuts a long list, and has a space after each comma.
-std::string describe_row_list(const std::set<int>& rows);
+/// Adds a note that names the rows after the sentence, unless there is none.
+void note_rows(const std::set<int>& rows, const char* code, const char* sentence,
+               std::vector<RowNote>& notes);
 
 /// Keeps only the cells that `range`, `omitted_rows` and `lacks_header` select, and makes one row
 /// of a header of two.  In a range, a last column without a name gets one, such as `Column 4`.

@@ -43,6 +43,24 @@ bool begins_like_total(std::string_view cell) {
     return is_total_label(cell.substr(0, cell.find_first_of(" :")));
 }
 
+bool names_statistic(std::string_view cell) {
+    constexpr std::size_t kLabelBytesMax = 60;
+    constexpr std::array kParts{"average",      "possible",       "maximum",    "maximal",
+                                "minimum",      "maxpoint",       "maxscore",   "maxmark",
+                                "maxpunkt",     "hochstpunkt",    "erreichbar", "moglich",
+                                "durchschnitt", "klassenschnitt", "mittelwert", "moyenne",
+                                "promedio",     "максимум",       "средн",      "平均"};
+    constexpr std::array kNames{"mean",          "median", "avg",     "outof",    "weight",
+                                "weighting",     "target", "schnitt", "soll",     "ziel",
+                                "gewichtung",    "unit",   "einheit", "ubertrag", "broughtforward",
+                                "carriedforward"};
+    if (cell.size() > kLabelBytesMax) return false;
+    const auto name = text::fold_name(cell);
+    return hints_at_total(cell) || (begins_like_total(cell) && !name.starts_with("count")) ||
+           std::ranges::count(kNames, name) > 0 ||
+           std::ranges::any_of(kParts, [&name](const char* part) { return name.contains(part); });
+}
+
 bool begins_like_remark(std::string_view cell) {
     return cell.starts_with('*') || cell.starts_with("# ") || cell.contains(": ") ||
            cell.ends_with(':');

@@ -14,6 +14,9 @@ bool is_total_label(std::string_view cell);
 bool begins_like_total(std::string_view cell);
 /// Returns true for `March total` and `Jahressumme`.
 bool hints_at_total(std::string_view cell);
+/// Returns true for these too, and for `Class average` and `Points possible`, but not for `Max
+/// Berg`.
+bool names_statistic(std::string_view cell);
 /// Returns true for `* Part time` and `Source: registry`.
 bool begins_like_remark(std::string_view cell);
 

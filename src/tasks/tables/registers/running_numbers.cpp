@@ -58,7 +58,8 @@ void RunningNumbers::refuse_unnumbered(const RowList& rows, std::int64_t records
         if (row->is_unsaved() && is_unnumbered(*row))
             row->refuse({"no_number",
                          "The row has no running number, and the collection has records. It may be "
-                         "one of them. If it is a new one, pass --add-unnumbered."});
+                         "one of them. If it is a new one, pass --add-unnumbered, and leave out "
+                         "the saved rows with --omit-rows."});
 }
 
 }  // namespace tables
