@@ -129,13 +129,14 @@ void add_contract_new(cli::CommandLine& line) {
     command.add_text("--date-order ORDER", from.date_order, "dmy, mdy or ymd");
     command.add_text("--decimal-mark MARK", from.decimal_mark, "point or comma");
     command.add_list(
-        "--header-row [SHEET=]NUMBER", from.records.header_rows,
-        "row that names the columns, or none (default: the first that is not a title)");
-    command.add_list("--range [SHEET=]CELLS", from.records.ranges,
+        "--header-row NUMBER", from.records.header_rows,
+        "row that names the columns, or none (default: the first that is not a title). For one of "
+        "several sheets, begin the value with SHEET=, also in the next three options.");
+    command.add_list("--range CELLS", from.records.ranges,
                      "cells of the table with its header, such as A3:D40");
-    command.add_list("--keep-rows [SHEET=]ROWS", from.records.kept_rows,
+    command.add_list("--keep-rows ROWS", from.records.kept_rows,
                      "odd rows that are records, such as 2,8-10");
-    command.add_list("--omit-rows [SHEET=]ROWS", from.records.omitted_rows,
+    command.add_list("--omit-rows ROWS", from.records.omitted_rows,
                      "further rows that are no records");
     command.add_flag("--yes", from.yes,
                      "accept the public columns, and leave out odd rows, without a question");

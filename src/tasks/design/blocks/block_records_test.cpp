@@ -139,6 +139,11 @@ TEST(BlocksOfSheet, follow_the_declared_tables_and_the_rows_typed_below_them) {
         {.sheets = {cells}, .tables = {"name='Table1' ref='A1:B3'", "name='Doors' ref='A5:B6'"}});
     EXPECT_THAT(describe_blocks(file), ElementsAre("A1:B4 2-4", "A5:B7 6-7"));
     EXPECT_THAT(propose_source(file), HasSubstr("collection doors"));
+    const auto typed =
+        write_kept_sheet({{"Part", "Price", "Count"}, {"Case", "=9", "=1"}, {"Fan", "=4", "=2"}});
+    EXPECT_THAT(describe_blocks(sheets::make_xlsx(
+                    {.sheets = {typed}, .tables = {"ref='A1:C3' headerRowCount='0'"}})),
+                ElementsAre("A1:C3 2-3"));
 }
 
 TEST(BlocksOfSheet, end_at_an_empty_row_only_before_another_header) {

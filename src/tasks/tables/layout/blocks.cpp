@@ -63,6 +63,10 @@ class BlockFinder {
         for (auto& block : blocks_)
             if (block.range == area.range) block.declared = table;
         if (area.rows.empty() || !is_free(table.range)) return;
+        // People switch the header off, and then type their own into the table.
+        if (const auto guess = guess_header(area.grid());
+            !table.has_header && guess.names > 1 && !guess.is_doubtful)
+            return;
         blocks_.push_back({.range = area.range,
                            .cells = area.cells,
                            .header_row = table.has_header ? area.rows[0].number() : 0,
