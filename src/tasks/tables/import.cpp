@@ -19,6 +19,7 @@
 #include "tables/batch.hpp"
 #include "tables/record_search.hpp"
 #include "tables/registers/correction.hpp"
+#include "tables/registers/equal_records.hpp"
 #include "tables/registers/named_references.hpp"
 #include "tables/registers/register_checker.hpp"
 #include "tables/registers/row_order.hpp"
@@ -206,10 +207,10 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     }
     require_same_fields(node_, settings_.action, columns_.fields().schema());
     recognise_sent_rows(valid);
-    if (!settings_.adds_unnumbered &&
-        std::ranges::any_of(valid, [&](const auto* row) { return numbers.is_unnumbered(*row); })) {
-        const auto& name = columns_.fields().description().collection();
-        numbers.refuse_unnumbered(valid, runner.reader(name).collection().count);
+    if (std::ranges::any_of(valid, [&](const auto* row) { return numbers.is_unnumbered(*row); })) {
+        auto& reader = runner.reader(columns_.fields().description().collection());
+        if (!settings_.adds_unnumbered) numbers.refuse_unnumbered(valid, reader.collection().count);
+        if (settings_.seeks_equal_records) warn_of_equal_records(node_, reader, columns_, valid);
     }
     refuse_duplicates(&ImportRow::record);
     refuse_outdated_rows(runner, signer == nullptr);

@@ -37,6 +37,7 @@ struct ImportSettings {
     std::optional<std::string> reason = {};  // for all rows whose action takes one
     /// Saves rows without a running number although the collection has records.
     bool adds_unnumbered = false;
+    bool seeks_equal_records = true;  // for the rows without a running number
 };
 
 /// Returns the fields that the rows have for an action.  The name of a declared collection means

@@ -62,6 +62,7 @@ PreviewOptions read_preview_options(const Json& json) {
     options.settings.allows_revert = flag("allow_revert");
     options.settings.restores_erased = flag("restore_erased");
     options.settings.adds_unnumbered = flag("add_unnumbered");
+    options.settings.seeks_equal_records = !flag("known_new");
     options.checks = flag("check");
     return options;
 }
@@ -105,12 +106,13 @@ Json::Array describe_value_changes(const std::vector<ValueChange>& changes) {
 
 std::optional<PreviewOptions> parse_preview_options(std::string_view text) {
     const auto json = base::parse_json(text);
-    if (!json || !base::has_members(
-                     *json, {}, {"add_unnumbered", "allow_revert", "check",         "date_order",
-                                 "decimal_mark",   "edits",        "empty_misfits", "encoding",
-                                 "header_row",     "joins",        "left_out",      "maps",
-                                 "no_header",      "omit_rows",    "own_time_zone", "range",
-                                 "restore_erased", "round",        "sheet",         "time_zone"}))
+    if (!json || !base::has_members(*json, {}, {"add_unnumbered", "allow_revert", "check",
+                                                "date_order",     "decimal_mark", "edits",
+                                                "empty_misfits",  "encoding",     "header_row",
+                                                "joins",          "known_new",    "left_out",
+                                                "maps",           "no_header",    "omit_rows",
+                                                "own_time_zone",  "range",        "restore_erased",
+                                                "round",          "sheet",        "time_zone"}))
         return std::nullopt;
     try {
         return read_preview_options(*json);

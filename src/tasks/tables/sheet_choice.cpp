@@ -4,8 +4,11 @@
 #include <algorithm>
 #include <expected>
 #include <optional>
+#include <set>
+#include <string>
 #include <utility>
 
+#include "tables/column_names.hpp"
 #include "tables/exports/report.hpp"
 #include "tables/layout/drop_down_lists.hpp"
 #include "tables/layout/table_selection.hpp"
@@ -34,33 +37,47 @@ Question ask_for_encoding(const sheets::Sheet& sheet) {
     return question;
 }
 
-/// Replaces `sheet` by the only visible one that fits the action.  Returns false if there is none.
+/// Returns how many fields the header names, or 0 if it lacks a required one.
+std::size_t count_fitting_fields(sheets::Sheet sheet, const client::ArgumentFields& fields,
+                                 ImportChoices choices) {
+    try {
+        select_table(sheet, choices);
+    } catch (const ImportError&) {
+        return 0;
+    }
+    choices.header_row = 0;
+    const auto header = find_header(sheet.rows, fields, choices);
+    if (!header.is_complete) return 0;
+    const ColumnNames names{fields};
+    std::set<std::string> paths;
+    for (const auto& cell : sheet.rows[header.index].to_texts()) {
+        const auto meaning = names.find(cell);
+        paths.insert(meaning.paths.begin(), meaning.paths.end());
+    }
+    return std::max<std::size_t>(paths.size(), 1);  // the user may have assigned all columns
+}
+
+/// Replaces `sheet` by the visible one that fits the action best.  Returns false unless it names
+/// at least twice as many fields as any other one that fits.
 bool find_fitting_sheet(std::string_view bytes, const client::ArgumentFields& fields,
                         const ImportChoices& choices, sheets::Sheet& sheet) {
     const auto all = sheet.sheets;
     if (std::ranges::count(all, false, &sheets::SheetChoice::is_hidden) > kComparedSheetsMax)
         return false;
-    const auto fits = [&](sheets::Sheet one) {
-        try {
-            select_table(one, choices);
-        } catch (const ImportError&) {
-            return false;
-        }
-        auto any_row = choices;
-        any_row.header_row = 0;
-        return find_header(one.rows, fields, any_row).is_complete;
-    };
-    bool is_found = fits(sheet);
+    auto best = count_fitting_fields(sheet, fields, choices);
+    std::size_t second = 0;
     const auto first = sheet.name;
     for (const auto& other : all) {
         if (other.is_hidden || other.name == first) continue;
         auto read = sheets::read_sheet(bytes, {.sheet = other.name});
-        if (!read || (is_found && fits(*read))) return false;
-        if (is_found || !fits(*read)) continue;
+        if (!read) return false;
+        const auto count = count_fitting_fields(*read, fields, choices);
+        second = std::max(second, std::min(best, count));
+        if (count <= best) continue;
         sheet = std::move(*read);
-        is_found = true;
+        best = count;
     }
-    return is_found;
+    return best > 0 && best >= 2 * second;
 }
 
 /// Whether it is the first sheet of an export, whose only other sheet has its totals.
@@ -95,7 +112,7 @@ ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& f
         for (const auto& one : sheet.sheets) question.choices.push_back({one.name, one.first_row});
         if (find_fitting_sheet(bytes, fields, choices, sheet)) {
             question.proposal = sheet.name;
-            question.remark.message = "The workbook has several sheets, and only one has columns "
+            question.remark.message = "The workbook has several sheets, and one has most columns "
                                       "for the action. To read another, pass --sheet.";
         }
         chosen.questions.push_back(std::move(question));
