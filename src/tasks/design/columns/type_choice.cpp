@@ -96,7 +96,7 @@ std::optional<PossibleType> TypeChooser::find_missed(const ProposedColumn& propo
         (proposed.type.kind != Kind::string && proposed.type.kind != Kind::text))
         return std::nullopt;
     if (auto likely = references_.find_likely(place_, proposed.types);
-        likely && !likely->registered.empty() && !references_.fits(place_, *likely))
+        likely && !references_.fits(place_, *likely))
         return likely;
     const auto kind = guess_value_kind(column_, column_.filled / 2 + 1);
     for (const auto& type : proposed.types)
