@@ -2,6 +2,7 @@
 // New register shows the tables, asks only what is in doubt, and can add them to a register.
 import {execFileSync} from "node:child_process";
 import {expect} from "@playwright/test";
+import {applyChange, chooseInHeading} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
 import {expectCell, follow, openTable, takePicture} from "./grid.js";
 
@@ -58,6 +59,17 @@ test.describe(() => {
       await click(main, "Back");
     });
 
+    await test.step("a cell that prevents a reference is named", async () => {
+      await chooseWorkbook(office, file, {
+        Dues: DUES,
+        Reminders: ["Due;Way", "D1;Letter", "D1;Call", "D9;Letter", "D2;Letter", "D3;Call"],
+      });
+      await expect(findSection(office, "Reminders")).toContainText(
+        /“One of Dues” fits all cells but the one in row 4. So the column stays text.*Adjust/,
+      );
+      await click(main, "Back");
+    });
+
     await test.step("an odd row is left out unless it is kept", async () => {
       await chooseWorkbook(office, file, {
         Dues: DUES,
@@ -81,6 +93,16 @@ test.describe(() => {
       await field.fill("5");
       await field.blur();
       await expect(dues.locator("h2")).toHaveText("Dues 4 rows");
+    });
+
+    await test.step("cells that are no table are refused at their field", async () => {
+      const field = dues.locator(".place").first();
+      for (const range of ["X200:Z300", "", "E96:A2", ""]) {
+        await field.locator("input").fill(range);
+        await field.locator("input").blur();
+        await expect(field.getByRole("alert")).toHaveText(range ? [/no table of their own/] : []);
+        await expect(main).not.toContainText("--");
+      }
     });
 
     await test.step("a sheet that is left out can be taken", async () => {
@@ -118,15 +140,70 @@ test.describe(() => {
       await expect(main.locator(".note")).toHaveCount(0);
     });
 
-    await test.step("the import warns of an odd row, which can be left out", async () => {
+    await test.step("the import leaves a new odd row out unless it is included", async () => {
       await office.goto(`${node.url}/#import/create_due`);
       await chooseWorkbook(office, file, {Dues: [DUES[0], ["Club", "", 150], ...DUES.slice(2)]});
       await click(main, "Check the rows");
-      await expect(main.locator(".result")).toContainText(["Warning:"]);
+      await expect(main).toContainText("1 is left out unless you include it.");
+      await expect(main).toContainText("Save 1 row");
       await takePicture(office, "import_odd_row");
+      await click(main, "Include");
+      await expect(main.locator(".result")).toContainText(["Warning:"]);
+      await expect(main).toContainText("Save 2 rows");
       await click(main, "Leave out");
       await click(main, "Save 1 row");
       await expect(main).toContainText("1 row is saved.");
+    });
+
+    const calls = ["Due;Topic;Answer", "D1;Noise;Sent", "D1;Hours;Open", "D2;Noise;Open"];
+
+    await test.step("a stopped import goes on after the register has changed", async () => {
+      await office.goto(`${node.url}/#design/club/add`);
+      await chooseWorkbook(office, file, {
+        Calls: [...calls, "D9;Waste;Sent"],
+        Keys: ["Door;Place", "Front;Desk", "Back;Safe"],
+      });
+      await click(main, "Adjust: Calls");
+      await main.getByLabel("Type: Due").selectOption("One of Dues");
+      await expect(main.locator(".table-preview").first()).toContainText("One of Dues");
+      await office.getByLabel("may be public permanently").check();
+      await click(main, "Add and import");
+      await expect(main.locator(".result")).toHaveText("Due: choose a record from the list.");
+      await openTable(office, "Calls");
+      await chooseInHeading(office, "Topic", "Rename");
+      await office.getByLabel("Name of the column").fill("Subject");
+      await applyChange(office, /renamed to Subject/);
+      await office.goto(`${node.url}/#design/club`);
+      await main.getByRole("button", {name: /^Retire.*Keys/}).click();
+      await expect(office.getByLabel("cannot be undone")).toBeInViewport();
+      await office.getByLabel("cannot be undone").check();
+      await takePicture(office, "retire_confirmation");
+      await office.locator("dialog .main.danger").click();
+      await office.getByRole("dialog").getByRole("link", {name: "Home"}).click();
+      await follow(office, "New register");
+      await main.locator("input[type=file]").setInputFiles(file);
+      await click(main, "Save 3 rows");
+      await expect(main).toContainText("Keys has been retired");
+      await click(main, "Go on without these rows");
+      await expect(main).toContainText("The register is ready.");
+    });
+
+    await test.step("a list that has grown adds only its further rows", async () => {
+      await office.goto(`${node.url}/#import/create_call`);
+      await chooseWorkbook(office, `${node.folder}/Later.xlsx`, {
+        Other: ["Due;Colour", "D1;Red"],
+        Calls: [...calls, calls[1], "D2;Waste;Sent"],
+      });
+      await click(main, "Check the rows");
+      await main.getByLabel("Add the rows without a running number").check();
+      await click(main, "3 already stored");
+      await expect(main.locator(".result").first()).toContainText("same values as record 1.");
+      await click(main, "Include all");
+      await expect(main).toContainText("Save 5 rows");
+      await click(main, "Leave all out");
+      await takePicture(office, "import_equal_rows");
+      await click(main, "Save 2 rows");
+      await expect(main).toContainText("2 rows are saved.");
     });
   });
 });

@@ -16,6 +16,7 @@ import {isRegistered, titleRegistration} from "./parts";
 import {type Plan, planSheets} from "./plan";
 import {addDefaults, findSheetChoices, listRoles, replaceSheetChoices} from "./proposal/choices";
 import {labelRegister} from "./proposal/destination";
+import {isAboutPlace} from "./proposal/place_fields";
 import {usePublished} from "./proposal/published";
 import {RulesSection} from "./proposal/rules_section";
 import {SheetSection} from "./proposal/sheet_section";
@@ -31,7 +32,7 @@ import {
 } from "./requests";
 import {Submit, titleChange} from "./submit";
 
-type Design = {proposal: Proposal; compiled: Compiled[]};
+type Design = {proposal: Proposal; compiled: Compiled[]; accepted: Choices};
 type Props = {
   file: ChosenFile;
   /** A contract of the register that gets the tables.  Without one, they become a new register. */
@@ -75,7 +76,7 @@ function findConflict({contract, register: existing}: Proposal): JSX.Element | n
 
 function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.Element {
   const {designer} = t;
-  const {proposal, compiled} = answer.last!;
+  const {proposal, compiled, accepted} = answer.last!;
   const {contract, register: existing} = proposal;
   // A tick for a new register must not give a role in one that exists.
   const [ticksByRegister, setTicks] = useState(new Map<string | undefined, Ticks>());
@@ -100,7 +101,15 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
       sourceId: draft!.contract.source,
       grants: index === 0 ? grants : [],
     }));
-    const plan = {title, roles, sheets, contract, sourceId, isAddition: !!existing};
+    const plan = {
+      title,
+      roles,
+      sheets,
+      contract,
+      sourceId,
+      version: version.draft!.contract.version,
+      isAddition: !!existing,
+    };
     if (compiled.length > 1) return onProposed({...plan, parts});
     const subject = existing ? titleChange(contract) : titleRegistration(title);
     onProposed({...plan, change: await register(version, grants, subject)});
@@ -123,6 +132,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
           sheets={proposal.sheets}
           chosen={findSheetChoices(choices, sheet.name)}
           onChange={(chosen) => onChange(replaceSheetChoices(choices, chosen))}
+          accepted={isAboutPlace(answer.error) ? findSheetChoices(accepted, sheet.name) : undefined}
           onEncoding={(encoding) => onChange({encoding})}
         />
       ))}
@@ -145,7 +155,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
         compiled={conflict ? undefined : next}
         further={further}
         files={[]}
-        error={answer.error}
+        error={isAboutPlace(answer.error) ? new Error(designer.badPlace) : answer.error}
         isReady={!answer.isLoading && !answer.error && published.isConfirmed}
         onSubmit={submit}
         labels={
@@ -175,7 +185,7 @@ export function DesignStep(props: Props): JSX.Element {
   const versions = addTo && listParts(addTo).map(({version}) => version);
   const answer = useAnswer([sent, versions], async (signal): Promise<Design> => {
     const proposal = await propose(file.bytes, sent, signal);
-    return {proposal, compiled: await compileEach(proposal.contracts, signal)};
+    return {proposal, compiled: await compileEach(proposal.contracts, signal), accepted: sent};
   });
   if (answer.last)
     return (

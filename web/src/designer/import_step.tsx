@@ -18,6 +18,7 @@ import {formatNumber} from "../texts/format";
 import {Button, Loading, Note} from "../ui/basics";
 import {askManager} from "../widgets/hidden_note";
 import {type Plan, type PlannedSheet, hashHeaders} from "./plan";
+import {findTableChange, followRenames} from "./plan_state";
 
 type SheetProps = {
   sheet: PlannedSheet;
@@ -37,7 +38,7 @@ async function startJob(source: Source, sheet: PlannedSheet): Promise<Job> {
   if (error) throw error;
   const headers = source.layout.value!.columns.map(({name}) => name);
   if ((await hashHeaders(headers)) !== sheet.headersHash) throw new Error(t.designer.otherColumns);
-  return new Job(source);
+  return new Job(source, {doubts: ["equal"]});
 }
 
 /** The proposal has named these cells and rows, so the import does not ask again. */
@@ -86,7 +87,12 @@ function SheetImport(props: SheetProps): JSX.Element {
   const [job, setJob] = useState<Job>();
   const [error, setError] = useState<unknown>();
   useEffect(() => {
-    const source = new Source(findFunction(sheet.action)!, file.name, file.bytes, sheet.options);
+    const source = new Source(
+      findFunction(sheet.action)!,
+      file.name,
+      file.bytes,
+      followRenames(sheet),
+    );
     startJob(source, sheet).then(setJob, setError);
     return () => source.stop();
   }, []);
@@ -126,7 +132,7 @@ type Props = {
   plan: Plan;
   file?: ChosenFile;
   onFile: (file?: ChosenFile) => void;
-  onChange: (plan: Plan) => void;
+  onChange: (plan?: Plan) => void;
 };
 
 export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
@@ -139,8 +145,27 @@ export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
     jobs.set(next!.action, job);
     onChange({...plan, sheets: plan.sheets.with(plan.sheets.indexOf(next!), {...next!, result})});
   }
+  function skip(): void {
+    const sheets = plan.sheets.filter((sheet) => sheet !== next);
+    onChange(sheets.length > 0 ? {...plan, sheets} : undefined);
+  }
   function showNext(sheet: PlannedSheet): JSX.Element {
-    if (!findFunction(sheet.action)) return <Loading />;
+    const change = findTableChange(sheet);
+    if (change)
+      return (
+        <Note
+          kind="warn"
+          title={t.designer.tableIs[change](sheet.label)}
+          buttons={
+            <>
+              {change === "changed" && (
+                <Button href={linkTo("import", sheet.action)}>{t.navigation.import}</Button>
+              )}
+              <Button onClick={skip}>{t.designer.goOn}</Button>
+            </>
+          }
+        />
+      );
     if (!mayCall(sheet.action))
       return (
         <Note kind="lock" title={t.designer.needsRole(findFunction(sheet.action)!.roles[0])}>

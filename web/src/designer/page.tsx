@@ -12,22 +12,23 @@ import {Button, Heading, NotFound} from "../ui/basics";
 import {Approval, OwnGrants} from "./approval";
 import {DesignStep} from "./design_step";
 import {ImportStep} from "./import_step";
-import {PartsStep, isRegistered} from "./parts";
+import {PartsStep} from "./parts";
 import {type Plan, loadPlan, storePlan} from "./plan";
+import {useRegistration} from "./plan_state";
 import {Destination} from "./proposal/destination";
 import {findObstacle} from "./submit";
 
-function findStep(file?: ChosenFile, plan?: Plan): number {
+function findStep(isRegistered: boolean, file?: ChosenFile, plan?: Plan): number {
   if (!plan) return file ? 1 : 0;
   if (plan.sheets.every(({result}) => result)) return 4;
-  return (plan.parts ?? [plan]).every(({sourceId}) => isRegistered(sourceId)) ? 3 : 2;
+  return isRegistered ? 3 : 2;
 }
 
 function Designer({contract}: {contract?: string}): JSX.Element {
   const [addTo, setAddTo] = useState(contract);
   const [file, setFile] = useState<ChosenFile>();
   const [plan, setPlan] = useState(loadPlan);
-  const step = findStep(file, plan);
+  const step = findStep(useRegistration(plan, changePlan), file, plan);
   function changePlan(changed?: Plan): void {
     storePlan(changed);
     setPlan(changed);

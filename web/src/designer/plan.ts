@@ -16,6 +16,7 @@ export type PlannedSheet = {
   options: Options;
   /** The options name columns by position.  In another file, that could publish a private one. */
   headersHash: string;
+  privateColumns?: number[];
   result?: {saved: number; faulty: number};
 };
 /** A contract of a register that has several, with the actions that follow it in its change. */
@@ -24,6 +25,9 @@ export type Plan = {
   title: string;
   contract: string;
   sourceId: string;
+  version?: number;
+  /** Later versions may have replaced its sources since. */
+  wasRegistered?: boolean;
   roles: Roles;
   /** The tables join a register that exists. */
   isAddition?: boolean;
@@ -44,7 +48,8 @@ export const planSheets = ({order, sheets}: Proposal): Promise<PlannedSheet[]> =
     order.map(async (index) => {
       const {label, collection, action, columns, import: options} = sheets[index];
       const headersHash = await hashHeaders(columns.map(({header}) => header));
-      return {label, collection, action, options, headersHash};
+      const privateColumns = columns.flatMap((one, at) => (one.public ? [] : at));
+      return {label, collection, action, options, headersHash, privateColumns};
     }),
   );
 

@@ -179,7 +179,12 @@ export type Edit = {
   reason?: boolean;
 };
 export type Draft = {
-  contract: {name: string; source: string; collections: Record<string, {private?: unknown}>};
+  contract: {
+    name: string;
+    version: number;
+    source: string;
+    collections: Record<string, {private?: unknown}>;
+  };
   functions: object[];
   guards: Action[];
   coded_sentences: CodedText[];

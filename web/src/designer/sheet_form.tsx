@@ -132,7 +132,7 @@ function ColumnRow({
             <Formula remark={proposed.formula} />
           </small>
         )}
-        {!isOut && <small class="error">{describeMisfits(proposed)}</small>}
+        {!isOut && <small class="error">{describeMisfits(proposed, sheets)}</small>}
       </td>
       {tick(t.designer.key, column.key ?? proposed.key, changeKey, isOut)}
       {tick(

@@ -5,6 +5,7 @@ import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
+import {DOUBTS, type Doubt} from "./doubts";
 import {downloadResult} from "./downloads";
 import type {Job} from "./job";
 import {isOpen} from "./preview";
@@ -35,6 +36,19 @@ function CorrectionsNote({job}: {job: Job}) {
   </Note>;
 }
 
+function DoubtNote({job, doubt}: {job: Job; doubt: Doubt}) {
+  const all = job.rows.value.filter((row) => row.doubt === doubt);
+  if (all.length === 0) return null;
+  const leftOut = all.filter((row) => row.isLeftOut).length;
+  const texts = t.import.doubts;
+  const button = <Button onClick={() => job.setLeftOut(all, leftOut === 0)}>
+    {leftOut === 0 ? texts.leaveAllOut : texts.includeAll}
+  </Button>;
+  return <Note kind="warn" title={texts[doubt](formatNumber(all.length))} buttons={button}>
+    {leftOut > 0 && texts.leftOut(formatNumber(leftOut))}
+  </Note>;
+}
+
 export function Summary({rows}: {rows: Row[]}) {
   const open = rows.filter(needsAttention);
   const ready = rows.filter(isChange).length;
@@ -52,8 +66,10 @@ type RowTest = (row: Row) => boolean;
 const LISTS: {name: keyof typeof t.import.lists; counts: RowTest; keeps?: RowTest}[] = [
   {name: "corrected", counts: isCorrection, keeps: isOmittedCorrection},
   {name: "attention", counts: needsAttention,
-    keeps: (row) => !!row.isEdited || (!!row.isLeftOut && !isOmittedCorrection(row))},
+    keeps: (row) => !!row.isEdited || (!!row.isLeftOut && !row.doubt && !isOmittedCorrection(row))},
+  {name: "odd", counts: (row) => row.doubt === "odd"},
   {name: "new", counts: (row) => row.status === "new"},
+  {name: "equal", counts: (row) => row.doubt === "equal"},
   {name: "unchanged", counts: (row) => row.status === "unchanged"},
 ];
 
@@ -73,7 +89,7 @@ export function Lists({job, first}: {job: Job; first?: keyof typeof t.import.lis
       </button>)}
     </div>
     <RowTable key={shown.name} job={job} rows={shown.rows} isEditable={shown.name === "attention"}
-      canLeaveOut={shown.name === "attention" || shown.name === "corrected"}/>
+      canLeaveOut={shown.name !== "new" && shown.name !== "unchanged"}/>
   </>;
 }
 
@@ -117,7 +133,9 @@ export function CheckStep({job, onBack}: Props) {
       <OpenQuestions source={job.source}/>
       {phase === "waiting" && <Note kind="lock" title={t.import.waitsForPending}/>}
       {phase === "checked" && <>
-        <FileNotes source={job.source}/><CorrectionsNote job={job}/><Summary rows={rows}/>
+        <FileNotes source={job.source}/><CorrectionsNote job={job}/>
+        {DOUBTS.map((doubt) => <DoubtNote key={doubt} job={job} doubt={doubt}/>)}
+        <Summary rows={rows}/>
       </>}
     </div>
     {phase === "checked"

@@ -12,6 +12,7 @@ import {describeMessage} from "../state/errors";
 import {functions} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
+import {type Doubt, doubtOf, findDoubt} from "./doubts";
 import {Journal} from "./journal";
 import {type Options, isOpen, requestPreview} from "./preview";
 import {describeRow} from "./remarks";
@@ -32,6 +33,16 @@ type Phase = "checking" | "waiting" | "checked" | "sending" | "saved" | "final";
 const isDuplicate = ({fault}: Finding) =>
   ["same_values", "same_record"].includes(fault?.code ?? "");
 
+/** The node must still count a row that equals a record, or its twin would get that record. */
+const isHiddenFromNode = (row: Row) => row.isLeftOut && row.isDecided && row.doubt !== "equal";
+
+type Settings = {
+  /** It stands among the user's changes. */
+  title?: string;
+  /** New rows with these are left out at first.  Without a list, no doubt is even shown. */
+  doubts?: readonly Doubt[];
+};
+
 function explain(error: unknown): unknown {
   if (hasCode(error, "seq_used")) return new Error(t.import.walletUsed);
   return error instanceof FunctionChangedError ? new Error(t.import.registerChanged) : error;
@@ -49,7 +60,9 @@ export class Job {
   readonly openEdits = signal(0);
   readonly lastChange = signal<Change | undefined>(undefined);
   readonly allowed = new Set<Risk>();
+  readonly title: string;
 
+  #doubts?: readonly Doubt[];
   #controller = new AbortController();
   #tasks = new TaskQueue();
   #journal!: Journal;
@@ -59,11 +72,9 @@ export class Job {
   #timer?: number;
   #reasons = new Map<string, Reason>();  // by the names of their functions
 
-  /** `title` stands among the user's changes. */
-  constructor(
-    readonly source: Source,
-    readonly title = `${t.navigation.import}: ${labelOf(source.target.name)}`,
-  ) {
+  constructor(readonly source: Source, {title, doubts}: Settings) {
+    this.title = title ?? `${t.navigation.import}: ${labelOf(source.target.name)}`;
+    this.#doubts = doubts;
     this.#functions = [source.target, ...functions.value];
   }
 
@@ -117,6 +128,7 @@ export class Job {
     for (const row of rows) {
       if (isLeftOut && row.remark) row.isEdited = true;
       row.isLeftOut = isLeftOut;
+      row.isDecided = true;
     }
     this.checkAgain();
     this.#decide(this.rows.value);
@@ -190,9 +202,9 @@ export class Job {
     const {signal} = this.#controller;
     const options: Options = {
       ...this.source.options, check: true, edits: [...this.#edits.values()],
-      left_out: this.rows.value.filter((row) => row.isLeftOut).map((row) => row.number),
+      left_out: this.rows.value.filter(isHiddenFromNode).map((row) => row.number),
       allow_revert: this.allowed.has("revert"), restore_erased: this.allowed.has("restore"),
-      add_unnumbered: this.allowed.has("unnumbered"),
+      add_unnumbered: this.allowed.has("unnumbered"), known_new: !this.#doubts?.includes("equal"),
     };
     const onProgress = (done: number) => this.checkedRows.value = done;
     const {layout, rows} = await poll(signal,
@@ -208,6 +220,8 @@ export class Job {
     const known = new Map(this.rows.value.map((row) => [row.number, row]));
     return findings.map((finding) => {
       const {number, cells, status} = finding;
+      const warnings = finding.warnings?.filter((one) => this.#doubts || !doubtOf(one));
+      finding.warnings = warnings?.length ? warnings : undefined;
       const row = known.get(number) ?? {number, cells, status, finding};
       if (finding.fault?.code !== "left_out") row.finding = finding;
       return row;
@@ -228,7 +242,13 @@ export class Job {
         row.status = "unchanged";
         row.remark = row.risk && {text: t.import.savedEarlier};
       }
-      if (row.isLeftOut) [row.status, row.remark] = ["faulty", {text: t.import.leftOut}];
+      row.doubt = isSaved ? undefined : findDoubt(row.finding, this.#doubts ?? []);
+      if (!row.isDecided) row.isLeftOut = !!row.doubt;
+      if (row.isLeftOut) {
+        row.status = "faulty";
+        row.remark = row.doubt ? describeRow(warnings!.filter(doubtOf), row.finding, this.source)
+          : {text: t.import.leftOut};
+      }
       row.receipt = row.status === "unchanged" ? earlierReceipt : undefined;
     }
     this.rows.value = [...rows];

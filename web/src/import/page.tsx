@@ -16,6 +16,7 @@ import {askManager} from "../widgets/hidden_note";
 import {listAdmins} from "../widgets/values";
 import {CheckStep} from "./check_step";
 import {ColumnsStep} from "./columns_step";
+import {DOUBTS} from "./doubts";
 import {FileStep} from "./file_step";
 import {Job} from "./job";
 import {Steps} from "./progress";
@@ -50,7 +51,8 @@ function Import({first}: {first: LedgerFunction}) {
     <Steps names={t.import.steps} current={step}/>
     {!file && <FileStep target={target} onTarget={setTarget} onRead={setFile}/>}
     {file && !job &&
-      <ColumnsStep source={file} onBack={restart} onCheck={() => setJob(new Job(file))}/>}
+      <ColumnsStep source={file} onBack={restart}
+        onCheck={() => setJob(new Job(file, {doubts: DOUBTS}))}/>}
     {job && step === 2 && <CheckStep job={job} onBack={leaveCheck}/>}
     {job && step > 2 && <SaveStep job={job} onRestart={restart}/>}
   </div>;

@@ -77,6 +77,7 @@ export type Options = {
   allow_revert?: boolean;
   restore_erased?: boolean;
   add_unnumbered?: boolean;
+  known_new?: boolean;
   /** The node proposes the user's own zone for times without one. */
   time_zone?: string;
   own_time_zone?: string;

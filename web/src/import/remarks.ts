@@ -2,6 +2,7 @@
 // Says the remarks of the node in the user's language, with the labels and controls of the page.
 import {hasStatus} from "jotchain/errors";
 import {describeMissingRight} from "../forms/missing_rights";
+import {type Refusal, describeRefusal, findRefusedMember} from "../forms/refusals";
 import {labelIn, scopeOf} from "../registers/scope";
 import {describeError, describeMessage} from "../state/errors";
 import {t} from "../texts";
@@ -11,7 +12,11 @@ import type {Source} from "./source";
 
 const keyOf = (record: unknown = "") => String(record).replace(/^[^/]*\//, "");
 
-export function describeRemark({code, message, params}: NodeRemark, source?: Source): string {
+const refusalOf = ({message, params}: NodeRemark): Refusal | undefined =>
+  params.refusal ? {code: String(params.refusal), message, values: Object(params)} : undefined;
+
+export function describeRemark(remark: NodeRemark, source?: Source): string {
+  const {code, message, params} = remark;
   const field = source?.findField(params.field);
   const label =
     field?.label ??
@@ -20,9 +25,10 @@ export function describeRemark({code, message, params}: NodeRemark, source?: Sou
       : String(params.label ?? ""));
   if (field && ["invalid", "not_a_date", "not_a_whole_number"].includes(code))
     return field.describeLimits();
-  const missingRight =
-    params.refusal && describeMissingRight({code: String(params.refusal), values: Object(params)});
-  if (missingRight) return String(missingRight);
+  const refusal = refusalOf(remark);
+  const missingRight = refusal && describeMissingRight(refusal);
+  if (missingRight) return missingRight;
+  if (refusal && findRefusedMember(refusal)) return describeRefusal(refusal);
   if (code === "missing") return t.forms.missing(label);
   if (code === "no_such_day") return t.forms.noSuchDay(label);
   const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;
@@ -35,9 +41,13 @@ export function describeRemark({code, message, params}: NodeRemark, source?: Sou
 export function describeRow(remarks: NodeRemark[], {cells}: Finding, source: Source): Remark {
   const [{column, params}] = remarks;
   const key = `/${keyOf(params.record)}/`;
+  const member = findRefusedMember(refusalOf(remarks[0]));
   return {
     text: remarks.map((remark) => describeRemark(remark, source)).join(" "),
-    column: column ?? cells.findIndex((cell) => cell && key.includes(`/${cell}/`)),
+    column:
+      column ??
+      source.findColumns(member && `record.${member}`).at(0) ??
+      cells.findIndex((cell) => cell && key.includes(`/${cell}/`)),
   };
 }
 

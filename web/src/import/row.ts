@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Receipt} from "../bulk/sender";
+import type {Doubt} from "./doubts";
 import type {CheckedRow, Status} from "./preview";
 
 /** A sentence about a row, or about one of its cells. */
@@ -24,7 +25,10 @@ export type Row = {
   remark?: Remark;
   risk?: Risk;
   isEdited?: boolean;
+  doubt?: Doubt;
   isLeftOut?: boolean;
+  /** The user has chosen `isLeftOut`.  Until then it follows `doubt`. */
+  isDecided?: boolean;
   receipt?: Receipt;
 };
 

@@ -66,8 +66,8 @@ const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
   <th scope="row" data-name={t.import.row}>{row.number}</th>
   {listLabels(job).map((label, column) => label && <td data-name={label}>
     {isEditable ? <CellEditor job={job} row={row} column={column} label={label}
-        isInvalid={row.status === "faulty" && row.remark?.column === column}
-        isLeftOut={row.isLeftOut}/>
+        isInvalid={row.status === "faulty" && !row.isLeftOut && row.remark?.column === column}
+        isLeftOut={row.isLeftOut && row.isDecided}/>
       : <bdi>{row.cells[column]}</bdi>}
     <SavedValue source={job.source} finding={row.finding} column={column}/>
   </td>)}

@@ -54,7 +54,7 @@ function makeJob(plan: PastePlan, title: string, decimalMark?: string): Job {
   const {file, maps} = plan.writeFile();
   const job = new Job(
     new Source(plan.called, "clipboard", file, {maps, header_row: 1, decimal_mark: decimalMark}),
-    title,
+    {title},
   );
   // Both protect against an old file.  This user sees the present rows, and has chosen the place.
   job.allowed.add("revert").add("unnumbered");

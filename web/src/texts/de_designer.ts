@@ -24,6 +24,13 @@ const texts: DesignerTexts = {
     range: "Zellen",
     omitRows: "Zeilen weglassen",
     writeLike: (example) => `Schreiben Sie es so: ${example}`,
+    badPlace:
+      "Die gewählten Zellen oder Zeilen ergeben keine Tabelle. Ändern Sie sie unter Anpassen.",
+    badPlaces: {
+      range: "Das ist keine eigene Tabelle. Nennen Sie die Zellen links oben und rechts unten.",
+      header_row: "Diese Zeile ist leer, weggelassen oder außerhalb der Tabelle.",
+      omit_rows: "Die Tabelle braucht ihre Kopfzeile und mindestens eine Zeile.",
+    },
     noHeader: "Keine Zeile benennt die Spalten",
     isHeader: "Sie benennt die Spalten und wird öffentlich:",
     isRecord: "Sie ist ein Eintrag:",
@@ -100,6 +107,7 @@ const texts: DesignerTexts = {
     correctLater: "Sie können das beim Import korrigieren.",
     doubt: (row, remark) => `Zeile ${row}: ${remark}`,
     staysText: "Deshalb bleibt die Spalte Text.",
+    adjustType: "Unter Anpassen können Sie ihren Typ ändern.",
     missedKey: (column) => `„${column}“ ist nicht der Schlüssel.`,
     missedKeyAdvice:
       "Das ist in Ordnung, wenn sich Werte wiederholen oder fehlen dürfen. Sonst machen Sie " +
@@ -207,6 +215,11 @@ const texts: DesignerTexts = {
     fileAgain: "Wählen Sie die Datei noch einmal",
     fileAgainAdvice: "Das Register besteht jetzt. Diese Seite hat Ihre Zeilen nicht aufbewahrt.",
     otherColumns: "Diese Datei hat andere Spalten als die, aus der das Register entstanden ist.",
+    tableIs: {
+      retired: (table) => `„${table}“ wurde stillgelegt und nimmt keine Zeilen mehr an.`,
+      changed: (table) =>
+        `Die Spalten von „${table}“ wurden inzwischen geändert. Nutzen Sie den Import.`,
+    },
     goOn: "Ohne diese Zeilen fortfahren",
     ready: "Das Register ist fertig.",
     another: "Weiteres Register anlegen",

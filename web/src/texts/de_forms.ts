@@ -142,7 +142,8 @@ const texts: FormTexts = {
     erase: "Löschen …",
     eraseTitle: (name) => `Die Daten von ${name} löschen?`,
     linkedStay:
-      "Verknüpfte Einträge und Bescheinigungen behalten ihre Werte. Nutzen Sie dafür Alle Daten.",
+      "Verknüpfte Einträge und Bescheinigungen behalten ihre Werte. Haken Sie dafür die Zeilen " +
+      "in der Tabelle an, und wählen Sie „Mit allen verknüpften Einträgen löschen“.",
     eraseEffect: (day) =>
       `Alle Stellen entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +
       `Verlauf und in früheren Ständen, sodass Sie sie nach einem Irrtum neu eingeben können.`,

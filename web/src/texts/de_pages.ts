@@ -91,7 +91,23 @@ const texts: PageTexts = {
     faultyAdvice: "Fehlerhafte Zeilen werden weggelassen, wenn Sie sie nicht korrigieren.",
     warningAdvice: "Zeilen mit einer Warnung werden gespeichert.",
     warning: "Warnung:",
+    doubts: {
+      odd: (count) =>
+        count === "1"
+          ? "1 neue Zeile sieht nicht wie die anderen aus."
+          : `${count} neue Zeilen sehen nicht wie die anderen aus.`,
+      equal: (count) =>
+        count === "1"
+          ? "1 Zeile gleicht einem gespeicherten Eintrag."
+          : `${count} Zeilen gleichen gespeicherten Einträgen.`,
+      leftOut: (count) =>
+        `${count} ${count === "1" ? "wird" : "werden"} weggelassen, wenn Sie sie nicht aufnehmen.`,
+      includeAll: "Alle aufnehmen",
+      leaveAllOut: "Alle weglassen",
+    },
     lists: {
+      odd: "ungewöhnlich",
+      equal: "schon gespeichert",
       attention: "zu prüfen",
       new: "neu",
       corrected: "zu überschreiben",
@@ -130,6 +146,7 @@ const texts: PageTexts = {
         (meant ? ` Meinten Sie ${meant}?` : ""),
       ambiguous_party: ({label}) => `${label}: Mehrere haben diesen Namen. Schreiben Sie die ID.`,
       similar_party: ({label, meant}) => `„${label}“ wird als ${meant} gelesen.`,
+      equal_record: ({key}) => `Die Zeile hat dieselben Werte wie der Eintrag ${key}.`,
       no_number: () =>
         "Die Zeile hat keine laufende Nummer, und die Tabelle hat schon Einträge. " +
         "Sie könnte einer davon sein.",

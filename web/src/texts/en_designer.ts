@@ -26,6 +26,12 @@ const texts = {
     range: "Cells",
     omitRows: "Rows to leave out",
     writeLike: (example: string): string => `Write it like this: ${example}`,
+    badPlace: "The cells or rows that you chose give no table. Correct them under Adjust.",
+    badPlaces: {
+      range: "These cells are no table of their own. Name its top left and bottom right cell.",
+      header_row: "This row is empty, left out, or outside the table.",
+      omit_rows: "The table needs its header and at least one row.",
+    },
     noHeader: "No row names the columns",
     isHeader: "It names the columns, and becomes public:",
     isRecord: "It is a record:",
@@ -100,6 +106,7 @@ const texts = {
     correctLater: "You can correct this during the import.",
     doubt: (row: number, remark: string): string => `Row ${row}: ${remark}`,
     staysText: "So the column stays text.",
+    adjustType: "You can change its type under Adjust.",
     missedKey: (column: string): string => `“${column}” is not the key.`,
     missedKeyAdvice:
       "That is fine if its values may repeat or be missing. Otherwise make that column the " +
@@ -202,6 +209,11 @@ const texts = {
     fileAgain: "Choose the file again",
     fileAgainAdvice: "The register exists now. This page has not kept your rows.",
     otherColumns: "This file has other columns than the one from which the register was made.",
+    tableIs: {
+      retired: (table: string): string => `${table} has been retired, and takes no more rows.`,
+      changed: (table: string): string =>
+        `The columns of ${table} have changed meanwhile. Use Import for its rows.`,
+    },
     goOn: "Go on without these rows",
     ready: "The register is ready.",
     another: "Make another register",

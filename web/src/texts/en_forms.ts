@@ -141,7 +141,8 @@ const texts = {
     erase: "Erase…",
     eraseTitle: (name: string) => `Erase the data of ${name}?`,
     linkedStay:
-      "Linked records and certificates keep their values. To erase those too, use All data.",
+      "Linked records and certificates keep their values. To erase those too, tick the rows " +
+      "in the table, and choose Erase with all linked records under More actions.",
     eraseEffect: (day: string) =>
       `All offices remove the private values from their computers on ${day}. Until then the ` +
       `history and earlier days show them, so you can enter them again after a mistake.`,

@@ -75,7 +75,28 @@ const texts = {
     faultyAdvice: "Faulty rows are left out unless you correct them.",
     warningAdvice: "Rows with a warning are saved.",
     warning: "Warning:",
-    lists: {attention: "to look at", new: "new", corrected: "to overwrite", unchanged: "unchanged"},
+    lists: {
+      attention: "to look at",
+      new: "new",
+      corrected: "to overwrite",
+      unchanged: "unchanged",
+      odd: "unusual",
+      equal: "already stored",
+    },
+    doubts: {
+      odd: (count: string) =>
+        count === "1"
+          ? "1 new row does not look like the others."
+          : `${count} new rows do not look like the others.`,
+      equal: (count: string) =>
+        count === "1" ? "1 row equals a stored record." : `${count} rows equal stored records.`,
+      leftOut: (count: string) =>
+        count === "1"
+          ? "1 is left out unless you include it."
+          : `${count} are left out unless you include them.`,
+      includeAll: "Include all",
+      leaveAllOut: "Leave all out",
+    },
     is: {new: "New", unchanged: "Unchanged", faulty: "Faulty"},
     row: "Row",
     result: "Result",
@@ -109,6 +130,7 @@ const texts = {
         `${label}: nobody has this name or ID.` + (meant ? ` Did you mean ${meant}?` : ""),
       ambiguous_party: ({label}: Values) => `${label}: several have this name. Write the ID.`,
       similar_party: ({label, meant}: Values) => `${label} is read as ${meant}.`,
+      equal_record: ({key}: Values) => `The row has the same values as record ${key}.`,
       no_number: () =>
         "The row has no running number, and the table already has records. " +
         "It may be one of them.",

@@ -38,6 +38,8 @@ type SheetProps = {
   /** The label of the main button. */
   action?: string;
   isDangerous?: boolean;
+  /** The label of a required box, which stays in view above the main button. */
+  confirmation?: string;
   /** The entries cannot be submitted yet. */
   isBlocked?: boolean;
   /** The sheet closes afterwards, unless this returns false or throws. */
@@ -45,7 +47,8 @@ type SheetProps = {
 };
 
 /** A form at the side of the page.  Pass it to `showDialog`. */
-export function Sheet({title, children, action, isDangerous, isBlocked, onSubmit}: SheetProps) {
+export function Sheet(props: SheetProps) {
+  const {title, children, action, confirmation, isDangerous, isBlocked, onSubmit} = props;
   const [refusal, setRefusal] = useState("");
   const [isBusy, setBusy] = useState(false);
   const [entries, setEntries] = useState<"none" | "unsaved" | "warned">("none");
@@ -86,6 +89,9 @@ export function Sheet({title, children, action, isDangerous, isBlocked, onSubmit
         {children}
       </div>
       {entries === "warned" && <p class="unsaved" role="alert">{t.common.escapeAgain}</p>}
+      {confirmation && <label class="tickbox confirmation">
+        <input type="checkbox" required/>{confirmation}
+      </label>}
       <footer>
         {action && <button class={isDangerous ? "main danger" : "main"}
           aria-disabled={isBusy || !!isBlocked}>

@@ -101,7 +101,7 @@ const losesResults = ({type, formula}: Column): boolean =>
   !!formula && (type !== "computed" || ["total", "count"].some((name) => name in formula.params));
 
 /** Lists the cells that would be lost or changed, and what else is left behind. */
-function Losses({sheet}: {sheet: Sheet}): JSX.Element {
+function Losses({sheet, sheets}: SheetProps): JSX.Element {
   const describe = (areHarmless: boolean): string[] => [
     ...new Set(
       sheet.notes
@@ -111,7 +111,10 @@ function Losses({sheet}: {sheet: Sheet}): JSX.Element {
   ];
   const losses = listTakenColumns(sheet)
     .flatMap((column) => [
-      ...[describeMisfits(column), losesResults(column) && <Formula remark={column.formula!} />]
+      ...[
+        describeMisfits(column, sheets),
+        losesResults(column) && <Formula remark={column.formula!} />,
+      ]
         .filter(Boolean)
         .map((text) => (
           <>
@@ -141,6 +144,6 @@ export const Doubts = (props: SheetProps): JSX.Element => (
     <Questions {...props} />
     <OddRows {...props} />
     <KeyNote sheet={props.sheet} />
-    <Losses sheet={props.sheet} />
+    <Losses {...props} />
   </>
 );

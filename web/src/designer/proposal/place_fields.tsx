@@ -2,22 +2,37 @@
 // Lets the user overrule where the node has found the header and the records of a table.
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
+import {FileError} from "../../import/preview";
 import {t} from "../../texts";
 import {Tick} from "../controls";
 import {type SheetProps, chooseHeader} from "./choices";
+
+export const isAboutPlace = (error: unknown): boolean =>
+  error instanceof FileError &&
+  error.remark.code === "bad_choice" &&
+  ["range", "header-row"].includes(String(error.remark.params.option));
 
 type FieldProps = {
   label: string;
   value: string;
   example: string;
   pattern: string;
+  refusal?: string;
   onChange: (text: string) => void;
 };
 
 /** Half of such a text means other rows, so it counts only when the user leaves the field. */
-function PatternField({label, value, example, pattern, onChange}: FieldProps): JSX.Element {
+function PatternField({
+  label,
+  value,
+  example,
+  pattern,
+  refusal,
+  onChange,
+}: FieldProps): JSX.Element {
   const [typed, setTyped] = useState<string>();
   const [isWrong, setWrong] = useState(false);
+  const fault = isWrong ? t.designer.writeLike(example) : refusal;
   function finish(input: HTMLInputElement): void {
     setWrong(!input.validity.valid);
     if (!input.validity.valid) return;
@@ -27,16 +42,16 @@ function PatternField({label, value, example, pattern, onChange}: FieldProps): J
   return (
     <label class="field place">
       {label}
-      {isWrong && (
+      {fault && (
         <small class="error" role="alert">
-          {t.designer.writeLike(example)}
+          {fault}
         </small>
       )}
       <input
         value={typed ?? value}
         pattern={pattern}
         maxLength={1000}
-        aria-invalid={isWrong}
+        aria-invalid={!!fault}
         onInput={({currentTarget}) => setTyped(currentTarget.value)}
         onChange={({currentTarget}) => finish(currentTarget)}
       />
@@ -44,8 +59,12 @@ function PatternField({label, value, example, pattern, onChange}: FieldProps): J
   );
 }
 
-export function PlaceFields({sheet, chosen, onChange}: SheetProps): JSX.Element {
+export function PlaceFields({sheet, chosen, accepted, onChange}: SheetProps): JSX.Element {
   const {designer} = t;
+  const findRefusal = (choice: keyof typeof designer.badPlaces): string | undefined =>
+    accepted && String(accepted[choice]) !== String(chosen[choice])
+      ? designer.badPlaces[choice]
+      : undefined;
   return (
     <>
       <div class="row">
@@ -53,6 +72,7 @@ export function PlaceFields({sheet, chosen, onChange}: SheetProps): JSX.Element 
           label={designer.range}
           value={chosen.range ?? sheet.range}
           example="A1:D40"
+          refusal={findRefusal("range")}
           pattern="[A-Za-z]{1,3}\d{1,7}:[A-Za-z]{1,3}\d{1,7}"
           onChange={(range) => onChange({...chosen, range: range.toUpperCase() || undefined})}
         />
@@ -62,6 +82,7 @@ export function PlaceFields({sheet, chosen, onChange}: SheetProps): JSX.Element 
             chosen.no_header ? "" : String((chosen.header_row ?? sheet.import.header_row) || "")
           }
           example="3"
+          refusal={findRefusal("header_row")}
           pattern="[1-9]\d{0,6}"
           onChange={(row) => onChange(chooseHeader(chosen, row))}
         />
@@ -69,6 +90,7 @@ export function PlaceFields({sheet, chosen, onChange}: SheetProps): JSX.Element 
           label={designer.omitRows}
           value={chosen.omit_rows?.join(", ") ?? ""}
           example="7, 12"
+          refusal={findRefusal("omit_rows")}
           pattern=" *([1-9]\d{0,6}([, ]+|$))*"
           onChange={(rows) => onChange({...chosen, omit_rows: rows.match(/\d+/g)?.map(Number)})}
         />

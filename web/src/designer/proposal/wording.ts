@@ -49,7 +49,7 @@ export function describeNote({row, remark}: RowNote): string {
 }
 
 /** Names the first row that does not fit the type, or that has made the column a text. */
-export function describeMisfits(column: Column): string {
+export function describeMisfits(column: Column, sheets: Sheet[]): string {
   const {designer} = t;
   const {type, misfits, row} = column.types.find((one) => one.type === column.type)!;
   const blanks = column.optional || column.key || type === "computed" ? 0 : column.blanks;
@@ -59,7 +59,15 @@ export function describeMisfits(column: Column): string {
   }
   const missed = column.types.find((one) => one.type === column.missed_type);
   if (missed && blanks === 0)
-    return designer.missedType(nameType(missed.type), formatNumber(missed.misfits), missed.row);
+    return [
+      designer.missedType(
+        nameProposedType(missed.type, sheets),
+        formatNumber(missed.misfits),
+        missed.row,
+      ),
+      designer.staysText,
+      designer.adjustType,
+    ].join(" ");
   if (misfits + blanks === 0) return "";
   const first = Math.min(row || Infinity, blanks > 0 ? column.blank_row : Infinity);
   const limits: Record<string, string | undefined> = misfits > 0 ? designer.textLimits : {};

@@ -99,6 +99,7 @@ function RetireForm({tables, title, parts}: FormProps): JSX.Element {
     <Sheet
       title={title}
       action={query.data && (canGoOn || isBusy) ? action : undefined}
+      confirmation={query.data && canGoOn && !isBusy ? words.isFinal : undefined}
       isDangerous
       isBlocked={isBusy || query.isLoading}
       onSubmit={(form) =>
@@ -124,12 +125,6 @@ function RetireForm({tables, title, parts}: FormProps): JSX.Element {
                 </p>
                 <Effects tables={tables} records={records} />
                 {needsReason && <ReasonField reason={reason} />}
-                {canGoOn && (
-                  <label class="tickbox">
-                    <input type="checkbox" required />
-                    {words.isFinal}
-                  </label>
-                )}
               </>
             )}
             {!isOpen && mayChange && (
