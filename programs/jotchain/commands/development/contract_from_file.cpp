@@ -20,8 +20,8 @@
 #include "node/files/file_versions.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/development/import_command.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
-#include "tables/import_file.hpp"
 
 namespace programs {
 
@@ -435,51 +435,6 @@ class ProposalCommand {
                     "nothing was written");
     }
 
-    /// Has `--map` only if the importer does not find the fields by the names of the columns.
-    [[nodiscard]] std::string write_import_command(std::size_t index,
-                                                   const lang::Contract& compiled,
-                                                   const std::string& source) const {
-        const auto& sheet = proposal_.sheets[index];
-        const bool is_other_block = design::names_other_block(surveys_[index].name);
-        const auto& action = *std::ranges::find(compiled.actions, "create_" + sheet.singular,
-                                                &lang::CompiledAction::name);
-        const ArgumentFields fields{action.name,
-                                    action.params,
-                                    {lang::contract_payload(compiled, source, {}), action.name}};
-        auto unguided = sheet.import;
-        unguided.maps.clear();
-        unguided.header_row = 0;
-        const tables::ImportFile guided{bytes_, fields, sheet.import};
-        loosen_range(unguided, [&](const tables::ImportChoices& other) {
-            return guided.has_same_rows({bytes_, fields, other});
-        });
-        const tables::ImportFile guessed{bytes_, fields, unguided};
-        auto command = fmt::format("jotchain import {} --action {}",
-                                   quote_option_value(options_.file), action.name);
-        const auto add = [&command](const char* option, const std::string& value) {
-            if (!value.empty())
-                command += fmt::format(" --{} {}", option, quote_option_value(value));
-        };
-        if (surveys_.size() > 1) add("sheet", unguided.sheet);
-        add("encoding", unguided.encoding);
-        add("date-order", unguided.date_order);
-        add("decimal-mark", unguided.decimal_mark);
-        add("range", unguided.range);
-        add("omit-rows", unguided.omitted_rows);
-        if (unguided.lacks_header) add("header-row", "none");
-        // The tables of one sheet would have the same file for their receipts.
-        if (is_other_block)
-            add("result", std::filesystem::path{options_.file}.replace_extension(sheet.collection +
-                                                                                 ".result.csv"));
-        for (const auto& field : sheet.import.rounded) add("round", field);
-        for (const auto& field : sheet.import.emptied) add("empty-misfits", field);
-        if (guessed.header_row() != guided.header_row())
-            add("header-row", std::to_string(guided.header_row()));
-        if (guessed.has_open_questions() || guessed.columns().paths() != guided.columns().paths())
-            for (const auto& map : sheet.import.maps) add("map", map);
-        return command;
-    }
-
     void print_next_steps(const std::string& path,
                           const std::vector<design::ProposedContract>& contracts) const {
         std::vector<std::string> roles;
@@ -505,8 +460,12 @@ class ProposalCommand {
             print("  jotchain roles WALLET --give " + sign_off->role);
         for (const auto& one : contracts) {
             const auto compiled = lang::compile(one.source).value();
-            for (const auto index : one.sheets)
-                print("  " + write_import_command(index, compiled, one.source));
+            for (const auto index : one.sheets) {
+                const ImportedTable table{options_.file, bytes_, surveys_.size() > 1,
+                                          design::names_other_block(surveys_[index].name)};
+                print("  " +
+                      write_import_command(table, proposal_.sheets[index], compiled, one.source));
+            }
         }
     }
 

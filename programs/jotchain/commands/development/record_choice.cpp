@@ -140,22 +140,6 @@ std::vector<tables::Question> name_sheet_in(std::vector<tables::Question> questi
     return questions;
 }
 
-void loosen_range(tables::ImportChoices& choices,
-                  const std::function<bool(const tables::ImportChoices&)>& takes_same_rows) {
-    if (choices.range.empty()) return;
-    auto plain = choices;
-    plain.range.clear();
-    plain.omitted_rows.clear();
-    auto open = choices;
-    auto cells = tables::parse_range(choices.range);
-    cells.last_row = sheets::kRowNumberMax;
-    open.range = sheets::write_range(cells);
-    if (takes_same_rows(plain))
-        choices = std::move(plain);
-    else if (takes_same_rows(open))
-        choices = std::move(open);
-}
-
 void print_odd_rows(const design::SheetSurvey& survey, const std::string& sheet) {
     std::set<int> rows;
     for (const auto& odd : survey.odd_rows) {

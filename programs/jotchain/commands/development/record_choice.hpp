@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The options and the questions with which `jotchain contract new --from` chooses the records.
 #pragma once
-#include <functional>
 #include <string>
 #include <vector>
 
@@ -30,11 +29,6 @@ bool ask_about_odd_rows(const std::vector<design::SheetSurvey>& surveys, design:
 /// Returns the questions with the values that their options take among several sheets.
 std::vector<tables::Question> name_sheet_in(std::vector<tables::Question> questions,
                                             const std::string& sheet);
-
-/// Users run a printed command again after adding rows.  So this drops the range and the omitted
-/// rows, or else the end of the range, if the import takes the same rows without them.
-void loosen_range(tables::ImportChoices& choices,
-                  const std::function<bool(const tables::ImportChoices&)>& takes_same_rows);
 
 /// `sheet` is empty if the options need no name of one.
 void print_odd_rows(const design::SheetSurvey& survey, const std::string& sheet);

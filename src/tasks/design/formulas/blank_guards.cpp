@@ -31,7 +31,7 @@ bool is_total_of_records(const Term& term) {
     return lang::describe_operation(term.operation).notation == lang::Notation::aggregate;
 }
 
-const Term& find_path_end(const Term& path) {
+Term find_path_end(const Term& path) {
     return path.operation == Operation::follow ? find_path_end(path.parts[1]) : path;
 }
 
@@ -121,7 +121,7 @@ class BlankGuards {
 
   private:
     [[nodiscard]] bool is_stored(const Term& path) const {
-        const Term& end = find_path_end(path);
+        const Term end = find_path_end(path);
         return end.operation == Operation::column &&
                !find_column(scope_.tables, end.collection, end.text)->formula;
     }
