@@ -105,7 +105,8 @@ def test_only_a_reader_gets_disclosures():
         return json.loads(answer)["items"] if status == 200 else status
     found, unknown = ask(newcomer, wanted, wanted | {"key": "other"})
     assert found["value"] == "First kept" and "value" not in unknown
-    assert ask(keeper, wanted) == 403
+    wait_until_idle([office, keeper, newcomer])  # a node that is behind refuses for that reason
+    assert (status := ask(keeper, wanted)) == 403, status
     assert ask(newcomer, {"key": "kept"}) == ask(newcomer, wanted | {"transaction": "x"}) == 400
 
 
