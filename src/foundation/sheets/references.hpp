@@ -33,7 +33,7 @@ std::string write_address(std::uint64_t row, std::uint64_t column);
 /// Returns `A1:D4`, or `A1` for one cell.
 std::string write_range(const CellRange& range);
 
-/// Returns the formula that a copy has so many rows further down and columns further right.
+/// Returns the formula of a copy that is `rows` further down and `columns` further right.
 std::string move_formula(std::string_view formula, std::int64_t rows, std::int64_t columns);
 
 CellOrigin classify_formula(std::string_view formula, CellType result, std::uint64_t row,

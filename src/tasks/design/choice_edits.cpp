@@ -56,7 +56,7 @@ void replace_retired(EditedCollection& edited, const std::string& name,
     text.insert_before(item.last, write_retired(retired));
 }
 
-/// Labels the choice of an edit.  An empty language stands for all.
+/// Labels the choice of an edit.  An empty language means all.
 void add_choice_label(SourceText& text, const Edit& edit, const std::string& language,
                       const std::string& label) {
     const auto statement = fmt::format("{}.{}.{}: {};", edit.collection, edit.member.name,

@@ -154,7 +154,7 @@ Partition partition_register(const std::vector<SheetSurvey>& surveys, Proposal& 
     for (const auto sheet : wide)
         proposal.sheets[sheet].notes.push_back(
             {surveys[sheet].header_row,
-             {"required_for_room", "Columns without an empty cell are required, because so many "
+             {"required_for_room", "Columns without an empty cell are required, because that many "
                                    "optional ones do not fit into a contract."}});
     return contracts;
 }

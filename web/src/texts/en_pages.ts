@@ -207,7 +207,7 @@ const texts = {
       doubtful_key: ({columns}: Values) =>
         `The key (${columns}) does not look like an id, and becomes public permanently.`,
       required_for_room: () =>
-        "Columns without an empty cell are required, because so many optional ones do not fit.",
+        "Columns without an empty cell are required, because that many optional ones do not fit.",
       no_register: ({contract}: Values) => `No register “${contract}” with tables is in use.`,
       no_room: ({sheets}: Values) =>
         `The register has no room for ${sheets}. ` +

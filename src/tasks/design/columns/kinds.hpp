@@ -8,7 +8,7 @@
 
 namespace design {
 
-/// Returns the kind other than a text that at least so many cells have.
+/// Returns the kind other than a text that at least that many cells have.
 std::optional<Kind> guess_value_kind(const ColumnSurvey& column, std::size_t cells);
 /// Returns the kind that keeps all values of a column, other than a reference.
 Kind guess_kind(const ColumnSurvey& column, bool is_public);

@@ -100,7 +100,7 @@ std::optional<std::size_t> find_table_by(std::string SheetSurvey::* member, std:
     return std::nullopt;
 }
 
-/// Without a declaration, the name of a sheet stands for its main table.
+/// Without a declaration, the name of a sheet means its main table.
 std::optional<ReferencedColumns> find_named_columns(std::string_view reference,
                                                     const FormulaSite& site) {
     const auto table = reference.substr(0, reference.find('['));

@@ -33,7 +33,7 @@ std::vector<std::string> list_referred_tables(const Proposal& proposal) {
     return names;
 }
 
-/// The table with the most columns stands for the register.
+/// The table with the most columns is the model for new ones.
 const lang::Collection& find_main_table(const lang::File& file) {
     return *std::ranges::max_element(file.collections, {}, [](const lang::Collection& one) {
         return one.declared && !one.is_generated ? one.declared->members.size() : 0;

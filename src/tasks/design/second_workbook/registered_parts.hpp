@@ -11,7 +11,7 @@
 
 namespace design {
 
-/// Cells are compared with so many records of each table.
+/// Cells are compared with this many records of each table.
 inline constexpr std::int64_t kComparedRecordsMax = 100'000;
 
 /// One contract of a register.

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kComparedRowsMax = 30;
 constexpr std::size_t kAreaPartsMax = 200;  // the last one has all further rows
-/// Two lists of up to so many rows can have the same length by chance.
+/// Two lists of up to this many rows can have the same length by chance.
 constexpr std::size_t kShortListRowsMax = 12;
 
 enum class Relation : std::uint8_t { same_table, doubtful, other_table };
