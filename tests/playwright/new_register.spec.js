@@ -201,6 +201,8 @@ test.describe(() => {
       await click(main, "Include all");
       await expect(main).toContainText("Save 5 rows");
       await click(main, "Leave all out");
+      await expect(main).toContainText("Save 2 rows");
+      expect(await main.getByRole("button", {name: "Include", exact: true}).count()).toBe(3);
       await takePicture(office, "import_equal_rows");
       await click(main, "Save 2 rows");
       await expect(main).toContainText("2 rows are saved.");

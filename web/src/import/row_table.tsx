@@ -12,12 +12,12 @@ const PAGE_ROWS = 10;
 /** With more columns, the cells of a row wrap, so that all of them and its result stay visible. */
 const COLUMNS_IN_LINE_MAX = 4;
 
-type RowProps = {job: Job; row: Row};
+/** Rows change in place, and a component is drawn again only if a property differs. */
+type RowProps = {job: Job; row: Row; isLeftOut?: boolean};
 type Abilities = {isEditable?: boolean; canLeaveOut?: boolean};
-type EditorProps = RowProps &
-  {column: number; label: string; isInvalid: boolean; isLeftOut?: boolean};
+type EditorProps = RowProps & {column: number; label: string; isInvalid: boolean};
 
-function Result({job, row: {number, status, remark, risk, finding, isLeftOut}}: RowProps) {
+function Result({job, row: {number, status, remark, risk, finding}, isLeftOut}: RowProps) {
   const isFaulty = status === "faulty";
   const isWarning = isChange({status});
   const kind = isWarning ? "hint warning" : isFaulty && !isLeftOut ? "error" : "hint";
@@ -29,7 +29,6 @@ function Result({job, row: {number, status, remark, risk, finding, isLeftOut}}: 
   </td>;
 }
 
-/** Rows change in place, and this component is drawn again only if a property differs. */
 function CellEditor({job, row, column, label, isInvalid, isLeftOut}: EditorProps) {
   const value = row.cells[column] ?? "";
   // An input would hide line breaks, and join the lines with the first key.
@@ -62,7 +61,7 @@ function SavedValue(props: {source: Source; finding: Finding; column: number}) {
   return isShown ? <p class="hint">{t.import.readAs(value)}</p> : null;
 }
 
-const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
+const Line = ({job, row, isLeftOut, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
   <th scope="row" data-name={t.import.row}>{row.number}</th>
   {listLabels(job).map((label, column) => label && <td data-name={label}>
     {isEditable ? <CellEditor job={job} row={row} column={column} label={label}
@@ -71,9 +70,9 @@ const Line = ({job, row, isEditable, canLeaveOut}: RowProps & Abilities) => <tr>
       : <bdi>{row.cells[column]}</bdi>}
     <SavedValue source={job.source} finding={row.finding} column={column}/>
   </td>)}
-  <Result job={job} row={row}/>
-  {canLeaveOut && <td><Button onClick={() => job.setLeftOut([row], !row.isLeftOut)}>
-    {row.isLeftOut ? t.import.include : t.import.leaveOut}
+  <Result job={job} row={row} isLeftOut={isLeftOut}/>
+  {canLeaveOut && <td><Button onClick={() => job.setLeftOut([row], !isLeftOut)}>
+    {isLeftOut ? t.import.include : t.import.leaveOut}
   </Button></td>}
 </tr>;
 
@@ -91,7 +90,7 @@ export function RowTable({job, rows, ...abilities}: {job: Job; rows: Row[]} & Ab
         <th colSpan={abilities.canLeaveOut ? 2 : 1}>{t.import.result}</th>
       </tr></thead>
       <tbody>{rows.slice(first, end).map((row) =>
-        <Line key={row.number} job={job} row={row} {...abilities}/>)}
+        <Line key={row.number} job={job} row={row} isLeftOut={row.isLeftOut} {...abilities}/>)}
       </tbody>
     </table>
     {rows.length > PAGE_ROWS && <div class="pages">
