@@ -20,14 +20,14 @@ void Availability::note(const Publication& publication, api::Queries& queries,
     if (queries.height() != node.tip->height()) result.inputs.clear();
     if (!extract) result.failure = extract.error();
     const std::scoped_lock lock{mutex_};
-    results_.insert_or_assign(publication.name().path(), std::move(result));
+    results_.insert_or_assign(publication.name.path(), std::move(result));
 }
 
 std::optional<std::string> Availability::find_failure(const Publication& publication,
                                                       const engine::View& node) const {
     if (publication.find_state(node) != State::on) return std::nullopt;
     const std::scoped_lock lock{mutex_};
-    const auto found = results_.find(publication.name().path());
+    const auto found = results_.find(publication.name.path());
     if (found == results_.end() || found->second.token != publication.token()) return std::nullopt;
     return found->second.failure;
 }
@@ -51,7 +51,7 @@ void Availability::update(const engine::View& node, read_model::ReadModel& lists
         const bool has_obstacle = publication.find_obstacle(node).has_value();
         if (!has_obstacle) readable.push_back(&publication);
         if ((has_obstacle && !is_catching_up) || find_failure(publication, node))
-            unavailable.push_back(publication.name().path());
+            unavailable.push_back(publication.name.path());
     }
     if (const auto name = choose_trial(readable, node)) begin_trial(*name, lists);
     const std::scoped_lock lock{mutex_};
@@ -65,9 +65,9 @@ std::optional<ViewName> Availability::choose_trial(const std::vector<const Publi
     std::optional<ViewName> chosen;
     auto oldest = Clock::time_point::max();
     for (const auto* publication : views) {
-        const auto& last = results_[publication->name().path()];
+        const auto& last = results_[publication->name.path()];
         if (last.time >= oldest || last.inputs == describe_inputs(*publication, node)) continue;
-        chosen = publication->name();
+        chosen = publication->name;
         oldest = last.time;
     }
     if (chosen) next_trial_ = Clock::time_point::max();

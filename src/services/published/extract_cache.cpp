@@ -30,7 +30,7 @@ std::shared_ptr<const ExtractOrError> ExtractCache::find_or_make(const Publicati
                                                                  base::Height asked,
                                                                  api::Queries& queries,
                                                                  const engine::View& node) {
-    const auto path = publication.name().path();
+    const auto path = publication.name.path();
     auto inputs = describe_inputs(publication, node);
     std::unique_lock lock{mutex_};
     if (const auto found = entries_.find(path); found != entries_.end()) {

@@ -6,7 +6,7 @@
 
 #include "base/no_space.hpp"
 #include "node/tick.hpp"
-#include "published/publication.hpp"
+#include "published/offer.hpp"
 #include "read_log/log_writer.hpp"
 #include "store/restore_mark.hpp"
 #include "store/restored_files.hpp"

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// An *offer* is a view or a form that a contract declares for strangers.  A person switches it on
+// for this node.  The node keeps that decision beside its acceptances of reading rights.
+#pragma once
+#include <cstdint>
+#include <memory>
+#include <string>
+
+#include "base/json.hpp"
+#include "engine/view.hpp"
+
+namespace published {
+
+struct ViewName {
+    std::string collection;
+    std::string view;
+
+    [[nodiscard]] std::string path() const;
+};
+
+/// `outdated` is off, because the view was switched on for another version or before a restore.
+enum class State : std::uint8_t { off, outdated, on };
+
+struct Offer {
+    /// The record of the present version of the contract that owns the collection.
+    std::shared_ptr<const base::Json> contract;
+    ViewName name;
+
+    [[nodiscard]] std::string token() const;
+    [[nodiscard]] std::int64_t version() const;
+    [[nodiscard]] State find_state(const engine::View& node) const;
+    /// Returns the members that views and forms have in common in the API.
+    [[nodiscard]] base::Json describe_switch(const engine::View& node) const;
+    /// Waits for the disk, and returns false if it fails.
+    [[nodiscard]] bool save_switch(const engine::View& node, const std::string& wallet,
+                                   bool is_on) const;
+};
+
+/// Whether the view was switched on for any version.  It reads no contract, so it is cheap, and
+/// takes as long for a view that is off as for one that does not exist.
+bool may_be_on(const engine::View& node, const ViewName& name);
+
+/// Leaves the published views off until a manager decides again.  Call it before the API opens.
+/// Throws std::system_error if the disk fails.
+void suspend_views(const std::string& home);
+
+}  // namespace published
