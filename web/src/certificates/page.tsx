@@ -3,17 +3,17 @@
 // #certified/COLLECTION/new/KEY issues one.  The ledger has only the hash of what a certificate
 // shows, so the paper shows the present values, and only while they have this hash.
 import {isPublished} from "jotchain/certificate_status";
-import {certifyContent, draftCertified, writeRecordLink} from "jotchain/record_certificates";
+import {certifyContent, draftCertified} from "jotchain/record_certificates";
 import type {CertificateKind, CertifiedContent, IssuedRecord} from "jotchain/types";
 import type {ComponentType, VNode} from "preact";
 import {save} from "../state/changes";
 import {findCertificateKind, singularOf, titleOfKind} from "../state/descriptions";
 import {mayCall, nameOf} from "../state/network";
 import {useQuery} from "../state/query";
-import {listAllRecords, readRecords} from "../state/records";
+import {readRecords} from "../state/records";
 import {type PageProps, linkToRecord} from "../state/router";
 import {client} from "../state/session";
-import {addTexts, t} from "../texts";
+import {t} from "../texts";
 import "../texts/en_organisations";
 import {labelOf} from "../texts/format";
 import {Button, CopyButton, NotFound, Note} from "../ui/basics";
@@ -28,12 +28,14 @@ import {
   type KindProps,
   addStatus,
   findIssuer,
+  findLink,
   linkToCertified,
   listPrivateTopics,
   listTopics,
   placeOf,
+  readIssuedFor,
 } from "./status";
-import english from "./texts/en";
+import {loadCertifiedTexts} from "./texts";
 
 /** Returns an empty text if the user's organisation can certify this content. */
 function describeObstacle(kind: CertificateKind, {obstacle, owner}: CertifiedContent): string {
@@ -61,21 +63,21 @@ function IssuePage({kind, record}: KindProps & {record: string}): VNode {
   const query = useQuery(
     listTopics(kind),
     async () => {
-      const owner = findIssuer(kind);
-      const where = {record, state: "issued", ...(owner && {owner})};
       const [content, site, earlier] = await Promise.all([
         draftCertified(client, kind, record),
         readSiteAt(place),
-        listAllRecords<IssuedRecord>(kind.issued, {where}).then((rows) => addStatus(kind, rows)),
+        readIssuedFor(kind, [record]),
       ]);
       return {
         content,
         site: site?.value,
         // One that lacks a newer row is valid too, but is no reason not to issue.
-        valid: earlier.find(
-          ({value}) =>
-            value.status === "issued" && value.rows?.keys.length === content.rows?.keys.length,
-        ),
+        valid: earlier
+          .get(record)!
+          .find(
+            ({value}) =>
+              value.status === "issued" && value.rows?.keys.length === content.rows?.keys.length,
+          ),
       };
     },
     [kind.members, kind.rows],
@@ -171,12 +173,7 @@ async function open(kind: CertificateKind, ids: string[]): Promise<Opened[]> {
           } = row;
           const successor =
             status === "outdated" ? await draftCertified(client, kind, record) : undefined;
-          const isShown =
-            (status === "issued" || status === "expired") && value.shows === content?.shows;
-          const link =
-            isShown &&
-            typeof value.link === "string" &&
-            writeRecordLink(site.value, id, value.link);
+          const link = findLink(site.value, row);
           return {
             ...row,
             value: {...value, holder: wordingOf(kind).nameRecord(record)},
@@ -233,10 +230,7 @@ function CertifiedPage({args: [collection, ...args]}: PageProps): VNode {
   return <CertificatePages key={declared.members.join()} kind={kind} args={args} />;
 }
 
-const loadTexts = async (language: string): Promise<object> =>
-  language === "de" ? (await import("./texts/de")).default : english;
-
 export async function loadCertifiedPage(): Promise<ComponentType<PageProps>> {
-  await addTexts(loadTexts);
+  await loadCertifiedTexts();
   return CertifiedPage;
 }

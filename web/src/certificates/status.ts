@@ -1,11 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the certificates of records still agree with them, and who is their issuer.
-import {hasPrivateValues, isOutOfDate, readCertified} from "jotchain/record_certificates";
+import {
+  hasPrivateValues,
+  isOutOfDate,
+  readCertified,
+  writeRecordLink,
+} from "jotchain/record_certificates";
 import {endOfDay} from "jotchain/record_credential";
 import {kindOfRows, resolveShown} from "jotchain/shown_values";
 import {nowSeconds} from "jotchain/time";
-import type {CertificateKind, CertifiedContent, IssuedRecord, Row} from "jotchain/types";
-import {me, nameOrganisation, network} from "../state/network";
+import type {
+  CertificateKind,
+  CertificateSite,
+  CertifiedContent,
+  IssuedRecord,
+  Row,
+} from "jotchain/types";
+import {mayRead, me, nameOrganisation, network} from "../state/network";
+import {listAllRecords} from "../state/records";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -16,6 +28,9 @@ import {type SitePlace, readSiteAt} from "./site";
 export type KindProps = {kind: CertificateKind};
 /** `content` is what its members are now.  A withdrawn certificate has none. */
 export type Certificate = IssuedRecord & Listed & {content?: CertifiedContent};
+
+/** The API takes no longer parameter. */
+const FILTER_BYTES_MAX = 1024;
 
 export const linkToCertified = ({collection}: CertificateKind, ...rest: string[]): string =>
   linkTo("certified", collection, ...rest);
@@ -55,6 +70,9 @@ export const listTopics = (kind: CertificateKind): string[] => [
 export const listPrivateTopics = (kind: CertificateKind): string[] =>
   listTopics(kind).filter((collection) => hasPrivateValues(kind, collection));
 
+export const mayReadIssued = (kind: CertificateKind): boolean =>
+  (!kind.isOwned || !!findIssuer(kind)) && listPrivateTopics(kind).every(mayRead);
+
 export async function addStatus(
   kind: CertificateKind,
   rows: Row<IssuedRecord>[],
@@ -68,8 +86,9 @@ export async function addStatus(
     ),
     readSiteAt(placeOf(kind)),
   ]);
+  const contentOf = new Map(issued.map((row, index) => [row, contents[index]]));
   return rows.map((row) => {
-    const content: CertifiedContent | undefined = contents[issued.indexOf(row)];
+    const content = contentOf.get(row);
     const status = !content
       ? "withdrawn"
       : isOutOfDate(row.value, content)
@@ -81,4 +100,45 @@ export async function addStatus(
             : "issued";
     return {...row, value: {...row.value, status, content, holder: row.value.record}};
   });
+}
+
+function divideForFilters(keys: Iterable<string>): string[][] {
+  const batches: string[][] = [];
+  let free = 0;
+  for (const key of keys) {
+    const bytes = new TextEncoder().encode(`${JSON.stringify(key)},`).length;
+    if (bytes >= free) {
+      batches.push([]);
+      free = FILTER_BYTES_MAX;
+    }
+    batches.at(-1)!.push(key);
+    free -= bytes;
+  }
+  return batches;
+}
+
+/** Returns for each record the issuer's certificates that are not withdrawn, the newest first. */
+export async function readIssuedFor(
+  kind: CertificateKind,
+  keys: string[],
+  signal?: AbortSignal,
+): Promise<Map<string, Row<Certificate>[]>> {
+  const owner = findIssuer(kind);
+  const found = new Map<string, Row<Certificate>[]>(keys.map((key) => [key, []]));
+  for (const batch of divideForFilters(found.keys())) {
+    const where = {record: {in: batch}, state: "issued", ...(owner && {owner})};
+    const rows = await listAllRecords<IssuedRecord>(kind.issued, {where, sort: "-index", signal});
+    for (const row of await addStatus(kind, rows)) found.get(row.value.record)?.push(row);
+  }
+  return found;
+}
+
+/** Returns the text of the QR code, but only while the user sees the values that were certified. */
+export function findLink(
+  site: CertificateSite,
+  {key, value}: Row<Certificate>,
+): string | undefined {
+  const {status, shows, content, link} = value;
+  const isShown = (status === "issued" || status === "expired") && shows === content?.shows;
+  return isShown && typeof link === "string" ? writeRecordLink(site, key, link) : undefined;
 }

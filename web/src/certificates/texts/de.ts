@@ -111,6 +111,14 @@ const texts: CertifiedTexts = {
       tooLarge: "Seine Einträge passen nicht in einen Nachweis. Ein Admin muss es kürzen.",
       foreign: "Sein Eintrag gehört einer anderen Organisation.",
     },
+    lacks: {
+      undeclared: "Diese Tabelle hat kein Zertifikat.",
+      none: "Es gibt kein Zertifikat.",
+      outdated: "Das Zertifikat ist veraltet.",
+      expired: "Das Zertifikat ist abgelaufen.",
+      rejected: "Die Website hat das Zertifikat nicht angenommen.",
+      hidden: "Das Zertifikat enthält einen privaten Wert, den Sie nicht lesen können.",
+    },
     cannotIssue: "Dieses Zertifikat lässt sich nicht ausstellen.",
   },
 };

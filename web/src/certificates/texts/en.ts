@@ -102,6 +102,14 @@ const texts = {
       tooLarge: "Its records do not fit into one proof. An admin must change what it shows.",
       foreign: "Its record belongs to another organisation.",
     },
+    lacks: {
+      undeclared: "This table has no certificate.",
+      none: "It has no certificate.",
+      outdated: "Its certificate is out of date.",
+      expired: "Its certificate has expired.",
+      rejected: "The website has not accepted its certificate.",
+      hidden: "The certificate has a private value that you cannot read.",
+    },
     cannotIssue: "This certificate cannot be issued.",
   },
 };
