@@ -19,6 +19,7 @@
 #include "lang/registers/presentation.hpp"
 #include "lang/registers/readers.hpp"
 #include "lang/rights/columns.hpp"
+#include "lang/rights/forms.hpp"
 #include "lang/rights/rights_description.hpp"
 
 namespace lang {
@@ -184,6 +185,8 @@ Json describe_collections(const File& file, std::string_view source, const TypeT
 Json describe_contract(const File& file, const Json& collections, const TypeTable& types,
                        std::vector<Diagnostic>& diagnostics) {
     auto description = describe_presentation(file, types, diagnostics);
+    if (!file.forms.empty() && diagnostics.empty())
+        description.set("forms", describe_forms(file, collections, diagnostics));
     if (file.generation > 1) description.set("compiler", file.generation);
     if (file.utc_offset) description.set("utc_offset", file.utc_offset->minutes);
     if (const auto outline = read_outline(file); outline && file.generation >= 4) {

@@ -58,6 +58,7 @@ class Parser {
             if (token.text == "contract") return parse_contract();
             if (token.text == "utc_offset") return parse_utc_offset();
             if (token.text == "view") return parse_view(cursor_, file_);
+            if (token.text == "form") return parse_form(cursor_, file_);
             if (token.text == "certificate") return parse_certificate(cursor_, file_);
             if (token.text == "labels") return parse_labels(cursor_, file_);
         }
@@ -66,8 +67,8 @@ class Parser {
                          ? "begin the file with `contract NAME version 1;`"
                          : "declarations are `contract`, `version`, `utc_offset`, `type`, "
                            "`collection`, `const`, "
-                           "`function`, `action`, `view`, `certificate`, `labels`, `invariant` "
-                           "and `test`");
+                           "`function`, `action`, `view`, `form`, `certificate`, `labels`, "
+                           "`invariant` and `test`");
     }
 
     void parse_contract() {

@@ -393,6 +393,15 @@ struct View {
     std::vector<RowSearch> searches = {};
 };
 
+/// `form "NAME" = COLLECTION ask COLUMNS introduction "TEXT";`
+struct Form {
+    Position position;
+    std::string name;
+    Token collection = {};
+    std::vector<Token> columns = {};
+    std::string introduction = {};
+};
+
 /// `show COLLECTION by REFERENCE where CONDITION: MEMBERS;` in a certificate
 struct ShownRows {
     Token collection;
@@ -472,6 +481,7 @@ struct File {
     std::vector<View> views;
     std::vector<Label> labels;
     std::vector<Certificate> certificates;
+    std::vector<Form> forms = {};
 };
 
 }  // namespace lang

@@ -268,7 +268,7 @@ Edit parse_edit(const Json& json) {
         {"attention", "characters", "choices", "collection", "columns", "decimals",     "formula",
          "from",      "group",      "label",   "language",   "member",  "number_label", "public",
          "published", "reason",     "right",   "roles",      "sign",    "sort",         "target",
-         "to",        "type",       "value",   "verb",       "where"}};
+         "to",        "type",       "value",   "verb",       "where",   "introduction"}};
     const auto* verb = std::ranges::find(kEditVerbNames, given.text("verb"));
     if (verb == kEditVerbNames.end()) throw client::RefusedError{"A verb is unknown."};
     Edit edit{static_cast<Edit::Verb>(verb - kEditVerbNames.begin()), given.text("collection"),
@@ -276,6 +276,7 @@ Edit parse_edit(const Json& json) {
     for (const Json& item : given.list("where")) edit.conditions.push_back(parse_comparison(item));
     edit.view = {given.flag("attention") == true, given.text("sort"), given.text("group"),
                  given.texts("columns"), given.texts("published")};
+    edit.introduction = given.text("introduction");
     edit.right = {given.text("right"), given.texts("roles"), given.texts("columns"),
                   given.text("from"),  given.text("to"),     given.flag("reason") == true};
     if (const Json* formula = json.find("formula");

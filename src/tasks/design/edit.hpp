@@ -76,6 +76,9 @@ struct Edit {
         remove_step,      // `right`
         set_first_state,  // `value` is the stored choice
         publish_view,     // `value` is its name.  Without `view.published`, it is unpublished.
+        add_form,         // `value` is its name; it has `view.columns` and `introduction`
+        change_form,      // the same
+        remove_form,      // `value` is its name
         require,
         make_optional,
         colour_choice,      // `value` is the stored choice, and `member.label` its colour or empty
@@ -101,22 +104,16 @@ struct Edit {
     std::optional<std::int64_t> characters = {};
     RightChoices right = {};
     RetiredNames retired = {};  // for `add_collection`
+    std::string introduction = {};
 };
 
-inline constexpr std::array<std::string_view, 28> kEditVerbNames{
-    "rename",          "add",
-    "remove",          "correct",
-    "add_choice",      "compute",
-    "convert",         "add_check",
-    "remove_check",    "add_sign_off",
-    "add_view",        "remove_view",
-    "add_collection",  "rename_choice",
-    "retire_choice",   "set_length",
-    "give_right",      "take_right",
-    "set_step",        "remove_step",
-    "set_first_state", "publish_view",
-    "require",         "make_optional",
-    "colour_choice",   "close_collection",
-    "close_contract",  "remove_collection"};
+inline constexpr std::array<std::string_view, 31> kEditVerbNames{
+    "rename",           "add",           "remove",         "correct",          "add_choice",
+    "compute",          "convert",       "add_check",      "remove_check",     "add_sign_off",
+    "add_view",         "remove_view",   "add_collection", "rename_choice",    "retire_choice",
+    "set_length",       "give_right",    "take_right",     "set_step",         "remove_step",
+    "set_first_state",  "publish_view",  "add_form",       "change_form",      "remove_form",
+    "require",          "make_optional", "colour_choice",  "close_collection", "close_contract",
+    "remove_collection"};
 
 }  // namespace design

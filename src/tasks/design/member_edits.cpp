@@ -11,6 +11,7 @@
 #include "design/formulas/formula_edits.hpp"
 #include "design/member_uses.hpp"
 #include "design/rights/right_edits.hpp"
+#include "design/rule_edits.hpp"
 #include "design/text_length.hpp"
 #include "registers/types/kind.hpp"
 
@@ -30,6 +31,8 @@ void remove_from_view_columns(EditedCollection& edited, const std::string& name)
             else if (text.is(index - 1, ",") || text.is(index - 1, "show") ||
                      text.is(index - 1, "publish"))
                 text.replace({index - 2, index}, text.spell({index - 2, index - 2}));
+            else if (text.is(index - 1, "ask"))
+                delete_form(edited, text.at(view.first + 1).text);
         }
     }
 }

@@ -31,7 +31,7 @@ class UseRenamer {
             const auto [first, last] = declaration;
             if (text_.is(first, "collection"))
                 rename_in_rules(declaration);
-            else if (text_.is(first, "view"))
+            else if (find_view_collection(text_, declaration) != 0)
                 rename_in_view(declaration);
             else if (!renaming_.changes_programs && !text_.is(first, "test"))
                 continue;
@@ -250,11 +250,13 @@ TokenRange find_plain_type(const SourceText& text, TokenRange member) {
 }
 
 std::size_t find_view_collection(const SourceText& text, TokenRange declaration) {
-    return text.is(declaration.first, "view") ? text.find(declaration, "=") + 1 : 0;
+    const bool has_one = text.is(declaration.first, "view") || text.is(declaration.first, "form");
+    return has_one ? text.find(declaration, "=") + 1 : 0;
 }
 
 std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange view) {
-    constexpr std::array kBeforeMember{"where", "&&", "sort", "group", "show", "publish", ","};
+    constexpr std::array kBeforeMember{"where", "&&",      "sort", "group",
+                                       "show",  "publish", "ask",  ","};
     std::vector<std::size_t> members;
     bool is_due = false;
     for (auto index = find_view_collection(text, view) + 1; index < view.last; ++index) {

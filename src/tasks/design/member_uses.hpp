@@ -25,9 +25,9 @@ std::size_t find_member_name(const SourceText& text, TokenRange item);
 TokenRange find_formula(const SourceText& text, TokenRange member);
 /// Returns the type of a simple member, without `private`.
 TokenRange find_plain_type(const SourceText& text, TokenRange member);
-/// Returns the name of the collection in the declaration of a view, or 0 for another declaration.
+/// Returns the name of the collection in the declaration of a view or a form, otherwise 0.
 std::size_t find_view_collection(const SourceText& text, TokenRange declaration);
-/// Returns the names of members in the declaration of a view.
+/// Returns the names of members in the declaration of a view or a form.
 std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange view);
 
 /// Renames a member in checks, rights, formulas, views, certificates, actions, functions and tests.

@@ -15,6 +15,7 @@
 #include "design/proposed_source.hpp"
 #include "design/second_workbook/added_tables.hpp"
 #include "lang/cursor.hpp"
+#include "lang/rights/forms.hpp"
 
 namespace design {
 
@@ -118,6 +119,35 @@ std::string write_view_options(const EditedCollection& edited, const ViewChoices
            write_column_clause(edited, " publish ", view.published);
 }
 
+/// Views and forms share their names, because both can have an address below /published/.
+std::string require_free_name(const lang::File& file, const std::string& written) {
+    auto name = require_label(written);
+    if (std::ranges::count(file.views, name, &lang::View::name) > 0)
+        refuse("view_taken", "Another view is called " + name + ". Choose another name.");
+    if (std::ranges::count(file.forms, name, &lang::Form::name) > 0)
+        refuse("form_taken", "A form is called " + name + ". Choose another name.");
+    return name;
+}
+
+TokenRange find_form_declaration(const EditedCollection& edited, const std::string& name) {
+    const auto& text = edited.text();
+    for (const auto form : text.list_declarations())
+        if (text.is(form.first, "form") && text.at(form.first + 1).text == name &&
+            text.is(find_view_collection(text, form), edited.collection().name))
+            return form;
+    refuse("no_form", "The table has no such form.");
+}
+
+std::string write_form(const EditedCollection& edited, const std::string& name, const Edit& edit) {
+    const auto& introduction = edit.introduction;
+    if (const auto mistake = lang::find_form_mistake(name, edit.view.columns.size(), introduction))
+        refuse("bad_form", fmt::format("The form is not valid: {}.", *mistake));
+    return fmt::format("form {} = {}{}{};", base::quote_json(name), edit.collection,
+                       write_column_clause(edited, " ask ", edit.view.columns),
+                       introduction.empty() ? ""
+                                            : " introduction " + base::quote_json(introduction));
+}
+
 /// Adds a declaration after the last one of these kinds.
 void add_declaration(SourceText& text, std::initializer_list<std::string_view> after,
                      const std::string& declaration) {
@@ -183,9 +213,7 @@ void declare_sign_off(EditedCollection& edited, const SignOffChoices& sign_off) 
 }
 
 void declare_view(EditedCollection& edited, const Edit& edit) {
-    const auto name = require_label(edit.value);
-    if (std::ranges::count(edited.file().views, name, &lang::View::name) > 0)
-        refuse("view_taken", "Another view is called " + name + ". Choose another name.");
+    const auto name = require_free_name(edited.file(), edit.value);
     const auto conditions = write_comparisons(edited, edit);
     add_declaration(edited.text(), {"collection", "view"},
                     fmt::format("view {}{} = {}{}{};", base::quote_json(name),
@@ -213,6 +241,31 @@ void set_published_columns(EditedCollection& edited, const Edit& edit) {
 
 void delete_view(EditedCollection& edited, const std::string& name) {
     edited.text().remove(find_view_declaration(edited.text(), name));
+    edited.remove_translations(name);
+}
+
+void declare_form(EditedCollection& edited, const Edit& edit) {
+    add_declaration(edited.text(), {"collection", "view", "form"},
+                    write_form(edited, require_free_name(edited.file(), edit.value), edit));
+}
+
+void replace_form(EditedCollection& edited, const Edit& edit) {
+    auto& text = edited.text();
+    const auto& name = edit.value;
+    text.replace(find_form_declaration(edited, name), write_form(edited, name, edit));
+    if (std::ranges::find(edited.file().forms, name, &lang::Form::name)->introduction ==
+        edit.introduction)
+        return;
+    for (const auto block : text.list_declarations()) {
+        if (!text.is(block.first, "labels")) continue;
+        for (const auto [first, last] : text.list_items(block))
+            if (text.at(first).kind == lang::Token::Kind::text && text.at(first).text == name)
+                text.replace({first, last}, text.spell({first, first + 2}) + ';');
+    }
+}
+
+void delete_form(EditedCollection& edited, const std::string& name) {
+    edited.text().remove(find_form_declaration(edited, name));
     edited.remove_translations(name);
 }
 

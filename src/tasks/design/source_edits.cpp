@@ -35,6 +35,9 @@ std::string apply_edit(const std::string& source, const Edit& edit) {
         case remove_check: delete_check(edited, edit.value); break;
         case add_sign_off: declare_sign_off(edited, edit.sign_off); break;
         case publish_view: set_published_columns(edited, edit); break;
+        case add_form: declare_form(edited, edit); break;
+        case change_form: replace_form(edited, edit); break;
+        case remove_form: delete_form(edited, edit.value); break;
         case add_view: declare_view(edited, edit); break;
         case remove_view: delete_view(edited, edit.value); break;
         case add_collection: declare_collection(edited, edit); break;

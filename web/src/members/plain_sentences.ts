@@ -52,6 +52,8 @@ const MEANINGS: Record<string, Meaning[]> = {
   "rights.condition": ["expression"],
   "rights.first_state": ["table", "column", "value"],
   "rights.no_steps": ["table", "column"],
+  "form.changed": ["", "columns", "table"],
+  "form.new": ["", "columns", "table"],
   sign_off: ["column", "table"],
   "subject.argument": ["column", "action"],
   "subject.each_value": ["table"],

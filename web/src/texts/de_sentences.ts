@@ -247,6 +247,12 @@ const texts: NodeSentences = {
   "takeover.function": "Er übernimmt die einzelne Funktion $1.",
   "takeover.collection": "Er übernimmt die Tabelle $1 mit ihren Einträgen.",
 
+  "form.new":
+    "Das Formular $1 ist neu: Alle können ohne Anmeldung $2 für $3 einsenden. Die Leitung muss es für einen Knoten einschalten, und jede Einsendung wird angenommen oder abgelehnt.",
+  "form.changed": "Das Formular $1 fragt jetzt nach $2 von $3.",
+  "form.introduction": "Die Einleitung des Formulars $1 lautet $2.",
+  "form.no_introduction": "Das Formular $1 hat keine Einleitung mehr.",
+  "form.removed": "Das Formular $1 entfällt.",
   "view.removed": "Die Ansicht $1 entfällt.",
   "view.new": "Die Ansicht $1 ist neu.",
   "view.changed": "Die Ansicht $1 ändert sich.",

@@ -241,6 +241,7 @@ void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
         for (const Token& party : function.parties) refuse(party.position, "for " + party.text);
         if (function.needs_own_key) refuse(function.position, "with own key");
     }
+    for (const auto& form : file.forms) refuse(form.position, "form");
     for (const auto& view : file.views) {
         if (view.needs_attention) refuse(view.position, "attention");
         if (view.group) refuse(view.group->position, "group");

@@ -425,6 +425,19 @@ void parse_view(Cursor& cursor, File& file) {
     file.views.push_back(std::move(view));
 }
 
+void parse_form(Cursor& cursor, File& file) {
+    constexpr const char* kHint = R"(write `form "Name" = books ask a, b introduction "Text";`)";
+    refuse_outside_contract(cursor, "forms");
+    Form form{cursor.next().position, cursor.expect_string("the name of a form")};
+    cursor.expect("=", kHint);
+    form.collection = cursor.expect_name("a collection");
+    cursor.expect("ask", kHint);
+    form.columns = parse_view_columns(cursor);
+    if (cursor.accept("introduction")) form.introduction = cursor.expect_string("the introduction");
+    cursor.expect(";", kHint);
+    file.forms.push_back(std::move(form));
+}
+
 void parse_certificate(Cursor& cursor, File& file) {
     constexpr const char* kHint = R"(write `certificate "Title" for books { show title; … }`)";
     refuse_outside_contract(cursor, "a certificate");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Parses what describes a register: collections, views, certificates and labels
+// Parses what describes a register: collections, views, forms, certificates and labels
 // (docs/CONTRACTS.md).  Each function begins at the keyword, and adds to the file.
 #pragma once
 #include <cstddef>
@@ -19,6 +19,7 @@ std::string guess_singular(const std::string& name);
 
 void parse_collection(Cursor& cursor, File& file);
 void parse_view(Cursor& cursor, File& file);
+void parse_form(Cursor& cursor, File& file);
 void parse_certificate(Cursor& cursor, File& file);
 void parse_labels(Cursor& cursor, File& file);
 

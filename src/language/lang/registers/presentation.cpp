@@ -178,7 +178,8 @@ OrDiagnostic<std::pair<std::string, Type>> resolve_label_root(const Token& root,
         return known.emplace_back(name) == root.text;
     };
     if (root.kind == Token::Kind::text) {
-        if (std::ranges::any_of(file.views, is_root, &View::name))
+        if (std::ranges::any_of(file.views, is_root, &View::name) ||
+            std::ranges::any_of(file.forms, is_root, &Form::name))
             return std::pair{"view:" + root.text, Type{}};
         for (const auto& certificate : file.certificates)
             if (is_root(certificate.title))
@@ -233,7 +234,10 @@ OrDiagnostic<std::string> resolve_label(const Label& label, const File& file) {
             return std::unexpected{member.error()};
         }
     }
-    if (!label.comment.empty() && name.find_first_of(":=") != std::string::npos)
+    // The comment of a form is its introduction.
+    const bool is_form = name.starts_with("view:") &&
+                         std::ranges::count(file.forms, label.path.front().text, &Form::name) > 0;
+    if (!label.comment.empty() && !is_form && name.find_first_of(":=") != std::string::npos)
         return make_error(label.path.back().position,
                           "only a collection, a member, an action or a parameter has a comment");
     return name;
@@ -261,7 +265,8 @@ Json describe_labels(const File& file, std::vector<Diagnostic>& diagnostics) {
             diagnostics.push_back({label.path.back().position, "this has a label already", ""});
         else
             texts.set(escape_label_name(*name), label.text);
-        if (name && !label.comment.empty()) texts.set("comment:" + *name, label.comment);
+        if (name && !label.comment.empty())
+            texts.set("comment:" + escape_label_name(*name), label.comment);
         // A view can have the same name as a step.
         if (const Token& root = label.path.front();
             name && root.kind == Token::Kind::text &&

@@ -16,6 +16,7 @@
 #include "registers/differences/certificate_difference.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/description_difference.hpp"
+#include "registers/differences/form_difference.hpp"
 #include "registers/differences/published_difference.hpp"
 #include "registers/differences/rights_difference.hpp"
 #include "registers/role_guards.hpp"
@@ -90,6 +91,7 @@ class ContractComparison {
                             collection.name);
         describe_audit_changes(earlier_, payload_, result_);
         describe_certificate_changes(described, collections, result_);
+        describe_form_changes(earlier_, payload_, result_);
         describe_views_and_labels(member_or_null(earlier_, "description"),
                                   member_or_null(payload_, "description"), result_);
         describe_published_views(earlier_, payload_, result_);

@@ -296,6 +296,7 @@ void remove_step_translations(EditedCollection& edited, const RightList& remaini
     for (const auto& old : read_right_list(edited)) {
         bool is_used = old.label.empty() ||
                        std::ranges::count(remaining, old.label, &WrittenRight::label) > 0 ||
+                       std::ranges::count(edited.file().forms, old.label, &lang::Form::name) > 0 ||
                        std::ranges::count(edited.file().views, old.label, &lang::View::name) > 0;
         for (const auto other : text.list_declarations())
             if (text.is(other.first, "collection") && other.first != edited.range().first)

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "registers/differences/form_difference.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "registers/form.hpp"
+#include "registers/table.hpp"
+
+namespace registers {
+
+namespace {
+
+/// Other sentences tell about a renamed or converted column.
+std::vector<Form> list_renamed_forms(const base::Json& before, const base::Json& after) {
+    auto forms = list_forms(before);
+    for (auto& form : forms) {
+        const auto table = Table::parse(find_collection_entry(after, form.collection));
+        for (auto& column : form.columns) column = table.find_column(column);
+    }
+    return forms;
+}
+
+/// `old` is null for a new form.
+void announce_form(const Form* old, const Form& form, ContractDifference& result) {
+    const auto name = base::quote_json(form.name);
+    const auto columns = fmt::format("{}", fmt::join(form.columns, ", "));
+    if (old == nullptr)
+        result.say(
+            {"form.new",
+             "The form {} is new: anybody, without signing in, can send {} for {}. A "
+             "manager must switch it on for a node, and the staff accept or reject each entry."},
+            name, columns, form.collection);
+    else if (old->collection != form.collection || old->columns != form.columns)
+        result.say({"form.changed", "The form {} now asks for {} of {}."}, name, columns,
+                   form.collection);
+    if (form.introduction == (old == nullptr ? "" : old->introduction)) return;
+    if (form.introduction.empty())
+        result.say({"form.no_introduction", "The form {} no longer has an introduction."}, name);
+    else
+        result.say({"form.introduction", "The introduction of the form {} is {}."}, name,
+                   base::quote_json(form.introduction));
+}
+
+}  // namespace
+
+void describe_form_changes(const base::Json& before, const base::Json& after,
+                           ContractDifference& result) {
+    const auto old = list_renamed_forms(before, after);
+    const auto forms = list_forms(after);
+    for (const auto& form : forms) {
+        const auto earlier = std::ranges::find(old, form.name, &Form::name);
+        announce_form(earlier == old.end() ? nullptr : &*earlier, form, result);
+    }
+    for (const auto& form : old)
+        if (std::ranges::count(forms, form.name, &Form::name) == 0)
+            result.say({"form.removed", "The form {} is removed."}, base::quote_json(form.name));
+}
+
+}  // namespace registers
