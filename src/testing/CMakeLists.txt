@@ -6,7 +6,7 @@ if(NOT JOT_TESTS)  # the next module needs GoogleTest
 endif()
 jot_module(test_node TESTING
     USES base testnet tables statement_files read_model private_data os node log lang jose http engine disk design csv
-        client chain archive api
+        client chain archive api inbox
     TESTS_USE contract
     LINKS source_tree GTest::gtest)
 jot_module(lives TESTING

@@ -37,6 +37,7 @@
 #include "api/rights/acceptance.hpp"
 #include "api/rights/wallet_rights.hpp"
 #include "api/services/account_endpoints.hpp"
+#include "api/services/inbox_endpoints.hpp"
 #include "api/services/login_endpoints.hpp"
 #include "api/services/plain_endpoints.hpp"
 #include "api/services/published_endpoints.hpp"
@@ -635,8 +636,8 @@ constexpr std::array kEndpoints{
 
 std::vector<Endpoint> join_endpoints() {
     std::vector<Endpoint> all{kEndpoints.begin(), kEndpoints.end()};
-    for (const auto rows :
-         {login_endpoints(), account_endpoints(), plain_endpoints(), published_endpoints()})
+    for (const auto rows : {login_endpoints(), account_endpoints(), plain_endpoints(),
+                            published_endpoints(), inbox_endpoints()})
         all.insert(all.end(), rows.begin(), rows.end());
     return all;
 }

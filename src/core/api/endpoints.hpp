@@ -67,7 +67,7 @@ using Outcome =
     std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
                  WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
                  AttachmentRequest, SubmitBatch, SignOnRequest, BackupRequest, OwnViewRequest,
-                 ReadLogRequest, AccountRequest, PlainRequest, PublishedRequest>;
+                 ReadLogRequest, AccountRequest, PlainRequest, PublishedRequest, InboxRequest>;
 
 /// A request for blocks or records.  The response to it depends on nothing else, so clients that
 /// send the same request can share one response until the tip changes.

@@ -19,6 +19,7 @@ struct Wording {
     std::string_view code_body;
     std::string_view daily_subject;
     std::string_view daily_body;
+    std::string_view inbox;
 };
 
 constexpr std::array kWordings{
@@ -28,7 +29,8 @@ constexpr std::array kWordings{
             "If you have not asked for a daily mail, ignore this one. You then get none.\n",
             "Needs attention ({count}): {network}",
             "Hello {person},\n\nthis needs your attention in {network}:\n\n{views}"
-            "You have asked for this mail. To end it, open your settings:\n{url}#settings\n"},
+            "You have asked for this mail. To end it, open your settings:\n{url}#settings\n",
+            "Inbox"},
     Wording{"de", "Ihr Code für die tägliche E-Mail von {network}",
             "Ihr Code lautet {code}\n\n"
             "Geben Sie ihn innerhalb einer Stunde in den Einstellungen von {network} ein:\n"
@@ -38,7 +40,8 @@ constexpr std::array kWordings{
             "Zu erledigen ({count}): {network}",
             "Guten Tag {person},\n\nin {network} ist zu erledigen:\n\n{views}"
             "Sie haben diese E-Mail bestellt. In Ihren Einstellungen bestellen Sie sie ab:\n"
-            "{url}#settings\n"}};
+            "{url}#settings\n",
+            "Posteingang"}};
 
 const Wording& find_wording(std::string_view language) {
     const auto* found = std::ranges::find(kWordings, language, &Wording::language);
@@ -71,9 +74,13 @@ Letter Letters::write_code(const std::string& code) const {
     return {fill(wording.code_subject), fill(wording.code_body)};
 }
 
-Letter Letters::write_daily(const std::string& person, const std::vector<Waiting>& views) const {
-    std::int64_t count = 0;
+Letter Letters::write_daily(const std::string& person, const std::vector<Waiting>& views,
+                            std::int64_t entries) const {
+    auto count = entries;
     std::string lines;
+    if (entries > 0)
+        lines =
+            fmt::format("{}: {}\n{}#inbox\n\n", find_wording(language).inbox, entries, node_url);
     for (const auto& one : views) {
         count += one.count;
         lines +=

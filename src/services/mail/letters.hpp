@@ -28,8 +28,9 @@ struct Letters {
 
     /// The recipient may be a stranger, so this letter has no text of the person who has asked.
     [[nodiscard]] Letter write_code(const std::string& code) const;
-    [[nodiscard]] Letter write_daily(const std::string& person,
-                                     const std::vector<Waiting>& views) const;
+    /// `entries` counts those of the inbox.
+    [[nodiscard]] Letter write_daily(const std::string& person, const std::vector<Waiting>& views,
+                                     std::int64_t entries = 0) const;
 };
 
 Letter write_test_letter(const std::string& node_url);

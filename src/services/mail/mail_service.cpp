@@ -147,19 +147,15 @@ bool MailService::has_right(const base::WalletId& wallet) {
     return may_get_mail(node_.view.get()->tip->state, wallet, node_.key);
 }
 
-/// Returns nullopt after a stop, because the read model may then never answer.
-std::optional<api::Response> MailService::ask_read_model(const base::WalletId& wallet,
-                                                         std::int64_t day) {
-    api::Request request;
-    request.caller.wallet = wallet;
-    request.caller.scopes = {"private"};  // the roles of the wallet still decide
+/// Returns null after a stop, because the read model may then never answer.
+Json MailService::ask_read_model(const api::Request& request, api::Query query) {
     const auto promise = std::make_shared<std::promise<api::Response>>();
     auto response = promise->get_future();
-    node_.lists->ask(request, api::count_waiting(request.caller, contract::write_date(day).value()),
+    node_.lists->ask(request, std::move(query),
                      [promise](api::Response answer) { promise->set_value(std::move(answer)); });
     while (response.wait_for(std::chrono::milliseconds{100}) != std::future_status::ready)
-        if (is_stopping()) return std::nullopt;
-    return response.get();
+        if (is_stopping()) return {};
+    return base::parse_json(response.get().body).value_or(Json{});
 }
 
 std::expected<std::optional<Letter>, std::string> MailService::write(const Recipient& recipient,
@@ -168,15 +164,25 @@ std::expected<std::optional<Letter>, std::string> MailService::write(const Recip
     const Letters letters{recipient.language, chain::network_name(*view->genesis),
                           settings_.node_url};
     if (!recipient.code.empty()) return letters.write_code(recipient.code);
-    const auto response = ask_read_model(recipient.wallet, day).value_or(api::Response{});
-    const auto answer = base::parse_json(response.body).value_or(Json{});
+    api::Request request;
+    request.caller.wallet = recipient.wallet;
+    request.caller.scopes = {"private"};  // the roles of the wallet still decide
+    const auto answer = ask_read_model(
+        request, api::count_waiting(request.caller, contract::write_date(day).value()));
     if (answer.find("views") == nullptr)
         return std::unexpected{"It cannot count what waits. " +
                                loose::text_or_empty(answer, "detail")};
     const auto views = list_waiting(answer, view->tip->state, recipient.language);
     const auto person = ledger::find_wallet(view->tip->state, recipient.wallet);
-    if (views.empty() || !person) return std::nullopt;
-    return letters.write_daily(person->name, views);
+    // The status reports an inbox that fails, and the views should not wait for it.
+    const auto counts = ask_read_model(
+        request, inbox::make_query(*node_.entries, api::InboxRequest::count, request));
+    std::int64_t entries = 0;
+    for (const Json& form : loose::items_or_none(loose::member_or_null(counts, "forms")))
+        entries += loose::number_or(form, "count", 0);
+    if (is_stopping()) return std::unexpected{"The node is stopping."};
+    if ((views.empty() && entries == 0) || !person) return std::nullopt;
+    return letters.write_daily(person->name, views, entries);
 }
 
 std::optional<http::SmtpFailure> MailService::send(const std::string& address,

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "base/latest.hpp"
+#include "inbox/inbox_api.hpp"
 #include "mail/mail_api.hpp"
 #include "mail/mailer.hpp"
 #include "mail/settings.hpp"
@@ -19,6 +20,7 @@ struct NodeAccess {
     std::string home;
     std::optional<base::KeyId> key;                // of the node's wallet
     std::shared_ptr<read_model::ReadModel> lists;  // null only if the settings have a mistake
+    std::shared_ptr<inbox::Inbox> entries;
     const base::Latest<engine::View>& view;
     const base::Latest<api::NodeInfo>& info;
     const logging::Logger& log;
@@ -39,7 +41,7 @@ class MailService final : MailerHost {
     /// Reports why the service does not start.
     void give_up(const std::string& problem);
     os::Worker::Pause run_round(const std::stop_token& stop);
-    std::optional<api::Response> ask_read_model(const base::WalletId& wallet, std::int64_t day);
+    base::Json ask_read_model(const api::Request& request, api::Query query);
 
     bool is_current() override;
     bool has_right(const base::WalletId& wallet) override;

@@ -49,10 +49,11 @@ api::Response answer_visit(const Visit& visit, ExtractCache& extracts, Availabil
 
 }  // namespace
 
-PublishedService::PublishedService(read_model::ReadModel* lists,
+PublishedService::PublishedService(read_model::ReadModel* lists, inbox::Inbox* entries,
                                    const base::Latest<engine::View>& view,
                                    const logging::Logger& log)
     : lists_{lists},
+      inbox_{entries},
       view_{view},
       log_{log},
       extracts_{std::make_shared<ExtractCache>()},

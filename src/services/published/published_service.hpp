@@ -10,6 +10,7 @@
 #include "api/services/published_endpoints.hpp"
 #include "base/latest.hpp"
 #include "engine/view.hpp"
+#include "inbox/inbox.hpp"
 #include "log/logger.hpp"
 #include "os/worker.hpp"
 #include "read_model/read_model.hpp"
@@ -25,9 +26,9 @@ class PublishedService {
   public:
     using Respond = std::function<void(api::Response)>;
 
-    /// `lists` may be null.  The references must outlive the service and its queries.
-    PublishedService(read_model::ReadModel* lists, const base::Latest<engine::View>& view,
-                     const logging::Logger& log);
+    /// The pointers may be null.  All arguments must outlive the service and its queries.
+    PublishedService(read_model::ReadModel* lists, inbox::Inbox* entries,
+                     const base::Latest<engine::View>& view, const logging::Logger& log);
 
     /// Calls `respond`, possibly later and on a thread of the read model.
     void answer(api::PublishedRequest what, const api::Request& request, const Respond& respond);
@@ -41,6 +42,7 @@ class PublishedService {
     void change(const api::Request& request, const Respond& respond);
 
     read_model::ReadModel* lists_;
+    [[maybe_unused]] inbox::Inbox* inbox_;
     const base::Latest<engine::View>& view_;
     const logging::Logger& log_;
     std::shared_ptr<ExtractCache> extracts_;

@@ -35,12 +35,20 @@ Json read_request_body(const api::Request& request) {
                : Json{};
 }
 
+bool is_mark_or_absent(const Json* mark) {
+    constexpr std::size_t kMarkBytesMax = 256;
+    return mark == nullptr ||
+           (mark->string() != nullptr && mark->string()->size() <= kMarkBytesMax &&
+            mark->string()->find_first_not_of(" \t\n\r") == std::string::npos);
+}
+
 bool is_request_to_sign(const Json& body) {
     const auto& items = loose::items_or_none(loose::member_or_null(body, "transactions"));
     return base::has_members(body, {"transactions"}, {"confirmation"}) && !items.empty() &&
            items.size() <= api::kBatchTransactionsMax &&
            std::ranges::all_of(items, [](const Json& item) {
-               return base::has_members(item, {"actions", "seq"}) &&
+               return base::has_members(item, {"actions", "seq"}, {"mark"}) &&
+                      is_mark_or_absent(item.find("mark")) &&
                       item.find("actions")->array() != nullptr &&
                       loose::number_or(item, "seq", 0) >= 1;
            });
@@ -93,7 +101,7 @@ struct Service::Parts {
         if (!is_request_to_sign(call.body))
             return api::bad_request(
                 R"(The body must be {"transactions":[{"actions":[ACTION,…],"seq":NUMBER},…]}, )"
-                "with 1 to 32 transactions.");
+                "with 1 to 32 transactions. A `mark` has at most 256 characters of whitespace.");
         const auto& items = *call.body.find("transactions")->array();
         Json::Array actions;
         for (const Json& item : items) {
@@ -111,9 +119,9 @@ struct Service::Parts {
         const auto key = keys.of_person(session.subject);
         Json::Array tickets;
         for (const Json& item : items) {
-            const auto token =
-                sign_transaction(*key, view->tip->network, *item.find("seq")->integer(),
-                                 *item.find("actions")->array(), now);
+            const auto token = sign_transaction(
+                *key, view->tip->network, *item.find("seq")->integer(),
+                *item.find("actions")->array(), now, loose::text_or_empty(item, "mark"));
             tickets.push_back(Json::object({{"exp", now.seconds + kHeldTransactionSeconds},
                                             {"id", base::hex(base::sha256(token))},
                                             {"ticket", make_ticket(token, keys.for_tickets())}}));

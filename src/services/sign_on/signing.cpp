@@ -48,7 +48,7 @@ std::int64_t next_seq_of(const engine::View& view, const base::WalletId& wallet)
 }
 
 std::string sign_transaction(jose::Signer& key, const base::NetworkId& network, std::int64_t seq,
-                             Json::Array actions, base::Time now) {
+                             Json::Array actions, base::Time now, std::string_view mark) {
     auto payload = ledger::tx_payload({network,
                                        seq,
                                        {now.seconds - kMinerLagSeconds},
@@ -56,7 +56,7 @@ std::string sign_transaction(jose::Signer& key, const base::NetworkId& network, 
                                        std::move(actions)});
     // The payload has no member for a nonce, so random whitespace follows it.
     for (const char byte : os::random_bytes(24)) payload += " \t\n\r"[byte & 3];
-    return jose::sign_token(key, jose::Typ::transaction, payload);
+    return jose::sign_token(key, jose::Typ::transaction, payload.append(mark));
 }
 
 std::string sign_staff_request(jose::Signer& key, const std::string& name,

@@ -22,9 +22,10 @@ inline constexpr std::int64_t kHeldTransactionSeconds = 3'600;
 
 std::int64_t next_seq_of(const engine::View& view, const base::WalletId& wallet);
 
-/// Returns another token each time.  It expires kHeldTransactionSeconds after `now`.
+/// Returns another token each time.  It expires kHeldTransactionSeconds after `now`.  `mark` is
+/// whitespace, with which the payload ends.
 std::string sign_transaction(jose::Signer& key, const base::NetworkId& network, std::int64_t seq,
-                             base::Json::Array actions, base::Time now);
+                             base::Json::Array actions, base::Time now, std::string_view mark = {});
 /// Returns the wallet token with which a held key becomes staff.
 std::string sign_staff_request(jose::Signer& key, const std::string& name,
                                const std::string& organisation, const base::NetworkId& network,

@@ -152,6 +152,8 @@ void IncrementWriter::write_changes(std::size_t kept, SentIncrement& next, Outpu
     };
     for (const auto& name : std::exchange(next.files, {}))  // those of the repeated increments
         if (const auto file = open_home_file(home_, name); file.is_open()) copy_file(name, file);
+    // These come before the blocks, or an accepted entry of the inbox could be in neither.
+    auto stamps = write_small_files(kept, output, manifest);
     chain::ValidBlockPtr tip;
     const auto values = copy_erasable_data(
         {home_, from.values, Deletions::copy, [&] { tip = get_tip_(); }, find_files, copy_file},
@@ -167,7 +169,7 @@ void IncrementWriter::write_changes(std::size_t kept, SentIncrement& next, Outpu
         }
     }));
     next.position.reads = copy_read_lines(home_, from.reads, output, manifest);
-    next.position.stamps = write_small_files(kept, output, manifest);
+    next.position.stamps = std::move(stamps);
     output.write_lists(manifest);
     next.bytes = manifest.total_bytes();
 }

@@ -18,6 +18,7 @@
 #include "http/detached_connection.hpp"
 #include "http/http_server.hpp"
 #include "http/http_tls.hpp"
+#include "inbox/mark.hpp"
 #include "os/file.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
@@ -65,12 +66,14 @@ LocalApi::LocalApi(const std::string& home, const chain::Chain& first_blocks, jo
     os::write_file(home + "/sessions.key", test_keys::private_der("grace"), 0600);
     lists_.emplace(home + "/read_model.db", view(),
                    [](const std::string& warning) { ADD_FAILURE() << warning; });
+    entries_.emplace(inbox::NodeAccess{home, host_.data_keys(), view_, info_, log_});
     dispatcher_.emplace(node::ApiOptions{.address = "127.0.0.1",
                                          .home = home,
                                          .api_key = os::random_bytes(32),
                                          .origins = {kOrigin},
                                          .lists = &*lists_,
                                          .data_keys = host_.data_keys(),
+                                         .entries = &*entries_,
                                          .clock = &host_},
                         host_.queue(), view_, info_, metrics_, log_, heartbeat_);
 }
@@ -116,10 +119,14 @@ api::Response LocalApi::answer_once(api::Request request) {
         request.query.insert(0, "timeout=0&");  // the dispatcher would wait in real time
     }
     const bool job_submits = request.audience() == api::Audience::programs && !request.is_safe();
+    const bool inbox_submits = inbox::find_mark(request.body).has_value();
     std::promise<http::Reply> promise;
     auto future = promise.get_future();
     dispatch(std::move(request), respond_to(std::move(promise)));
     if (job_submits) run_for_job(future);
+    while (inbox_submits && !host_.owes_answer() && (!wait || host_.is_idle()) &&
+           future.wait_for(std::chrono::milliseconds{1}) != std::future_status::ready)
+        host_.run();
     host_.run();
     while (host_.owes_answer()) host_.sleep_for(kWaitStep);
     if (wait && !wait->id)

@@ -9,6 +9,7 @@
 #include "api/request.hpp"
 #include "base/latest.hpp"
 #include "chain/chain.hpp"
+#include "inbox/inbox.hpp"
 #include "log/logger.hpp"
 #include "node/serving/acceptance_file.hpp"
 #include "node/serving/dispatcher.hpp"
@@ -34,6 +35,7 @@ class LocalApi {
     api::Response answer(const api::Request& request);
     [[nodiscard]] client::Clock& clock() { return host_; }
     [[nodiscard]] std::shared_ptr<const engine::View> view() const { return view_.get(); }
+    [[nodiscard]] inbox::Inbox& entries() { return *entries_; }
     /// Counts the actions that the engine has executed, and those of dry runs.
     [[nodiscard]] std::int64_t count_executions() const {
         return host_.count_contract_calls() + tried_actions_;
@@ -53,8 +55,9 @@ class LocalApi {
     base::Latest<engine::View> view_;
     base::Latest<api::NodeInfo> info_;
     std::int64_t tried_actions_ = 0;
-    // These two need the first view of the host.
+    // These three need the first view of the host.
     std::optional<read_model::ReadModel> lists_;
+    std::optional<inbox::Inbox> entries_;
     std::optional<node::Dispatcher> dispatcher_;
     LoneHost host_;
 };

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <future>
 #include <map>
 #include <optional>
 #include <set>
@@ -201,6 +202,14 @@ api::Response TestNode::send(api::Request request) const {
     request.client = kClientAddress;
     request.tls = true;
     return parts_->server.answer(request);
+}
+
+std::expected<std::string, inbox::Refusal> TestNode::add_entry(inbox::NewEntry entry) const {
+    const auto number =
+        std::make_shared<std::promise<std::expected<std::string, inbox::Refusal>>>();
+    parts_->server.entries().add(std::move(entry),
+                                 [number](auto result) { number->set_value(std::move(result)); });
+    return number->get_future().get();
 }
 
 Work TestNode::count_work(const std::function<void()>& task) const {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string>
@@ -8,6 +9,7 @@
 
 #include "api/request.hpp"
 #include "client/clock.hpp"
+#include "inbox/entry.hpp"
 #include "test_node/user.hpp"
 #include "test_node/usual_register.hpp"
 
@@ -48,6 +50,9 @@ class TestNode {
 
     /// Sends a request from another machine, with no credential but the one in its own headers.
     api::Response send(api::Request request) const;
+
+    /// Adds an entry to the inbox as a form does, and returns its number.
+    std::expected<std::string, inbox::Refusal> add_entry(inbox::NewEntry entry) const;
 
     /// Returns the work of the node during the task, and until its lists are up to date.
     Work count_work(const std::function<void()>& task) const;

@@ -43,7 +43,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
                    services_ ? services_->mail() : nullptr,
                    services_ && options_.sign_on != nullptr ? &options_ : nullptr,
                    options_.is_behind_proxy, options_.read_log_days, options_.cors_origins,
-                   options_.data_keys},
+                   options_.data_keys, services_ ? services_->entries() : nullptr},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (options_.sign_on != nullptr) publish(api::NodeInfo{*info_.get()});

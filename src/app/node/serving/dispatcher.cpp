@@ -19,6 +19,9 @@
 #include "attachments/file_api.hpp"
 #include "base/overloaded.hpp"
 #include "chain/genesis.hpp"
+#include "inbox/inbox.hpp"
+#include "inbox/inbox_api.hpp"
+#include "inbox/mark.hpp"
 #include "node/auth/logins.hpp"
 #include "node/auth/metrics_tokens.hpp"
 #include "node/peers/torrent_files.hpp"
@@ -89,7 +92,7 @@ struct Dispatcher::Impl {
          .data_keys = options.data_keys}};
     BackupDownloads backups{options.home, log};
     own_views::ViewService saved_views{options.home, options.lists, view, log};
-    published::PublishedService published_views{options.lists, view, log};
+    published::PublishedService published_views{options.lists, options.entries, view, log};
     const std::unique_ptr<SignOnEndpoints> sign_on =
         options.sign_on == nullptr
             ? nullptr
@@ -103,6 +106,7 @@ struct Dispatcher::Impl {
     }
 
     void stop() {
+        if (options.entries != nullptr) options.entries->stop();
         waits->stop();
         tables.stop();
         plain.stop();
@@ -335,6 +339,8 @@ struct Dispatcher::Impl {
                 },
                 [&](api::Command& command) {
                     if (!on_answer) on_answer = answer_with(respond);
+                    if (is_acceptance(request))
+                        return claim_and_send(request, command, on_answer, respond);
                     if (!queue.push(ApiCommand{std::move(command), std::move(on_answer)}))
                         respond(busy());
                 },
@@ -344,6 +350,10 @@ struct Dispatcher::Impl {
                 [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
                 [&](api::OwnViewRequest what) {
                     ask_read_model(request, saved_views.make_query(what, request), respond);
+                },
+                [&](api::InboxRequest what) {
+                    ask_read_model(request, inbox::make_query(*options.entries, what, request),
+                                   respond);
                 },
                 [&](api::AccountRequest what) { accounts.answer(what, request, respond); },
                 [&](api::PlainRequest what) { plain.answer(what, request, respond); },
@@ -376,6 +386,27 @@ struct Dispatcher::Impl {
                 [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get(), heartbeat)); },
                 [&](api::TrackerRequest) { respond(tracker.announce(request, *info.get())); }},
             outcome);
+    }
+
+    /// Whether the request submits a transaction that accepts an entry of the inbox.
+    static bool is_acceptance(const api::Request& request) {
+        return request.route.policy().subject == api::Subject::transaction &&
+               inbox::find_mark(request.body);
+    }
+
+    void claim_and_send(const api::Request& request, const api::Command& command,
+                        const OnAnswer& on_answer, const http::Respond& respond) {
+        const auto send = [this, command, on_answer, respond](auto release) {
+            if (!release) return respond(std::move(release.error()));
+            const auto finish = [release, on_answer](engine::Answer answer) {
+                if (!std::holds_alternative<engine::Acceptance>(answer)) (*release)();
+                on_answer(std::move(answer));
+            };
+            if (queue.push(ApiCommand{command, finish})) return;
+            (*release)();
+            respond(busy());
+        };
+        options.entries->claim(request.body.substr(0, request.body.find_first_of("~\r\n")), send);
     }
 
     /// A loop that hangs cannot publish this fact itself.

@@ -19,6 +19,9 @@
 namespace attachments {
 class FileKeeper;
 }
+namespace inbox {
+class Inbox;
+}
 namespace mail {
 class MailService;
 }
@@ -47,6 +50,7 @@ struct ApiOptions {
     std::int64_t read_log_days = kReadLogDays;
     std::vector<std::string> cors_origins = {};
     std::shared_ptr<const jose::DataKeys> data_keys = {};   // null: no service accounts
+    inbox::Inbox* entries = nullptr;                        // null only with `only_status`
     const client::Clock* clock = &client::machine_clock();  // any thread may read it
 };
 

@@ -3,6 +3,7 @@
 
 #include "attachments/file_keeper.hpp"
 #include "backup/continuous.hpp"
+#include "inbox/inbox.hpp"
 #include "mail/mail_service.hpp"
 #include "node/peers/network.hpp"
 #include "node/vouching/voucher_service.hpp"
@@ -71,9 +72,15 @@ Services::Services(const Options& options, Network& network, std::optional<base:
         services_.push_back({[lists](const auto& next) { lists->follow(next); },
                              [lists](auto& info) { info.read_model = lists->info(); }});
     }
+    const auto waiting = std::make_shared<inbox::Inbox>(
+        inbox::NodeAccess{options.home, options.data_keys, view, node_info, log});
+    entries_ = waiting.get();
+    services_.push_back(
+        {[](const auto&) {}, [waiting](auto& info) { info.inbox = waiting->info(); }});
     if (options.mail) {
         const auto daily = std::make_shared<mail::MailService>(
-            *options.mail, mail::NodeAccess{options.home, key, lists, view, node_info, log});
+            *options.mail,
+            mail::NodeAccess{options.home, key, lists, waiting, view, node_info, log});
         mail_ = daily.get();
         services_.push_back(
             {[](const auto&) {}, [daily](auto& info) { info.mail = daily->info(); }});

@@ -13,6 +13,9 @@
 namespace attachments {
 class FileKeeper;
 }
+namespace inbox {
+class Inbox;
+}
 namespace mail {
 class MailService;
 }
@@ -39,6 +42,7 @@ class Services {
     void describe(api::NodeInfo& info) const;
 
     [[nodiscard]] attachments::FileKeeper* files() const { return files_; }
+    [[nodiscard]] inbox::Inbox* entries() const { return entries_; }
     /// Returns null if the node has no read model.
     [[nodiscard]] read_model::ReadModel* lists() const { return lists_; }
     /// Returns null if the node sends no mail.
@@ -54,6 +58,7 @@ class Services {
     std::vector<Service> services_;
     attachments::FileKeeper* files_ = nullptr;
     read_model::ReadModel* lists_ = nullptr;
+    inbox::Inbox* entries_ = nullptr;
     mail::MailService* mail_ = nullptr;
 };
 

@@ -56,17 +56,10 @@ Json describe_writing_right(const registers::ColumnRight& right) {
     return item;
 }
 
-/// Describes the rights of one wallet in the collections of one contract.
-struct ContractRights {
+struct ContractActions {
     const engine::View& view;
-    const ledger::Wallet& wallet;
     const Json& record;
-    Queries* queries;
     registers::ActionDescription actions{record, ""};
-
-    [[nodiscard]] bool holds(const registers::ColumnRight& right) const {
-        return !wallet.revoked && !record.find("retired") && right.is_held_with(wallet.roles);
-    }
 
     /// Returns the record of its present version, or null.
     [[nodiscard]] Json read_function(const std::string& name) const {
@@ -88,6 +81,16 @@ struct ContractRights {
                  .condition = loose::text_or_empty(described, "condition"),
                  .needs_reason = loose::text_or_empty(described, "reason") == "required",
                  .needs_own_key = described.find("own_key") != nullptr}};
+    }
+};
+
+/// Describes the rights of one wallet in the collections of one contract.
+struct ContractRights : ContractActions {
+    const ledger::Wallet& wallet;
+    Queries* queries;
+
+    [[nodiscard]] bool holds(const registers::ColumnRight& right) const {
+        return !wallet.revoked && !record.find("retired") && right.is_held_with(wallet.roles);
     }
 
     [[nodiscard]] Json::Array list_updates(const std::string& collection,
@@ -155,7 +158,7 @@ Response answer_rights(const ledger::Wallet& wallet, Queries* queries, const eng
     auto collections = Json::object();
     Json::Array acceptances;
     for (const Json& record : registers::read_contract_records(state)) {
-        const ContractRights held{view, wallet, record, queries};
+        const ContractRights held{{view, record}, wallet, queries};
         bool needs_acceptance = false;
         for (const auto& member : loose::members_or_none(record, "collections")) {
             const auto owner = ledger::find_collection_owner(state, member.name);
@@ -183,6 +186,14 @@ Response answer_rights(const ledger::Wallet& wallet, Queries* queries, const eng
 }
 
 }  // namespace
+
+std::optional<registers::ColumnRight> find_create_right(const engine::View& view,
+                                                        const std::string& collection) {
+    const auto record = registers::find_owning_contract(view.tip->state, collection);
+    const auto rights = ContractActions{view, record}.list_action_rights(collection, "create");
+    if (rights.empty() || record.find("retired")) return std::nullopt;
+    return rights.front();
+}
 
 Outcome get_rights(const NodeRequest& request) {
     const auto& state = request.view.tip->state;

@@ -371,6 +371,16 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.read_log.is_failing)
         add("The node cannot write its log of reads, and shows private values without a record. "
             "Free disk space. The log of the node has the cause.");
+    if (info.inbox.is_full)
+        add("The inbox is full, so a form refuses new entries. Its clerks must accept or reject "
+            "entries on the page Inbox.");
+    if (info.inbox.has_unreadable)
+        add("The files inbox.*.txt have entries that are damaged, or belong to another "
+            "private.jwe. "
+            "Nobody sees these entries. Restore the files from a backup before the entries "
+            "expire.");
+    if (info.inbox.is_failing)
+        add("The node cannot update its inbox. The log of the node has the cause.");
     if (info.has_unconfirmed_keys)
         add("The node was restored, so its API keys do not work until a manager confirms them. Use "
             "the page Service accounts, or `jotchain service-account list`.");

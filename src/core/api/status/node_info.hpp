@@ -118,6 +118,13 @@ struct ReadLogInfo {
     bool is_failing = false;      // the log does not even have their number yet
 };
 
+/// Anyone may read the status, so this has no count.
+struct InboxInfo {
+    bool is_full = false;  // for at least one form
+    bool has_unreadable = false;
+    bool is_failing = false;
+};
+
 /// The contents of .torrent files, by name.
 using TorrentTexts = std::map<std::string, std::shared_ptr<const std::string>>;
 
@@ -179,6 +186,7 @@ struct NodeInfo {
     std::shared_ptr<const BackupInfo> backups;    // may be null
     AttachmentInfo attachments;
     std::vector<WebhookInfo> webhooks;
+    InboxInfo inbox;
     std::vector<std::string> unavailable_views;  // paths of published views that are switched on
     std::optional<MailInfo> mail;
     ReadLogInfo read_log;

@@ -62,11 +62,16 @@ struct Interview {
     }
 };
 
+bool needs_accounts(const api::Endpoint& endpoint) {
+    const auto asker = find_topic(endpoint).asker;
+    return asker == Asker::cashier_account || asker == Asker::clerk_account;
+}
+
 /// Accounts change the worlds, so they come last.  They read before they write and delete.
 std::vector<api::Endpoint> order_endpoints() {
     std::vector<api::Endpoint> ordered{api::endpoints().begin(), api::endpoints().end()};
     std::ranges::stable_sort(ordered, {}, [](const api::Endpoint& endpoint) {
-        if (endpoint.policy.audience != api::Audience::programs) return 0;
+        if (!needs_accounts(endpoint)) return 0;
         if (endpoint.method == "GET") return 1;
         return endpoint.method == "DELETE" ? 3 : 2;
     });
@@ -95,15 +100,18 @@ std::string find_fault(const Interview& first, const Interview& second, const To
 }  // namespace
 
 int compare_worlds(const World& first, const World& second, const HiddenValues& hidden) {
-    const Subject one{first, hidden};
-    const Subject other{second, hidden};
+    Subject one{first, hidden};
+    Subject other{second, hidden};
+    one.add_entry(0);
+    other.add_entry(1);
+    other.add_entry(1);  // so that the counts differ too
     std::size_t count = 0;
     std::string kind;
     std::string faults;
     AccountKeys first_keys;
     AccountKeys second_keys;
     for (const auto& endpoint : order_endpoints()) {
-        if (endpoint.policy.audience == api::Audience::programs && first_keys.clerk.empty()) {
+        if (needs_accounts(endpoint) && first_keys.clerk.empty()) {
             first_keys = add_accounts(first);
             second_keys = add_accounts(second);
         }

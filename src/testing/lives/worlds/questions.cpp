@@ -238,6 +238,19 @@ Questions ask_own_views(const Subject& subject, const Endpoint& endpoint) {
     return post_each(subject, endpoint, bodies);
 }
 
+Questions ask_inbox(const Subject& subject, const Endpoint& endpoint) {
+    const auto& numbers = subject.path_values.at("{entry}");
+    if (endpoint.method == "GET") return {{subject.fill_path(endpoint.path).front()}};
+    if (endpoint.path.ends_with("reject"))
+        return post_each(subject, endpoint,
+                         {base::write_json(Json::object(
+                             {{"numbers", Json::Array(numbers.begin(), numbers.end())}}))});
+    Strings bodies{"{}"};
+    for (const auto& word : subject.words)
+        bodies.push_back(base::write_json(Json::object({{"search", word}})));
+    return post_each(subject, endpoint, bodies);
+}
+
 Questions ask_keys(const Subject& subject, const Endpoint& endpoint) {
     const Json::Array texts(subject.words.begin(), subject.words.end());
     return post_each(subject, endpoint, {base::write_json(Json::object({{"texts", texts}}))});
@@ -406,6 +419,11 @@ std::vector<Topic> list_topics() {
         {success, ask_events, {"/v1/events"}},
         {success, ask_dry_runs, {"/v1/dry-run"}},
         {success, ask_own_views, {"POST /v1/own-views"}},
+        // The account may add records, but may read only a part of them.
+        {private_values, ask_inbox, {"/v1/inbox"}, Asker::clerk_account},
+        {refusal, ask_inbox, {"/v1/inbox/entries/{entry}"}, Asker::clerk_account},
+        {private_values, ask_inbox, {"/v1/inbox/search"}},
+        {success, ask_inbox, {"/v1/inbox/reject"}},
         {success, ask_keys, {"/v1/keys"}},
         {success, ask_mentions, {"/v1/mentions/{collection}"}},
         {success, ask_plainly, {"/v1/unerased/{collection}"}},

@@ -67,6 +67,15 @@ Subject::Subject(const World& asked, const HiddenValues& values)
     path_values["{table}/{key}"] = path_values.at("{collection}/{key}");
 }
 
+void Subject::add_entry(std::size_t guess) {
+    auto values = base::Json::object();
+    for (const auto& probe : probes)
+        if (probe.collection == "items" && probe.guesses.size() == 2)
+            values.set(probe.column, probe.guesses.at(guess));
+    path_values["{entry}"].push_back(
+        world.product.node().add_entry({"items", "Apply", 1, values}).value());
+}
+
 std::vector<std::string> Subject::fill_path(std::string_view path) const {
     if (!path.contains('{')) return {std::string{path}};
     const auto begin = path.find('{');

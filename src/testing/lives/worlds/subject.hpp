@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -24,6 +25,8 @@ struct Probe {
 struct Subject {
     Subject(const World& asked, const HiddenValues& values);
 
+    /// Adds an entry to the inbox, which has the guess with this index in each hidden column.
+    void add_entry(std::size_t guess);
     /// Returns the path of an endpoint with each combination of values for its parameters.
     [[nodiscard]] std::vector<std::string> fill_path(std::string_view path) const;
 

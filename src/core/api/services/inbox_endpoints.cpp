@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/services/inbox_endpoints.hpp"
+
+#include <array>
+
+namespace api {
+
+std::span<const Endpoint> inbox_endpoints() {
+    constexpr Policy kShowsValues{
+        .cost = Cost::read, .logging = Logging::private_read, .read_way = "inbox"};
+    static constexpr std::array kRows{
+        Endpoint{"GET", "/v1/inbox", ask_service<InboxRequest::count>, Access::reader,
+                 "Counts the entries of forms that wait for the caller."},
+        Endpoint{"POST", "/v1/inbox/search", ask_service<InboxRequest::search>, Access::reader,
+                 "Lists or searches the entries of the inbox.", "application/json", kShowsValues},
+        Endpoint{"GET", "/v1/inbox/entries/{entry}", ask_service<InboxRequest::open>,
+                 Access::reader, "Returns an entry, and the mark with which the caller accepts it.",
+                 "", kShowsValues},
+        Endpoint{"POST", "/v1/inbox/reject", ask_service<InboxRequest::reject>, Access::reader,
+                 "Deletes entries of the inbox.", "application/json"},
+    };
+    return kRows;
+}
+
+}  // namespace api

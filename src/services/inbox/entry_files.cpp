@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "inbox/entry_files.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <filesystem>
+#include <ranges>
+#include <set>
+#include <sstream>
+#include <utility>
+
+#include "base/base64url.hpp"
+#include "base/loose_json.hpp"
+#include "jose/gcm.hpp"
+#include "os/random.hpp"
+#include "os/whole_file.hpp"
+
+namespace inbox {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr std::size_t kEntryNonceBytes = 12;
+/// A node that starts searches at most about this many old blocks for marks.
+constexpr std::int64_t kUnsavedBlocksMax = 5'000;
+
+/// Returns 0 for a damaged line.
+std::int64_t read_leading_number(std::string_view line) {
+    constexpr std::size_t kDigitsMax = 15;
+    std::int64_t number = 0;
+    std::from_chars(line.data(), line.data() + std::min(line.size(), kDigitsMax), number);
+    return std::max<std::int64_t>(number, 0);
+}
+
+std::string seal_entry(const Entry& entry, const jose::Secret& key) {
+    const auto& columns = entry.private_columns;
+    const auto json = Json::object({{"collection", entry.sent.collection},
+                                    {"form", entry.sent.form},
+                                    {"private", Json::Array(columns.begin(), columns.end())},
+                                    {"received", entry.received.seconds},
+                                    {"secret", entry.secret},
+                                    {"values", entry.sent.values},
+                                    {"version", entry.sent.version}});
+    const auto nonce = os::random_bytes(kEntryNonceBytes);
+    return std::to_string(entry.received.seconds) + ' ' +
+           base::base64url(nonce + jose::seal_gcm(key, nonce, base::write_json(json)));
+}
+
+EntryPtr open_entry(const std::string& line, const jose::Secret& key) {
+    const auto bytes = base::base64url_decode(line.substr(line.find(' ') + 1)).value_or("");
+    if (bytes.size() < kEntryNonceBytes) return nullptr;
+    const auto json = base::parse_json(
+        jose::open_gcm(key, bytes.substr(0, kEntryNonceBytes), bytes.substr(kEntryNonceBytes))
+            .value_or(""));
+    if (!json) return nullptr;
+    return complete_entry(
+        {{loose::text_or_empty(*json, "collection"), loose::text_or_empty(*json, "form"),
+          loose::number_or(*json, "version", 0), loose::member_or_null(*json, "values")},
+         loose::list_texts(*json, "private"),
+         loose::text_or_empty(*json, "secret"),
+         {loose::number_or(*json, "received", 0)}});
+}
+
+}  // namespace
+
+EntryFiles::EntryFiles(std::string home, const jose::Secret& key)
+    : home_{std::move(home)}, key_{key} {
+    for (const auto& file : std::filesystem::directory_iterator{home_}) {
+        const std::string name = file.path().filename();
+        if (!name.starts_with("inbox.")) continue;
+        if (name.ends_with(".txt")) read(name);
+        // An interrupted write could keep entries beyond their deletion.
+        if (name.ends_with(".txt.new")) std::filesystem::remove(file);
+    }
+    std::ranges::sort(entries_, {}, &Entry::received);
+}
+
+void EntryFiles::read(const std::string& name) {
+    std::istringstream lines{os::read_file(home_ + '/' + name, kInboxLimit.bytes).value_or("")};
+    std::string line;
+    std::getline(lines, line);
+    auto& file = files_[name] = {{read_leading_number(line)}};
+    while (std::getline(lines, line)) {
+        const auto entry = open_entry(line, key_);
+        file.lines.push_back(entry ? Line{line, entry->received, entry->number}
+                                   : Line{line, {read_leading_number(line)}});
+        if (entry) entries_.push_back(entry);
+    }
+}
+
+void EntryFiles::write(const std::string& name, File file) {
+    if (file.lines.empty()) {
+        std::filesystem::remove(home_ + '/' + name);
+        os::sync_directory(home_);
+    } else {
+        auto text = std::to_string(file.checked.value) + '\n';
+        for (const auto& line : file.lines) text.append(line.text).push_back('\n');
+        os::write_file(home_ + '/' + name, text, 0600);
+    }
+    files_[name] = std::move(file);
+}
+
+EntryPtr EntryFiles::find(const std::string& number) const {
+    const auto found = std::ranges::find(entries_, number, &Entry::number);
+    return found == entries_.end() ? nullptr : *found;
+}
+
+std::size_t EntryFiles::count_unreadable() const {
+    std::size_t lines = 0;
+    for (const auto& file : files_ | std::views::values) lines += file.lines.size();
+    return lines - entries_.size();
+}
+
+base::Height EntryFiles::find_checked(base::Height final) const {
+    for (const auto& file : files_ | std::views::values) final = std::min(final, file.checked);
+    return final;
+}
+
+void EntryFiles::add(const EntryPtr& entry, base::Height checked) {
+    const auto name = "inbox." + entry->number.substr(0, 1) + ".txt";
+    File file{checked, files_[name].lines};
+    file.lines.push_back({seal_entry(*entry, key_), entry->received, entry->number});
+    write(name, std::move(file));
+    entries_.push_back(entry);
+}
+
+void EntryFiles::remove(const Filter& is_removed, base::Height checked) {
+    const auto matches = [&](const Line& line) { return is_removed(line.number, line.received); };
+    for (const auto& [name, file] : files_) {
+        std::set<std::string> numbers;
+        for (const auto& line : file.lines)
+            if (matches(line)) numbers.insert(line.number);
+        if (numbers.empty()) continue;
+        File rest{checked, file.lines};
+        std::erase_if(rest.lines, matches);
+        write(name, std::move(rest));
+        std::erase_if(entries_, [&](const EntryPtr& one) { return numbers.contains(one->number); });
+    }
+}
+
+void EntryFiles::save_checked(base::Height checked) {
+    for (const auto& [name, file] : files_)
+        if (const auto lag = checked.value - file.checked.value;
+            !file.lines.empty() && (lag < 0 || lag > kUnsavedBlocksMax))
+            write(name, {checked, file.lines});
+}
+
+}  // namespace inbox

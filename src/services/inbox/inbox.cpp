@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "inbox/inbox.hpp"
+
+#include <chrono>
+#include <stdexcept>
+#include <utility>
+
+#include "api/respond.hpp"
+#include "api/status/health.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/members.hpp"
+#include "os/random.hpp"
+#include "registers/table.hpp"
+
+namespace inbox {
+
+namespace {
+
+constexpr std::size_t kInboxJobsMax = 256;
+constexpr std::size_t kEntrySecretBytes = 32;
+
+std::unexpected<api::Response> refuse_claim(std::string detail) {
+    return std::unexpected{api::problem(409, "Conflict", std::move(detail))};
+}
+
+std::unexpected<api::Response> refuse_unchecked_claim() {
+    return refuse_claim("The node cannot tell yet whether this entry was accepted before. Look at "
+                        "its status, and try again later.");
+}
+
+bool has_full_form(const Entries& entries) {
+    std::set<std::pair<std::string_view, std::string_view>> forms;
+    for (const auto& entry : entries)
+        if (forms.emplace(entry->sent.collection, entry->sent.form).second &&
+            is_full(entries, entry->sent))
+            return true;
+    return false;
+}
+
+}  // namespace
+
+Inbox::Inbox(NodeAccess node)
+    : node_{std::move(node)}, jobs_{{.name = "inbox writer", .jobs_max = kInboxJobsMax}} {
+    info_.set(std::make_shared<api::InboxInfo>());
+    if (node_.keys)
+        worker_.start({"inbox", [this](const std::stop_token&) { return run_round(); }});
+}
+
+void Inbox::stop() {
+    jobs_.stop();
+    worker_.stop();
+}
+
+bool Inbox::try_with_files(const std::function<void(const engine::View&)>& task) {
+    const std::scoped_lock lock{mutex_};
+    const auto node = node_.view.get();
+    if (!node || !node_.keys) return false;
+    try {
+        if (!files_) {
+            files_.emplace(node_.home, node_.keys->store);
+            claims_.emplace(*files_, node->final->height());
+        }
+        task(*node);
+        return true;
+    } catch (const std::exception& error) {
+        if (std::exchange(last_failure_, error.what()) != error.what())
+            node_.log.write("api", "The inbox has failed: " + last_failure_, base::Json::object(),
+                            logging::Level::warning);
+        return false;
+    }
+}
+
+void Inbox::add(NewEntry sent, OnAdded done) {
+    if (base::write_json(sent.values).size() > kEntryBytesMax)
+        return done(std::unexpected{Refusal::too_large});
+    const auto answer = std::make_shared<OnAdded>(std::move(done));
+    jobs_.start();
+    if (!jobs_.push(
+            [this, entry = std::move(sent), answer](const auto&) { (*answer)(store(entry)); }, {},
+            os::JobQueue::Priority::low))
+        (*answer)(std::unexpected{Refusal::unavailable});
+}
+
+std::expected<std::string, Refusal> Inbox::store(const NewEntry& sent) {
+    std::expected<std::string, Refusal> result = std::unexpected{Refusal::unavailable};
+    try_with_files([&](const engine::View& node) {
+        if (is_full(files_->entries(), sent)) {
+            result = std::unexpected{Refusal::full};
+            return;
+        }
+        Entry entry{sent, {}, base::hex(os::random_bytes(kEntrySecretBytes)), node.now};
+        const auto table = registers::describe_collection(node.tip->state, sent.collection);
+        for (const auto& member : base::loose::members_or_none(sent.values))
+            if (table.has_private_part(table.find_column(member.name)))
+                entry.private_columns.push_back(member.name);
+        const auto complete = complete_entry(std::move(entry));
+        files_->add(complete, claims_->checked());
+        result = complete->number;
+    });
+    return result;
+}
+
+void Inbox::claim(std::string token, OnClaimed done) {
+    const auto answer = std::make_shared<OnClaimed>(std::move(done));
+    const auto job = [this, text = std::move(token), answer](const std::stop_token&) {
+        std::expected<std::function<void()>, api::Response> result = refuse_unchecked_claim();
+        try_with_files([&](const engine::View& node) { result = decide_claim(text, node); });
+        (*answer)(std::move(result));
+    };
+    jobs_.start();
+    if (!jobs_.push(job)) (*answer)(refuse_unchecked_claim());
+}
+
+std::expected<std::function<void()>, api::Response> Inbox::decide_claim(std::string_view token,
+                                                                        const engine::View& node) {
+    const auto tx = ledger::parse_tx(token);
+    if (!tx) return std::unexpected{api::refused(tx.error())};
+    const auto wallet = ledger::find_wallet_by_key(node.tip->state, tx->jws.kid);
+    // A client that has lost its answer sends the token again, and gets that of the engine.
+    if (node.pending.find(tx->id.hash) != nullptr || node.tip->find_entry(tx->id) != nullptr ||
+        (wallet && ledger::last_seq(node.final->state, wallet->id).seq >= tx->seq))
+        return [] {};
+    if (!claims_->follow(node) || !api::is_current(node, *node_.info.get()))
+        return refuse_unchecked_claim();
+    const auto entry = wallet ? claims_->find_marked(token, wallet->id) : nullptr;
+    if (!entry)
+        return refuse_claim(
+            "This entry is no longer in the inbox. It was accepted or rejected, or has expired.");
+    const Claim wanted{tx->id, wallet->id, tx->seq, tx->exp};
+    if (claims_->has_rival(entry->number, wanted))
+        return refuse_claim("This entry is being accepted already. Its record is not final yet.");
+    claims_->add(entry->number, wanted);
+    return [is_refused = wanted.is_refused] { *is_refused = true; };
+}
+
+std::optional<Contents> Inbox::read() {
+    // The staff can still read the entries if a full disk keeps an accepted one.
+    try_with_files([&](const engine::View& node) { claims_->follow(node); });
+    std::optional<Contents> contents;
+    try_with_files([&](const engine::View&) {
+        contents = Contents{files_->entries(), claims_->list_claimed()};
+    });
+    return contents;
+}
+
+std::optional<std::size_t> Inbox::reject(const std::set<std::string>& numbers,
+                                         const std::string& person) {
+    if (numbers.empty()) return 0;
+    std::optional<std::size_t> count;
+    try_with_files([&](const engine::View&) {
+        const auto claimed = claims_->list_claimed();
+        const auto before = files_->entries().size();
+        files_->remove(
+            [&](const std::string& number, base::Time) {
+                return numbers.contains(number) && !claimed.contains(number);
+            },
+            claims_->checked());
+        count = before - files_->entries().size();
+        node_.log.write("access", "Entries of the inbox that " + person +
+                                      " has rejected: " + std::to_string(*count));
+    });
+    return count;
+}
+
+os::Worker::Pause Inbox::run_round() {
+    api::InboxInfo latest;
+    latest.is_failing = !try_with_files([&](const engine::View& node) {
+        const auto claimed = claims_->list_claimed();
+        // The time of the view ignores a clock that has jumped ahead.
+        files_->remove(
+            [&](const std::string& number, base::Time received) {
+                return find_expiry(received) <= node.now && !claimed.contains(number);
+            },
+            claims_->checked());
+        claims_->follow(node);
+        files_->save_checked(claims_->checked());
+        latest.is_full = has_full_form(files_->entries());
+        latest.has_unreadable = files_->count_unreadable() > 0;
+    });
+    info_.set(std::make_shared<api::InboxInfo>(latest));
+    return {std::chrono::seconds{1}};
+}
+
+}  // namespace inbox

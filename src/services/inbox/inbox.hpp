@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+// Keeps the entries of forms until a clerk accepts or rejects them, or until they expire.
+#pragma once
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "api/request.hpp"
+#include "api/status/node_info.hpp"
+#include "base/latest.hpp"
+#include "inbox/claims.hpp"
+#include "jose/data_keys.hpp"
+#include "log/logger.hpp"
+#include "os/job_queue.hpp"
+#include "os/worker.hpp"
+
+namespace inbox {
+
+/// What the inbox reads of its node.  The references must outlive it.
+struct NodeAccess {
+    std::string home;
+    std::shared_ptr<const jose::DataKeys> keys;  // null: the inbox takes no entries
+    const base::Latest<engine::View>& view;
+    const base::Latest<api::NodeInfo>& info;
+    const logging::Logger& log;
+};
+
+struct Contents {
+    Entries entries = {};
+    std::set<std::string> claimed = {};  // see claims.hpp
+};
+
+/// It checks no rights.  Any thread may call it.
+class Inbox {
+  public:
+    explicit Inbox(NodeAccess node);
+
+    /// Gets the number of the entry.
+    using OnAdded = std::function<void(std::expected<std::string, Refusal>)>;
+    /// Does not block.  Calls `done` on any thread, with a number only if the entry is on the disk.
+    void add(NewEntry sent, OnAdded done);
+    [[nodiscard]] static std::int64_t days_kept() { return kDaysKept; }
+
+    /// Gets a function to call if the engine refuses the transaction.  That never blocks.
+    using OnClaimed = std::function<void(std::expected<std::function<void()>, api::Response>)>;
+    /// Decides whether a transaction with a mark may go to the engine.  Does not block.
+    void claim(std::string token, OnClaimed done);
+
+    /// Returns nullopt if the files cannot be read.  It can wait for the disk.
+    std::optional<Contents> read();
+    /// Deletes those that have no claim, and returns their count, or nullopt if the disk fails.
+    std::optional<std::size_t> reject(const std::set<std::string>& numbers,
+                                      const std::string& person);
+
+    /// Waits for nothing.
+    [[nodiscard]] api::InboxInfo info() const { return *info_.get(); }
+    /// Afterwards, no thread of the inbox calls a `done`.
+    void stop();
+
+  private:
+    /// Runs the task under the lock, with open files.  Returns false after a failure.
+    bool try_with_files(const std::function<void(const engine::View&)>& task);
+    std::expected<std::string, Refusal> store(const NewEntry& sent);
+    std::expected<std::function<void()>, api::Response> decide_claim(std::string_view token,
+                                                                     const engine::View& node);
+    os::Worker::Pause run_round();
+
+    const NodeAccess node_;
+    base::Latest<api::InboxInfo> info_;
+    std::mutex mutex_;  // guards the next three
+    std::optional<EntryFiles> files_;
+    std::optional<Claims> claims_;
+    std::string last_failure_;
+    os::JobQueue jobs_;
+    os::Worker worker_;
+};
+
+}  // namespace inbox

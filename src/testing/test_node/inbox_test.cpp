@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tests the module `inbox` through the API, whose client is in a higher layer than the module.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <filesystem>
+#include <string>
+#include <thread>
+
+#include "base/base64url.hpp"
+#include "base/loose_json.hpp"
+#include "client/sign_in.hpp"
+#include "client/transactions.hpp"
+#include "test_node/test_node.hpp"
+
+namespace inbox {
+
+namespace {
+
+namespace loose = base::loose;
+using base::Json;
+using testing::HasSubstr;
+
+constexpr const char* kApplicantSource = R"(contract office version 1;
+collection people keep history {
+    key id: string(1..20);
+    section?: string(1..20);
+    name?: private string(1..100);
+    town?: private string(1..100);
+    fax?: private string(1..100);
+    fee?: private string(1..100);
+    create, update by clerk;
+    read name by trainee;
+    read by inspector if section == "rowing";
+}
+collection hints { key no: number; text: string(1..100); check text != "bad", "no"; create by clerk; }
+collection cards { key no: number; holder: wallet; create by clerk if holder == caller; }
+)";
+
+struct InboxOffice : testing::Test {
+    explicit InboxOffice(
+        const test_node::Register& wanted = {.source = kApplicantSource,
+                                             .users = {{"alice", {"clerk", "reads_people"}},
+                                                       {"bob", {"clerk", "trainee", "inspector"}},
+                                                       {"carol", {"reads_people"}}}})
+        : node{wanted} {}
+
+    std::string add(const std::string& collection, const std::string& values) const {
+        return node.add_entry({collection, "Apply", 1, base::parse_json(values).value()}).value();
+    }
+    [[nodiscard]] client::Credential sign_in(const std::string& name) const {
+        return client::sign_in(node.user(name).node, "private", &node.user(name).key);
+    }
+    [[nodiscard]] std::vector<std::string> find(const std::string& name,
+                                                const std::string& words = "") const {
+        return loose::list_texts(
+            sign_in(name).post("/v1/inbox/search", Json::object({{"search", words}})), "numbers");
+    }
+    Json open(const std::string& name, const std::string& number) const {
+        return sign_in(name).get("/v1/inbox/entries/" + number);
+    }
+    [[nodiscard]] std::int64_t reject(const std::string& name,
+                                      const std::vector<std::string>& numbers) const {
+        const auto body = Json::object({{"numbers", Json::Array(numbers.begin(), numbers.end())}});
+        return loose::number_or(sign_in(name).post("/v1/inbox/reject", body), "rejected", -1);
+    }
+    [[nodiscard]] std::string count(const std::string& name) const {
+        return base::write_json(loose::member_or_null(sign_in(name).get("/v1/inbox"), "forms"));
+    }
+    [[nodiscard]] std::string sign_hint(const std::string& name, const Json& entry,
+                                        const char* text = "good") const {
+        const auto& user = node.user(name);
+        const auto token =
+            client::sign_transaction(user.key, user.node,
+                                     {Json::object({{"action", "create_hint"},
+                                                    {"record", Json::object({{"text", text}})}})});
+        const auto payload = token.substr(0, token.rfind('.')).substr(token.find('.') + 1);
+        return jose::sign_token(user.key, jose::Typ::transaction,
+                                base::base64url_decode(payload).value() +
+                                    loose::text_or_empty(entry, "mark"));
+    }
+    std::string submit(const std::string& token) const {
+        const auto reply =
+            node.user("alice").node.send("POST", "/v1/tokens", {"application/jwt", token});
+        return std::to_string(reply.status) + ": " + reply.body;
+    }
+    [[nodiscard]] bool has_file(const std::string& number) const {
+        return std::filesystem::exists(node.path_of("inbox." + number.substr(0, 1) + ".txt"));
+    }
+
+    test_node::TestNode node;
+};
+
+TEST_F(InboxOffice, shows_an_entry_to_those_who_may_add_it_and_read_its_columns) {
+    const auto whole = add("people", R"({"name":"Zoë Berg","section":"rowing","town":"Turku"})");
+    for (const char* name : {"bob", "carol", "founder"}) {
+        EXPECT_EQ(count(name), "[]") << name;
+        EXPECT_TRUE(find(name, "Turku").empty());
+        EXPECT_THROW(open(name, whole), client::RefusedError);
+        EXPECT_EQ(reject(name, {whole}), 0);
+    }
+    const auto named = add("people", R"({"name":"Tom Lind"})");
+    EXPECT_EQ(find("bob"), std::vector{named});
+    EXPECT_EQ(count("alice"), R"([{"collection":"people","count":2,"form":"Apply","full":false}])");
+    for (const auto& words : {std::string{"berg zoe"}, whole})
+        EXPECT_EQ(find("alice", words), std::vector{whole});
+    const auto reads = base::write_json(sign_in("founder").get("/v1/reads"));
+    for (const auto& part : {whole, named, std::string{R"("way":"inbox")"}})
+        EXPECT_THAT(reads, HasSubstr(part));
+
+    const auto card = add("cards", "{}");
+    EXPECT_EQ(find("founder"), std::vector{card}) << "nothing proves the condition of `create`";
+    EXPECT_EQ(reject("alice", {whole, named, card, "unknown"}), 2);
+    for (const char* body : {"[]", R"({"offset":-1})", R"({"search":1})", R"({"numbers":[1]})"})
+        for (const char* path : {"/v1/inbox/search", "/v1/inbox/reject"})
+            EXPECT_EQ(node.user("alice").node.send("POST", path, {"application/json", body}).status,
+                      400);
+}
+
+struct OwnedInbox : InboxOffice {
+    OwnedInbox()
+        : InboxOffice{
+              {.source = R"(contract office version 1;
+              collection people owned { key id: string(1..20); name?: private(owner) string(1..99);
+                                        create by clerk; })",
+               .users = {{"alice", {"clerk", "reads_people"}}, {"bob", {"clerk", "reads_people"}}},
+               .organisations = {{"town", {"founder", "alice"}}, {"other", {"bob"}}}}} {}
+};
+
+TEST_F(OwnedInbox, is_only_for_the_staff_of_the_node) {
+    add("people", R"({"id":"A"})");
+    add("people", R"({"name":"Zoe"})");
+    EXPECT_EQ(find("alice").size(), 2U);
+    EXPECT_EQ(count("bob"), "[]");
+}
+
+TEST_F(InboxOffice, makes_one_record_of_an_entry_and_keeps_it_until_that_is_final) {
+    const auto number = add("hints", R"({"text":"good"})");
+    const auto for_alice = open("alice", number);
+    const auto for_bob = open("bob", number);
+    EXPECT_THAT(submit(sign_hint("bob", for_alice)), HasSubstr("409: "));
+    EXPECT_THAT(submit(sign_hint("bob", for_bob, "bad")), HasSubstr("failure"));
+
+    const auto first = sign_hint("alice", for_alice);
+    ASSERT_THAT(submit(first), HasSubstr("202: "));
+    EXPECT_THAT(submit(first), testing::Not(HasSubstr("This entry"))) << "after a lost answer";
+    EXPECT_THAT(submit(sign_hint("bob", for_bob)), HasSubstr("being accepted"));
+    EXPECT_THAT(submit(sign_hint("alice", for_alice)), HasSubstr("being accepted"));
+    EXPECT_EQ(reject("bob", {number}), 0);
+    EXPECT_TRUE(has_file(number));
+
+    node.clock().sleep_for(std::chrono::minutes{1});
+    EXPECT_THAT(submit(sign_hint("bob", for_bob)), HasSubstr("no longer in the inbox"));
+    EXPECT_FALSE(has_file(number));
+    EXPECT_EQ(loose::number_or(node.user("bob").node.get("/v1/records/hints"), "total", 0), 1);
+}
+
+TEST_F(InboxOffice, keeps_the_values_of_renamed_converted_and_removed_columns) {
+    using Verb = design::Edit::Verb;
+    const auto number = add("people", R"({"fax":"555","fee":"12","town":"Turku"})");
+    const auto odd = add("people", R"({"fee":"none"})");
+    add("people", R"({"fax":"555"})");
+    const auto& admin = node.user("founder");
+    admin.change_register(
+        "office", {{.collection = "people", .member = {.name = "town", .label = "City"}},
+                   {.verb = Verb::remove, .collection = "people", .member = {.name = "fax"}}});
+    admin.change_register(
+        "office",
+        {{.verb = Verb::convert,
+          .collection = "people",
+          .member = {
+              .name = "fee", .label = "Old", .kind = design::Kind::integer, .is_private = true}}});
+    EXPECT_THAT(base::write_json(open("alice", number)),
+                HasSubstr(R"("unplaced":{"fax":"555"},"values":{"city":"Turku","fee_2":12})"));
+    EXPECT_THAT(base::write_json(open("alice", odd)), HasSubstr(R"("unplaced":{"fee_2":"none"})"));
+    EXPECT_EQ(count("bob"), "[]") << "a removed column stays private";
+}
+
+TEST_F(InboxOffice, refuses_a_flooded_form_until_a_clerk_rejects_its_entries) {
+    const auto send = [this](std::size_t bytes) {
+        return node.add_entry(
+            {"hints", "Apply", 1, Json::object({{"text", std::string(bytes, ' ')}})});
+    };
+    EXPECT_EQ(send(kEntryBytesMax).error(), Refusal::too_large);
+    constexpr std::size_t kBytes = 32'000;
+    for (std::size_t sum = 0; sum < kFormLimit.bytes; sum += kBytes) ASSERT_TRUE(send(kBytes));
+    EXPECT_EQ(send(1).error(), Refusal::full);
+    EXPECT_THAT(count("alice"), HasSubstr(R"("full":true)"));
+    add("people", R"({"name":"Zoe"})");
+    EXPECT_EQ(reject("alice", find("alice")), 133);
+    EXPECT_TRUE(send(1));
+}
+
+TEST_F(InboxOffice, deletes_an_expired_entry_although_nobody_asks) {
+    const auto number = add("people", R"({"name":"Zoe"})");
+    node.clock().sleep_for(std::chrono::days{kDaysKept - 1});
+    EXPECT_EQ(find("alice"), std::vector{number});
+    node.clock().sleep_for(std::chrono::days{2});
+    while (has_file(number)) std::this_thread::sleep_for(std::chrono::milliseconds{50});
+    EXPECT_EQ(count("alice"), "[]");
+}
+
+}  // namespace
+
+}  // namespace inbox
