@@ -30,7 +30,7 @@ collection people keep history {
     town?: private string(1..100);
     fax?: private string(1..100);
     fee?: private string(1..100);
-    create, update by clerk;
+    create, update, erase by clerk;
     read name by trainee;
     read by inspector if section == "rowing";
 }
