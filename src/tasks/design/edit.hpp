@@ -64,6 +64,7 @@ struct Edit {
         add_check,        // `conditions`, with `value` as the message
         remove_check,     // `value` is its condition, as the description has it
         add_sign_off,     // `sign_off`
+        set_certificate,  // see rights/certificate_edits.hpp
         add_view,         // `value` is its name
         remove_view,      // the same
         add_collection,   // `value` is its label.  It gets `member` and the roles of `collection`.
@@ -107,13 +108,22 @@ struct Edit {
     std::string introduction = {};
 };
 
-inline constexpr std::array<std::string_view, 31> kEditVerbNames{
-    "rename",           "add",           "remove",         "correct",          "add_choice",
-    "compute",          "convert",       "add_check",      "remove_check",     "add_sign_off",
-    "add_view",         "remove_view",   "add_collection", "rename_choice",    "retire_choice",
-    "set_length",       "give_right",    "take_right",     "set_step",         "remove_step",
-    "set_first_state",  "publish_view",  "add_form",       "change_form",      "remove_form",
-    "require",          "make_optional", "colour_choice",  "close_collection", "close_contract",
-    "remove_collection"};
+inline constexpr std::array<std::string_view, 32> kEditVerbNames{
+    "rename",          "add",
+    "remove",          "correct",
+    "add_choice",      "compute",
+    "convert",         "add_check",
+    "remove_check",    "add_sign_off",
+    "set_certificate", "add_view",
+    "remove_view",     "add_collection",
+    "rename_choice",   "retire_choice",
+    "set_length",      "give_right",
+    "take_right",      "set_step",
+    "remove_step",     "set_first_state",
+    "publish_view",    "add_form",
+    "change_form",     "remove_form",
+    "require",         "make_optional",
+    "colour_choice",   "close_collection",
+    "close_contract",  "remove_collection"};
 
 }  // namespace design

@@ -10,6 +10,7 @@
 #include "design/file_survey.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/member_uses.hpp"
+#include "design/rights/certificate_edits.hpp"
 #include "design/rights/right_edits.hpp"
 #include "design/rule_edits.hpp"
 #include "design/text_length.hpp"
@@ -146,6 +147,7 @@ void declare_removed(EditedCollection& edited, const std::string& name) {
 }
 
 void remove_member(EditedCollection& edited, const std::string& name) {
+    require_no_certified_use(edited, name);
     auto& text = edited.text();
     if (!edited.is_derived(name)) {
         require_successor(edited, name);

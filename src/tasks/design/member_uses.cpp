@@ -43,6 +43,11 @@ class UseRenamer {
         }
     }
 
+    void rename_in_certificates() {
+        for (const auto declaration : text_.list_declarations())
+            if (text_.is(declaration.first, "certificate")) rename_in_certificate(declaration);
+    }
+
   private:
     /// Counts members, and not parameters, which follow `(` or `,`.
     void count_declarations(TokenRange range) {
@@ -272,6 +277,14 @@ std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange vi
         }
     }
     return members;
+}
+
+bool is_used_by_certificate(SourceText text, const std::string& collection,
+                            const std::string& member) {
+    auto renamed = text;
+    const Renaming renaming{collection, {}, member, member + '_'};
+    UseRenamer{renamed, renaming}.rename_in_certificates();
+    return renamed.finish() != text.finish();
 }
 
 void rename_uses(SourceText& text, const Renaming& renaming) { UseRenamer{text, renaming}.run(); }

@@ -30,6 +30,9 @@ std::size_t find_view_collection(const SourceText& text, TokenRange declaration)
 /// Returns the names of members in the declaration of a view or a form.
 std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange view);
 
+bool is_used_by_certificate(SourceText text, const std::string& collection,
+                            const std::string& member);
+
 /// Renames a member in checks, rights, formulas, views, certificates, actions, functions and tests.
 /// Derived columns need `rename_derived_input`.
 void rename_uses(SourceText& text, const Renaming& renaming);

@@ -12,6 +12,7 @@
 #include "design/formulas/formula_edits.hpp"
 #include "design/member_edits.hpp"
 #include "design/retiring/table_edits.hpp"
+#include "design/rights/certificate_edits.hpp"
 #include "design/rights/right_edits.hpp"
 #include "design/rule_edits.hpp"
 #include "design/text_length.hpp"
@@ -31,6 +32,7 @@ std::string apply_edit(const std::string& source, const Edit& edit) {
         case add_choice: add_choices(edited, edit.member); break;
         case compute: set_formula(edited, edit); break;
         case convert: return begin_conversion(edited, edit);
+        case set_certificate: declare_certificate(edited, edit); break;
         case add_check: declare_check(edited, edit); break;
         case remove_check: delete_check(edited, edit.value); break;
         case add_sign_off: declare_sign_off(edited, edit.sign_off); break;

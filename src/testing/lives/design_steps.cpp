@@ -274,6 +274,17 @@ bool run_convert(const Step& step) {
 
 }  // namespace
 
+void redeclare_certificate(const Step& step) {
+    auto& [model, story, product] = step.world;
+    std::vector shown{model.declared.column("result").name};
+    if (model.declared.has_tools) shown.push_back(model.declared.column("tool").name + ".serial");
+    story.emplace_back("the admin gives the certificate another title");
+    product.edit({.verb = Verb::set_certificate,
+                  .value = fmt::format("Certificate {}", step.number),
+                  .conditions = {{"checked", "not_empty"}},
+                  .right = {.roles = {"clerk"}, .columns = shown}});
+}
+
 void rename_and_watch_visits(const Step& step) {
     auto& [model, story, product] = step.world;
     const auto& column = model.declared.column("visit");

@@ -394,6 +394,7 @@ bool run_certify(const Step& step) {
     const auto record = draw_record(step);
     if (!record || record->owner != "alpha" || !model.declared.has_certificate) return false;
     const auto act = draw_act(step, *record);
+    if (step.dice.chance("declares again", 40)) redeclare_certificate(step);
     tell(step, act, "certifies");
     return check_answer(step.world, "a certificate", expect_certificate(model, *record),
                         product.certify(act));

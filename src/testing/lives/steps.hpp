@@ -34,6 +34,8 @@ Act draw_act_with_reason(const Step& step, const Version& record);
 void add_district_records(const Step& step);
 /// Renames the column `visit`, and adds a view of the visits that are still to come.
 void rename_and_watch_visits(const Step& step);
+/// The designer writes the certificate anew.  The sign-offs that it accepted must still count.
+void redeclare_certificate(const Step& step);
 /// Ends a life by showing that no record is stuck.
 void correct_and_delete_all(const Step& step);
 /// Changes some values, and fills in each required one.

@@ -137,6 +137,7 @@ export type Edit = {
     | "add_check"
     | "remove_check"
     | "add_sign_off"
+    | "set_certificate"
     | "add_view"
     | "remove_view"
     | "publish_view"

@@ -9,6 +9,7 @@
 #include "design/corrections.hpp"
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
+#include "design/rights/certificate_edits.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "registers/closed_tables.hpp"
 
@@ -81,6 +82,7 @@ std::string close_all_tables(std::string source) {
 void remove_closed_table(EditedCollection& edited) {
     if (edited.list_checks(registers::kClosingCheck).empty())
         refuse("table_open", "Close the table, and erase its private values first.");
+    require_no_certificate(edited);
     require_no_referrer(edited);
     auto& text = edited.text();
     text.remove(edited.range());
