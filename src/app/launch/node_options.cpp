@@ -39,17 +39,34 @@ void normalize_api_origins(node::Options& options, const cli::Configuration& con
     }
 }
 
-/// Writes the values of --cors-origin as browsers do.
-void normalize_cors_origins(node::Options& options, const cli::Configuration& configuration) {
-    for (auto& text : options.cors_origins) {
+/// Writes the origins of other sites as browsers do.
+void normalize_sites(std::vector<std::string>& sites, const char* flag,
+                     const cli::Configuration& configuration) {
+    for (auto& text : sites) {
         const auto origin = api::parse_origin(text);
         if (!origin)
-            throw UsageError{"--cors-origin: " + text +
+            throw UsageError{flag + (": " + text) +
                              " is not https://HOST[:PORT] or http://HOST[:PORT]. Name each site, "
                              "without a path or a wildcard." +
-                             configuration.describe_origins({"--cors-origin"})};
+                             configuration.describe_origins({flag})};
         text = origin->text;
     }
+}
+
+void normalize_frame_origins(std::vector<std::string>& sites,
+                             const cli::Configuration& configuration) {
+    // Each response names all of them, and nginx takes 4 KiB of headers.
+    constexpr std::size_t kSitesMax = 8;
+    normalize_sites(sites, "--frame-origin", configuration);
+    const auto refuse = [&](const std::string& why) {
+        throw UsageError{"--frame-origin: " + why +
+                         configuration.describe_origins({"--frame-origin"})};
+    };
+    if (sites.size() > kSitesMax) refuse("At most 8 sites can frame the pages. Name fewer.");
+    for (const auto& site : sites)
+        if (site.find_first_of("[_") != std::string::npos)
+            refuse(site + " has an IPv6 address or an underscore, which browsers ignore here. Use "
+                          "another name of the site.");
 }
 
 /// OpenSSL would search a file of any size.  The node reports a file that cannot be read.
@@ -222,6 +239,11 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
                   "can be repeated")
         .if_wrong("Browsers block the requests of those pages.");
     command
+        .add_list("--frame-origin URL", node.frame_origins,
+                  "let web pages of this origin show published views and forms in a frame; can be "
+                  "given 8 times")
+        .if_wrong("Browsers leave the frame empty.");
+    command
         .add_flag("--api-proxy", node.is_behind_proxy,
                   "a reverse proxy on this machine names the address of each client in the header "
                   "X-Forwarded-For")
@@ -332,7 +354,8 @@ void check_node_options(NodeOptions& options) {
                          " is not a directory. Pass the one into which the BitTorrent client has "
                          "downloaded the files."};
     normalize_api_origins(options.node, options.configuration);
-    normalize_cors_origins(options.node, options.configuration);
+    normalize_sites(options.node.cors_origins, "--cors-origin", options.configuration);
+    normalize_frame_origins(options.node.frame_origins, options.configuration);
     options.node.vouchers = check_outsider_settings(options.outsiders, options.configuration);
     options.node.mail =
         check_mail_settings(options.mail, options.node.read_model, options.configuration);

@@ -50,6 +50,17 @@ TEST(NodeOptions, an_origin_for_cors_is_no_address_of_the_node) {
                 ThrowsMessage<UsageError>(HasSubstr("without a path or a wildcard")));
 }
 
+TEST(NodeOptions, an_origin_for_frames_is_one_that_browsers_accept) {
+    const auto node = read_node_options({"--frame-origin", "https://Town.example:443/"}).node;
+    EXPECT_THAT(node.frame_origins, ElementsAre("https://town.example"));
+    EXPECT_TRUE(node.cors_origins.empty());
+    for (const char* wrong : {"*", "https://*.example", "https://a; sandbox", "https://[::1]"})
+        EXPECT_THROW(read_node_options({"--frame-origin", wrong}), UsageError) << wrong;
+    const char* one = "--frame-origin=https://town.example";
+    EXPECT_THAT([&] { read_node_options({one, one, one, one, one, one, one, one, one}); },
+                ThrowsMessage<UsageError>(HasSubstr("At most 8")));
+}
+
 TEST(NodeOptions, settings_that_cannot_work_are_refused) {
     EXPECT_THAT([] { read_node_options({"--tls-key", "absent.pem"}); },
                 ThrowsMessage<UsageError>(HasSubstr("belong together")));

@@ -58,6 +58,8 @@ struct Options {
     std::vector<std::string> api_origins;
     /// The origins whose pages may use the plain API and read published views.
     std::vector<std::string> cors_origins;
+    /// The origins whose pages may show published views and forms in a frame.
+    std::vector<std::string> frame_origins;
     /// Limit for incoming connections of peers that have not proved a wallet.
     std::size_t connections_per_address = 16;
     bool is_behind_proxy = false;     // see http::HttpOptions

@@ -45,6 +45,10 @@ constexpr std::size_t kWriteBytes = 256 << 10;
 constexpr char kTlsHandshakeRecord = 0x16;
 // This is longer than the burst of requests, so that a client gets 429 before handshakes fail.
 constexpr std::int64_t kHandshakeBurstSeconds = 20;
+// A browser opens six connections.
+constexpr std::size_t kFewConnections = 8;
+// A client that finds the kernel's queue full waits a second before it tries again.
+constexpr int kListenBacklog = 1'024;
 
 std::string title(int status) {
     return to_std_string(http::obsolete_reason(http::int_to_status(static_cast<unsigned>(status))));
@@ -123,7 +127,8 @@ struct HttpServer::Impl {
     std::once_flag closing;
     std::promise<void> closed;  // the acceptors
     std::shared_future<void> is_closed = closed.get_future();
-    ConnectionSlots slots{api::kHttpConnectionsMax, api::kHttpConnectionsPerAddressMax};
+    ConnectionSlots slots{api::kHttpConnectionsMax, api::kHttpConnectionsPerAddressMax,
+                          kFewConnections};
     std::mutex mutex;  // guards the members below
     bool stopping = false;
     std::set<std::shared_ptr<TimedSocket>> connections;
@@ -143,7 +148,7 @@ struct HttpServer::Impl {
             throw std::system_error{error.value(), std::generic_category(),
                                     "The API cannot listen on " + options.address + ':' +
                                         std::to_string(options.port)};
-        acceptor.listen(128);
+        acceptor.listen(kListenBacklog);
         local = listen_on_loopback();
         asio::co_spawn(io, accept(acceptor), asio::detached);
         asio::co_spawn(io, accept(local_acceptor), asio::detached);
@@ -192,7 +197,7 @@ struct HttpServer::Impl {
         local_acceptor.set_option(asio::socket_base::reuse_address(true));
         local_acceptor.bind({loopback, at.port()}, port_is_taken);
         if (port_is_taken) local_acceptor.bind({loopback, 0});
-        local_acceptor.listen(128);
+        local_acceptor.listen(kListenBacklog);
         return local_acceptor.local_endpoint();
     }
 
@@ -400,6 +405,7 @@ struct HttpServer::Impl {
                 response = refuse_without_tls();
             else
                 response = co_await call_handler(stream, request, upload->receive);
+            slots.set_signed_in(remote.slot, response->is_signed_in());
             slots.set_busy(remote.slot, false);
             const std::chrono::duration<double> took = std::chrono::steady_clock::now() - received;
             if (options.on_response)

@@ -91,12 +91,17 @@ class Reply {
     void set_own_headers(api::Headers headers) { own_headers_ = std::move(headers); }
     [[nodiscard]] const api::Headers& own_headers() const { return own_headers_; }
 
+    /// The request had a valid credential, so strangers cannot take its connection.
+    void mark_signed_in() { is_signed_in_ = true; }
+    [[nodiscard]] bool is_signed_in() const { return is_signed_in_; }
+
   private:
     std::shared_ptr<const api::Response> response_;  // null until `make` was called
     std::function<api::Response()> make_;
     StreamedBody streamed_;
     TakeOver take_over_;
     api::Headers own_headers_;
+    bool is_signed_in_ = false;
 };
 
 /// Sends the response.  Any thread may call it at any time, even after the server was destroyed.

@@ -182,7 +182,7 @@ const std::string& content_policy() {
         std::ranges::replace(hash, '-', '+');
         std::ranges::replace(hash, '_', '/');
         return "default-src 'none'; style-src 'sha256-" + hash +
-               "='; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+               "='; form-action 'self'; base-uri 'none'";
     }();
     return kPolicy;
 }

@@ -4,6 +4,7 @@ import contextlib
 import http.client
 import json
 import pathlib
+import re
 import urllib.request
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -16,6 +17,7 @@ from service_accounts import Account, add_account
 from usual_register import restart, start_usual_register
 
 SHOP = "https://shop.example"
+TOWN = "https://town.example"
 RECORD = "/v1/tables/members/M020"
 PUBLISHED = "/published/members/none"
 
@@ -30,7 +32,7 @@ class Answer(NamedTuple):
 def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Node]:
     with isolate(tmp_path_factory.mktemp("office")):
         started = start_usual_register()
-        restart(started, "members", "--cors-origin", SHOP, "--api-rate", "20")
+        restart(started, "members", "--cors-origin", SHOP, "--frame-origin", TOWN, "--api-rate", "20")
         yield started
 
 
@@ -92,6 +94,17 @@ def test_other_origins_and_other_endpoints_stay_closed(node: Node) -> None:
     for origin, path in ("https://other.example", RECORD), (SHOP, "/v1/private/members"):
         answer = ask(node, "OPTIONS", path, Origin=origin)
         assert answer.status == 403 and "Access-Control-Allow-Origin" not in answer.headers
+
+
+def test_a_site_may_frame_only_what_is_published(node: Node) -> None:
+    def list_ancestors(path: str) -> list[str]:
+        policies = ask(node, "GET", path).headers.get_all("Content-Security-Policy", [])
+        return re.findall(r"frame-ancestors ([^;]*)", ";".join(policies))
+
+    assert list_ancestors(PUBLISHED) == [TOWN]
+    assert list_ancestors("/") == ["'none'"]
+    assert list_ancestors(RECORD) == list_ancestors("/v1/published") == []
+    assert ask(node, "GET", PUBLISHED, Origin=TOWN).status == 403
 
 
 def test_a_wrong_method_names_the_right_ones(node: Node) -> None:

@@ -36,14 +36,26 @@ void ApiServer::listen(int swarm_port, bool only_status) {
     http_.reset();
     options_.before_listening();
     http_ = std::make_unique<HttpApi>(
-        ApiOptions{options_.api_address, port_, swarm_port, options_.api_rate, options_.api_names,
-                   options_.home, key_.text(), options_.api_origins, certificate_.identity(),
-                   services_ ? services_->lists() : nullptr, only_status,
+        ApiOptions{options_.api_address,
+                   port_,
+                   swarm_port,
+                   options_.api_rate,
+                   options_.api_names,
+                   options_.home,
+                   key_.text(),
+                   options_.api_origins,
+                   certificate_.identity(),
+                   services_ ? services_->lists() : nullptr,
+                   only_status,
                    services_ ? services_->files() : nullptr,
                    services_ ? services_->mail() : nullptr,
                    services_ && options_.sign_on != nullptr ? &options_ : nullptr,
-                   options_.is_behind_proxy, options_.read_log_days, options_.cors_origins,
-                   options_.data_keys, services_ ? services_->entries() : nullptr},
+                   options_.is_behind_proxy,
+                   options_.read_log_days,
+                   options_.cors_origins,
+                   options_.frame_origins,
+                   options_.data_keys,
+                   services_ ? services_->entries() : nullptr},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (options_.sign_on != nullptr) publish(api::NodeInfo{*info_.get()});

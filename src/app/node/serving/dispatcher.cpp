@@ -50,6 +50,13 @@ namespace {
 
 using OnAnswer = std::function<void(engine::Answer)>;
 
+http::Respond reserve_connection(http::Respond respond) {
+    return [send = std::move(respond)](http::Reply reply) {
+        reply.mark_signed_in();
+        send(std::move(reply));
+    };
+}
+
 }  // namespace
 
 struct Dispatcher::Impl {
@@ -121,6 +128,9 @@ struct Dispatcher::Impl {
     void handle(api::Request request, http::Respond respond) {
         if (auto response = admit(request, request.body.size()))
             return respond(std::move(*response));
+        if (request.caller.wallet || request.caller.has_api_key)
+            respond = reserve_connection(std::move(respond));
+        respond = files.with_copies(request, std::move(respond));
         if (request.audience() == api::Audience::strangers) {
             auto with_slot = callers.take_stranger_slot(respond);
             if (!with_slot) return respond(std::move(with_slot.error()));
@@ -134,12 +144,13 @@ struct Dispatcher::Impl {
     [[nodiscard]] http::Respond add_audience_headers(const api::Request& request,
                                                      const http::Respond& respond) const {
         if (request.audience() == api::Audience::members) return respond;
-        return [headers = api::AudienceHeaders{request, options.cors_origins},
-                respond](http::Reply reply) {
-            reply.finish();
-            reply.set_own_headers(headers.list_for(*reply));
-            respond(std::move(reply));
-        };
+        return
+            [headers = api::AudienceHeaders{request, options.cors_origins, options.frame_origins},
+             respond](http::Reply reply) {
+                reply.finish();
+                reply.set_own_headers(headers.list_for(*reply));
+                respond(std::move(reply));
+            };
     }
 
     /// Waits for a transaction if the request has the parameter `wait`.
@@ -516,8 +527,7 @@ Dispatcher::~Dispatcher() = default;
 
 void Dispatcher::handle(const api::Request& request, const http::Respond& respond) {
     const auto send = impl_->add_audience_headers(request, respond);
-    if (auto error = api::catch_unreadable(
-            [&] { impl_->handle(request, impl_->files.with_copies(request, send)); }))
+    if (auto error = api::catch_unreadable([&] { impl_->handle(request, send); }))
         send(std::move(*error));
 }
 
@@ -526,7 +536,8 @@ http::UploadDecision Dispatcher::accept_upload(const api::Request& request, std:
     if (decision) return decision;
     auto& refusal = decision.error();
     for (auto& header :
-         api::AudienceHeaders{request, impl_->options.cors_origins}.list_for(refusal))
+         api::AudienceHeaders{request, impl_->options.cors_origins, impl_->options.frame_origins}
+             .list_for(refusal))
         refusal.headers.push_back(std::move(header));
     return decision;
 }

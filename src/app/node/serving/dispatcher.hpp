@@ -49,6 +49,7 @@ struct ApiOptions {
     bool is_behind_proxy = false;
     std::int64_t read_log_days = kReadLogDays;
     std::vector<std::string> cors_origins = {};
+    std::vector<std::string> frame_origins = {};
     std::shared_ptr<const jose::DataKeys> data_keys = {};   // null: no service accounts
     inbox::Inbox* entries = nullptr;                        // null only with `only_status`
     const client::Clock* clock = &client::machine_clock();  // any thread may read it

@@ -30,6 +30,13 @@ Headers list_cors_headers(const Request& request, const std::vector<std::string>
     return headers;
 }
 
+/// A browser applies this policy together with the one that a page has for its content.
+std::string write_frame_policy(const std::vector<std::string>& origins) {
+    std::string policy = "frame-ancestors";
+    for (const auto& origin : origins) policy += ' ' + origin;
+    return origins.empty() ? policy + " 'none'" : policy;
+}
+
 }  // namespace
 
 bool is_cors_allowed(const Request& request, const std::vector<std::string>& cors_origins) {
@@ -38,13 +45,17 @@ bool is_cors_allowed(const Request& request, const std::vector<std::string>& cor
 }
 
 AudienceHeaders::AudienceHeaders(const Request& request,
-                                 const std::vector<std::string>& cors_origins)
-    : cors_{list_cors_headers(request, cors_origins)},
+                                 const std::vector<std::string>& cors_origins,
+                                 const std::vector<std::string>& frame_origins)
+    : common_{list_cors_headers(request, cors_origins)},
       is_plain_api_{request.audience() == Audience::programs},
-      may_use_basic_{may_use_basic(request)} {}
+      may_use_basic_{may_use_basic(request)} {
+    if (request.audience() == Audience::strangers)
+        common_.emplace_back("Content-Security-Policy", write_frame_policy(frame_origins));
+}
 
 Headers AudienceHeaders::list_for(const Response& response) const {
-    auto headers = cors_;
+    auto headers = common_;
     if (!is_plain_api_) return headers;
     // Spreadsheet programs ask their user for a password only after this challenge.
     if (response.status == 401 && may_use_basic_)

@@ -13,13 +13,15 @@ bool is_cors_allowed(const Request& request, const std::vector<std::string>& cor
 
 class AudienceHeaders {
   public:
-    AudienceHeaders(const Request& request, const std::vector<std::string>& cors_origins);
+    /// Only pages of `frame_origins` may show what is below /published/ in a frame.
+    AudienceHeaders(const Request& request, const std::vector<std::string>& cors_origins,
+                    const std::vector<std::string>& frame_origins);
 
     /// Returns the headers to add to this response.
     [[nodiscard]] Headers list_for(const Response& response) const;
 
   private:
-    Headers cors_;
+    Headers common_;
     bool is_plain_api_;
     bool may_use_basic_;
 };
