@@ -27,6 +27,8 @@ import {readSiteAt} from "./site";
 import {
   type KindProps,
   addStatus,
+  describeObstacle,
+  findEqual,
   findIssuer,
   findLink,
   linkToCertified,
@@ -36,13 +38,6 @@ import {
   readIssuedFor,
 } from "./status";
 import {loadCertifiedTexts} from "./texts";
-
-/** Returns an empty text if the user's organisation can certify this content. */
-function describeObstacle(kind: CertificateKind, {obstacle, owner}: CertifiedContent): string {
-  const {obstacles} = t.certified;
-  if (obstacle !== "missing" && owner !== findIssuer(kind)) return obstacles.foreign;
-  return obstacle ? obstacles[obstacle] : "";
-}
 
 async function issue(
   kind: CertificateKind,
@@ -68,17 +63,7 @@ function IssuePage({kind, record}: KindProps & {record: string}): VNode {
         readSiteAt(place),
         readIssuedFor(kind, [record]),
       ]);
-      return {
-        content,
-        site: site?.value,
-        // One that lacks a newer row is valid too, but is no reason not to issue.
-        valid: earlier
-          .get(record)!
-          .find(
-            ({value}) =>
-              value.status === "issued" && value.rows?.keys.length === content.rows?.keys.length,
-          ),
-      };
+      return {content, site: site?.value, valid: findEqual(earlier.get(record)!, content)};
     },
     [kind.members, kind.rows],
   );

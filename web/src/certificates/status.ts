@@ -142,3 +142,22 @@ export function findLink(
   const isShown = (status === "issued" || status === "expired") && shows === content?.shows;
   return isShown && typeof link === "string" ? writeRecordLink(site, key, link) : undefined;
 }
+
+/** Returns an empty text if the user's organisation can certify this content. */
+export function describeObstacle(
+  kind: CertificateKind,
+  {obstacle, owner}: CertifiedContent,
+): string {
+  const {obstacles} = t.certified;
+  if (obstacle !== "missing" && owner !== findIssuer(kind)) return obstacles.foreign;
+  return obstacle ? obstacles[obstacle] : "";
+}
+
+/** A certificate that lacks a newer linked row is valid too, but is no reason not to issue. */
+export const findEqual = (
+  issued: Row<Certificate>[],
+  {rows}: CertifiedContent,
+): Row<Certificate> | undefined =>
+  issued.find(
+    ({value}) => value.status === "issued" && value.rows?.keys.length === rows?.keys.length,
+  );

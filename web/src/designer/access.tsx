@@ -60,6 +60,11 @@ function listParties(): Party[] {
   ];
 }
 
+function listOtherParties(): Party[] {
+  const own = new Set([me.value?.id, me.value?.organisation, status.value.wallet]);
+  return listParties().filter(({id}) => !own.has(id));
+}
+
 const hasAll = (party: Party, roles: string[]): boolean =>
   roles.every((role) => party.roles.includes(role));
 
@@ -120,12 +125,22 @@ export function followRegister(contract: string, roles: Roles): Ticks {
     .filter((name) => describeCollection(name).hasPrivate)
     .map((name) => `reads_${name}`);
   const needed = reading.length > 0 ? reading : roles.write;
-  const own = new Set([me.value?.id, me.value?.organisation, status.value.wallet]);
   const ticks: Ticks = {};
-  for (const party of listParties().filter(({id}) => !own.has(id)))
+  for (const party of listOtherParties())
     for (const {id, kind} of listRights(roles))
       ticks[`${id} ${party.id}`] = kind === "read" && needed.length > 0 && hasAll(party, needed);
   return ticks;
+}
+
+/** A certificate opens what it shows, so others read it only if they issue it and read that. */
+export function followIssuers(issuers: string[], shownTables: string[]): Ticks {
+  const reading = shownTables.map((name) => `reads_${name}`);
+  return Object.fromEntries(
+    listOtherParties().map((party) => [
+      `read ${party.id}`,
+      issuers.some((role) => hasAll(party, [role, ...reading])),
+    ]),
+  );
 }
 
 /** A tick in a form must not make anybody an admin. */

@@ -7,6 +7,7 @@ import {findContract} from "../registers/contract_words";
 import {describeCollection} from "../state/descriptions";
 import {t} from "../texts";
 import {Sheet, closeDialog} from "../widgets/sheet";
+import type {Ticks} from "./access";
 import {Approval, useOpenChange} from "./approval";
 import type {TypedColumn} from "./columns";
 import {Applied, type Sent, useNextVersion} from "./next_version";
@@ -21,6 +22,8 @@ type Props = {
   basis: ChangeBasis;
   /** It is empty while the user's entries are incomplete, or change nothing. */
   edits: Edit[];
+  /** Who gets new roles, unless the user chooses otherwise. */
+  ticks?: Ticks;
   /** It replaces closing the dialog, once the network has the version. */
   onDone?: () => void;
   children: Children;
@@ -29,6 +32,7 @@ type Props = {
 export function ChangeSheet({
   basis: {title, collection, source},
   edits,
+  ticks,
   onDone = closeDialog,
   children,
 }: Props): JSX.Element {
@@ -37,7 +41,7 @@ export function ChangeSheet({
   const [otherChange] = useOpenChange(contract);
   const [isSending, setSending] = useState(false);
   const [sent, setSent] = useState<Sent>();
-  const {compiled, error, isLoading, summary, send} = useNextVersion(source, edits);
+  const {compiled, error, isLoading, summary, send} = useNextVersion(source, edits, ticks);
   const [formulas] = useState([...description.computed].join());
   const isApplied = sent?.sourceId === contract.source_id;
   const recalculates =
@@ -68,6 +72,7 @@ export function ChangeSheet({
         </div>
       </Sheet>
     );
+  const changesColumn = edits[0]?.member && edits[0].verb !== "set_certificate";
   const others = neededApprovals.value - 1;
   const progress = isSending
     ? t.designer.signing
@@ -86,7 +91,7 @@ export function ChangeSheet({
         <Objections
           versions={compiled ? [compiled] : []}
           errors={[error]}
-          advice={compiled?.errors && edits[0]?.member ? t.column.isUsed : t.designer.cannotChange}
+          advice={compiled?.errors && changesColumn ? t.column.isUsed : t.designer.cannotChange}
         />
         <p class="under" role="status">
           {progress || (others > 0 && t.members.othersApprove(others))}

@@ -8,6 +8,7 @@ import {linkToList} from "../state/router";
 import {t} from "../texts";
 import {labelOf, labelOfView} from "../texts/format";
 import {Button} from "../ui/basics";
+import {CertificateButton} from "./certificate/sheet";
 import {hasProtocol3, listColumns} from "./columns";
 import {startConditions} from "./conditions";
 import {EditForm, hasForm} from "./edit_forms";
@@ -125,6 +126,7 @@ export function CollectionForm(props: Props): JSX.Element {
         {offer(designer.addView, {verb: "add_view", where: startConditions(shown)})}
         {offer(designer.addCheck, {verb: "add_check", where: startConditions(shown)})}
         {hasProtocol3() && offer(designer.addSignOff, {verb: "add_sign_off", sign: startSignOff()})}
+        {hasProtocol3() && <CertificateButton table={collection.name} />}
         <RetireButton
           tables={[collection.name]}
           text={t.retiring.table}

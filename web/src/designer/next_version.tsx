@@ -60,8 +60,20 @@ function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
 }
 
 /** Without edits, there is no next version yet. */
-export function useNextVersion(source: string, edits: (Edit | {verb: "correct"})[]): NextVersion {
-  const [ticks, setTicks] = useState<Ticks>({});
+export function useNextVersion(
+  source: string,
+  edits: (Edit | {verb: "correct"})[],
+  proposed: Ticks = {},
+): NextVersion {
+  const [chosen, setChosen] = useState<Ticks>({});
+  const ticks = {...proposed, ...chosen};
+  // A proposed tick that the user has not touched must follow later edits.
+  const setTicks = (next: Ticks): void =>
+    setChosen(
+      Object.fromEntries(
+        Object.entries(next).filter(([id, to]) => id in chosen || to !== proposed[id]),
+      ),
+    );
   const {data, error, isLoading} = useAnswer(edits, async (signal) => ({
     compiled: edits.length > 0 ? await compile(source, edits, signal) : undefined,
   }));

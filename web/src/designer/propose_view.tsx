@@ -35,7 +35,7 @@ function convertFilter({member, from, to, oneOf, refers, isEmpty}: Filter): Cond
   ).flatMap(([op, value]) => (value === undefined ? [] : {member, op, values: [String(value)]}));
 }
 
-function convertCondition(described: unknown): Condition {
+export function convertCondition(described: unknown): Condition {
   const [member, op, variable] = ["member", "op", "variable"].map((name) =>
     textOf(memberOf(described, name)),
   );

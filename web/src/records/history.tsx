@@ -17,6 +17,7 @@ import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_forms";
+import "../texts/en_register";
 import {formatDay, formatNumber, formatTime} from "../texts/format";
 import {Avatar, Button} from "../ui/basics";
 import {SignedByNode} from "../widgets/held_keys";
@@ -147,7 +148,10 @@ export function History({collection, id, offer}: HistoryProps) {
           older={versions[index + 1]?.value}>{index > 0 && offer?.(version)}</Entry>)}
       </ol>
       {versions.length > count &&
-        <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>}
+        <>
+          <Button onClick={() => setCount(2 * count)}>{t.records.older}</Button>
+          <p class="under printed">{t.register.olderNotPrinted}</p>
+        </>}
     </>}</Loaded>
   </section>;
 }

@@ -77,7 +77,9 @@ export function MemberFacts(props: Props): VNode {
               <span class="under">{t.records.empty}</span>
             )}
             {showsFormulas && member.isDerived && (
-              <small class="under formula">= {showFormula(collection, member.name)}</small>
+              <small class="under formula unprinted">
+                = {showFormula(collection, member.name)}
+              </small>
             )}
             <UnsignedMark name={member.name} signatures={props.signatures} />
             {values.has(member.name) && <Comment text={hintIn(scope, member.path)} />}

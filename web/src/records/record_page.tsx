@@ -149,7 +149,7 @@ function Unavailable({offers, record}: {offers: Offer[]; record: TitledRecord}):
     .map(({label, refusal}) => [label, describeRefusal(refusal!)])
     .concat(listOthersSteps(record));
   return !refused.length ? null : (
-    <details>
+    <details class="unprinted">
       <summary>{t.register.unavailable}</summary>
       <dl class="reasons after">
         {refused.map(([label, reason]) => (
@@ -240,7 +240,7 @@ function Record(props: Props & Found): VNode {
       <StoredReaders stored={stored} />
       {exists && <LockNote collection={collection} value={value} />}
       {added.notes}
-      <div class="split">
+      <div class="split record-page">
         {!exists ? (
           <div>
             <Note kind="lock" title={t.records.isDeleted}>

@@ -112,9 +112,14 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
               </p>
             )}
             {total > rows.length && (
-              <Button class="after" onClick={showAll}>
-                {t.home.showAll(total)}
-              </Button>
+              <>
+                <Button class="after" onClick={showAll}>
+                  {t.home.showAll(total)}
+                </Button>
+                <p class="under after printed">
+                  {t.register.notPrinted(formatNumber(total - rows.length))}
+                </p>
+              </>
             )}
           </>
         )}

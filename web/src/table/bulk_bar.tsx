@@ -16,6 +16,7 @@ import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {showDialog} from "../widgets/sheet";
+import {IssueTickedButton} from "./issue_button";
 import {ListOutput} from "./list_output";
 import {showWork} from "./work_status";
 import type {Worksheet} from "./worksheet";
@@ -98,6 +99,7 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
       {offers.filter((offer) => !isDangerous(offer)).map(show)}
       <Menu label={t.grid.moreActions} icon="dots">
         <ListOutput list={{...sheet.list, options: {key: keys, sort: sheet.list.options.sort}}} />
+        <IssueTickedButton table={sheet.collection} keys={keys} />
         {offers.filter(isDangerous).map(show)}
         {me.value && isDeclared(sheet.collection) && !added.offered && (
           <Button

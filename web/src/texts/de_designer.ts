@@ -277,6 +277,8 @@ const texts: DesignerTexts = {
     },
     addView: "Ansicht hinzufügen",
     addCheck: "Prüfung hinzufügen",
+    addCertificate: "Zertifikat hinzufügen",
+    changeCertificate: "Zertifikat ändern",
     addSignOff: "Abzeichnung hinzufügen",
     addList: "Tabelle hinzufügen",
     additions: {
@@ -349,6 +351,10 @@ const texts: DesignerTexts = {
       choice_taken: "Ein anderer Wert heißt oder hieß so. Wählen Sie einen anderen Namen.",
       last_choice: "Mindestens ein Wert muss zur Auswahl bleiben.",
       default_choice: "Neue Einträge erhalten diesen Wert. Er muss deshalb zur Auswahl bleiben.",
+      certificate_taken: "Ein anderes Zertifikat hat diesen Titel. Wählen Sie einen anderen.",
+      certified_column:
+        "Ein Zertifikat verwendet diese Spalte. Ändern Sie zuerst das Zertifikat. Ausgestellte Zertifikate mit dieser Spalte veralten, wenn sie entfernt wird oder einen anderen Typ bekommt.",
+      certified_table: "Diese Tabelle hat ein Zertifikat und lässt sich nicht einzeln stilllegen.",
       bad_length: "Die Länge muss zwischen 1 und 10.000 Zeichen liegen.",
       shorter_text:
         "Einträge können längere Texte haben. Ändern Sie zum Kürzen den Typ der Spalte.",

@@ -51,6 +51,7 @@ const texts: GridTexts = {
     fillDown: "Nach unten ausfüllen",
     selectMatches: "Alle Treffer auswählen",
     selectAll: (count) => `Alle ${count} Treffer auswählen`,
+    issueCertificates: "Zertifikate ausstellen",
     moreActions: "Weitere Aktionen",
     onlyFirst: (max) => `Nur die ersten ${max} werden gezeigt. Filtern Sie die Tabelle.`,
     notChanged: (count) =>

@@ -103,6 +103,8 @@ const texts: RegisterTexts = {
     hideFormulas: "Formeln ausblenden",
     rowActions: "Aktionen",
     unavailable: "Aktionen, die gerade nicht möglich sind",
+    notPrinted: (count: string) => `Weitere Zeilen, die nicht gedruckt sind: ${count}`,
+    olderNotPrinted: "Ältere Änderungen sind nicht gedruckt.",
     noneRefer: "Noch keine.",
     noneOpen: "Keine, die Ihre Rollen öffnen.",
     newType: "neuer Typ",

@@ -268,6 +268,8 @@ const texts = {
     },
     addView: "Add a view",
     addCheck: "Add a check",
+    addCertificate: "Add a certificate",
+    changeCertificate: "Change the certificate",
     addSignOff: "Add a sign-off",
     addList: "Add a table",
     additions: {
@@ -334,6 +336,10 @@ const texts = {
       choice_taken: "Another choice has or had this name. Choose another one.",
       last_choice: "At least one choice must remain.",
       default_choice: "New records get this choice, so it cannot be retired.",
+      certificate_taken: "Another certificate has this title. Choose another one.",
+      certified_column:
+        "A certificate uses this column. Change that certificate first. Issued certificates that show the column become out of date when it is removed or gets another type.",
+      certified_table: "This table has a certificate, so it cannot be retired alone.",
       bad_length: "The length must be from 1 to 10,000 characters.",
       shorter_text: "Records can have longer texts. To shorten the column, change its type.",
       formula_incomplete:

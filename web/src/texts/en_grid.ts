@@ -53,6 +53,7 @@ const texts = {
     fillDown: "Fill down",
     selectMatches: "Select all that match",
     selectAll: (count: string): string => `Select all ${count} that match`,
+    issueCertificates: "Issue certificates",
     moreActions: "More actions",
     onlyFirst: (max: string): string => `Only the first ${max} are shown. Filter the table.`,
     notChanged: (count: number): string =>

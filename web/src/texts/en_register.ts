@@ -104,6 +104,8 @@ const texts = {
     hideFormulas: "Hide the formulas",
     rowActions: "Actions",
     unavailable: "Actions that are not possible now",
+    notPrinted: (count: string) => `Further rows that are not printed: ${count}`,
+    olderNotPrinted: "Older changes are not printed.",
     noneRefer: "None yet.",
     noneOpen: "None that your roles open.",
     newType: "new type",

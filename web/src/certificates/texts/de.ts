@@ -111,6 +111,43 @@ const texts: CertifiedTexts = {
       tooLarge: "Seine Einträge passen nicht in einen Nachweis. Ein Admin muss es kürzen.",
       foreign: "Sein Eintrag gehört einer anderen Organisation.",
     },
+    ticked: {
+      planned: "Neue Zertifikate",
+      replaced: "Veraltet und jetzt zurückgezogen",
+      valid: "Schon gültig",
+      reveals: "Jede Datei enthält auch alle Angaben ihrer Einträge, die nicht privat sind.",
+      refused: "Diese Einträge bekommen kein Zertifikat",
+      done: (count) => `Ausgestellte Zertifikate: ${count}`,
+      afterUpdate: "Prüfbar sind sie, sobald die Website aktualisiert ist.",
+    },
+    design: {
+      permanent: "Ein Zertifikat lässt sich nicht mehr von seiner Tabelle entfernen.",
+      changeable: "Sie können diese Angaben später ändern und einzelne Zertifikate zurückziehen.",
+      title: "Titel",
+      columns: "Was es zeigt",
+      columnsHint: "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl.",
+      privateColumn: (label) => `${label} (privat)`,
+      validity: "Wann es gilt",
+      signOff:
+        "Eine Bedingung kann eine Abzeichnung verlangen. Ein Eintrag, der vor dieser Änderung abgezeichnet wurde, braucht sie eventuell erneut.",
+      onlyPublic:
+        "Bedingungen und ein letzter Tag brauchen öffentliche Spalten. Zeigen Sie einen privaten Status stattdessen an: Mit jeder Änderung einer gezeigten Angabe veraltet das Zertifikat.",
+      until: "Letzter Tag",
+      noEnd: "Es läuft nicht ab",
+      issuers: "Wer es ausstellt und zurückzieht",
+      needs: "Was es braucht",
+      site: "Der QR-Code öffnet Ihre Website. Der Betreiber muss sie über HTTPS anbieten und regelmäßig mit dem Befehl „jotchain site“ aktualisieren.",
+      addressLater: "Vor dem ersten Zertifikat werden Sie nach ihrer Adresse gefragt.",
+      notWritten: (url) => `Die Website ${url} wurde noch nicht erzeugt.`,
+      canIssue: (names) => `Eine Rolle zum Ausstellen haben: ${names}.`,
+      nobodyIssues: "Niemand hat eine Rolle zum Ausstellen.",
+      readers:
+        "Wer eines ausstellt oder druckt, muss die Zertifikate und alle privaten Spalten der gezeigten Tabellen lesen dürfen.",
+      nodeReads: "Dieser Knoten kann die Werte lesen.",
+      nodeLacks: (tables) => `Dieser Knoten kann die privaten Werte von ${tables} nicht lesen.`,
+      openFiles: (columns) =>
+        `Ein Eintrag mit einer Datei in ${columns} bekommt kein Zertifikat, weil sie nicht privat ist.`,
+    },
     lacks: {
       undeclared: "Diese Tabelle hat kein Zertifikat.",
       none: "Es gibt kein Zertifikat.",

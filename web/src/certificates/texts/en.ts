@@ -102,6 +102,43 @@ const texts = {
       tooLarge: "Its records do not fit into one proof. An admin must change what it shows.",
       foreign: "Its record belongs to another organisation.",
     },
+    ticked: {
+      planned: "New certificates",
+      replaced: "Out of date, and withdrawn now",
+      valid: "Valid already",
+      reveals: "Each file also contains all values of its records that are not private.",
+      refused: "These records get no certificate",
+      done: (count: string) => `Certificates issued: ${count}`,
+      afterUpdate: "They can be checked after the website’s next update.",
+    },
+    design: {
+      permanent: "A certificate cannot be removed from its table.",
+      changeable: "You can change these settings later, and withdraw single certificates.",
+      title: "Title",
+      columns: "What it shows",
+      columnsHint: "Anyone who has its QR code sees these columns, in the order of your ticks.",
+      privateColumn: (label: string) => `${label} (private)`,
+      validity: "When it is valid",
+      signOff:
+        "A condition can require a sign-off. A record that was signed before this change may have to be signed again.",
+      onlyPublic:
+        "A condition and a last day need public columns. Show a private status instead: any change of a shown value makes the certificate out of date.",
+      until: "Last day",
+      noEnd: "It does not expire",
+      issuers: "Who issues and withdraws it",
+      needs: "What it needs",
+      site: "The QR code opens a website of yours. The operator must serve it over HTTPS, and update it regularly with the command “jotchain site”.",
+      addressLater: "You are asked for its address before the first certificate.",
+      notWritten: (url: string) => `The website ${url} has not been written yet.`,
+      canIssue: (names: string) => `These have a role that issues: ${names}.`,
+      nobodyIssues: "Nobody has a role that issues.",
+      readers:
+        "To issue or print one, a person must read the certificates, and all private columns of the tables that they show.",
+      nodeReads: "This node can read the values.",
+      nodeLacks: (tables: string) => `This node cannot read the private values of ${tables}.`,
+      openFiles: (columns: string) =>
+        `A record with a file in ${columns} gets no certificate, because that file is not private.`,
+    },
     lacks: {
       undeclared: "This table has no certificate.",
       none: "It has no certificate.",
