@@ -48,9 +48,13 @@ export function useLogo({logos, key}: SitePlace): string {
   return isLogo(logo) ? logo : "";
 }
 
-type LogoProps = {texts: CommonTexts; logo: string; onChange: (logo: string) => void};
+type LogoProps = {
+  texts: Pick<CommonTexts, "logo" | "logoHint" | "badLogo" | "removeLogo">;
+  logo: string;
+  onChange: (logo: string) => void;
+};
 
-function LogoField({texts, logo, onChange}: LogoProps): VNode {
+export function LogoField({texts, logo, onChange}: LogoProps): VNode {
   const [error, setError] = useState("");
   function choose(file?: File): void {
     setError("");
