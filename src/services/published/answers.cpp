@@ -17,10 +17,10 @@ namespace {
 
 constexpr const char* kHtmlType = "text/html; charset=utf-8";
 
-api::Response add_protection(api::Response response) {
+api::Response add_protection(api::Response response, const char* referrers = "no-referrer") {
     response.headers.emplace_back("Cache-Control", "no-store");
     response.headers.emplace_back("Content-Security-Policy", content_policy());
-    response.headers.emplace_back("Referrer-Policy", "no-referrer");
+    response.headers.emplace_back("Referrer-Policy", referrers);
     return response;
 }
 
@@ -75,6 +75,11 @@ api::Response answer_unavailable(const Selection& selection) {
     auto problem = api::problem(503, "Service Unavailable", std::string{kEnglish.unavailable});
     problem.headers.emplace_back("Retry-After", "5");
     return present_problem(std::move(problem), selection, &Words::unavailable);
+}
+
+/// Under `no-referrer`, a browser would send the form with `Origin: null`, which the node refuses.
+api::Response answer_form_page(int status, std::string html) {
+    return add_protection({status, kHtmlType, std::move(html), {}}, "same-origin");
 }
 
 }  // namespace published

@@ -2,6 +2,8 @@
 // The responses that strangers get.  No cache may keep one, because no erasure could reach it
 // there.
 #pragma once
+#include <string>
+
 #include "api/request.hpp"
 #include "published/selection.hpp"
 
@@ -14,5 +16,7 @@ api::Response answer_selection(const Publication& publication, const Extract& ex
 api::Response answer_not_published(const Selection& selection);
 /// It names no cause, because that could tell something about the node.
 api::Response answer_unavailable(const Selection& selection);
+
+api::Response answer_form_page(int status, std::string html);
 
 }  // namespace published

@@ -38,17 +38,25 @@ std::optional<Switch> parse_switch(const std::string& text) {
 }
 
 api::Response refuse_undeclared() {
-    return api::not_found(
-        "No contract publishes such a view. GET /v1/published lists those that you can switch on.");
+    return api::not_found("No contract publishes such a view or form. GET /v1/published lists "
+                          "those that you can switch on.");
 }
 
-std::optional<std::string> find_conflict(const Publication& publication, const Switch& wanted,
+std::optional<std::string> find_conflict(const auto& offer, const Switch& wanted,
                                          const engine::View& node) {
     if (!wanted.is_on) return std::nullopt;
-    if (wanted.version == publication.version()) return publication.find_obstacle(node);
+    if (wanted.version == offer.version()) return offer.find_obstacle(node);
     return fmt::format("The contract has the version {}. Look at the preview again, and decide "
                        "about that version.",
-                       publication.version());
+                       offer.version());
+}
+
+Json describe_askable_columns(const ledger::State& state) {
+    auto tables = Json::object();
+    for (const auto& [name, entry] : registers::list_collection_entries(state))
+        if (const auto columns = registers::list_askable_columns(entry); !columns.empty())
+            tables.set(name, Json::Array(columns.begin(), columns.end()));
+    return tables;
 }
 
 }  // namespace
@@ -65,15 +73,19 @@ std::optional<api::Response> refuse_non_manager(const api::Caller& caller,
 }
 
 api::Response answer_list(const api::Caller& caller, const engine::View& node,
-                          const Availability& availability) {
+                          const Availability& availability, FormCatalog& forms) {
     Json::Array views;
     for (const auto& publication : Publication::list(node.tip->state)) {
         auto& item = views.emplace_back(publication.describe(node));
         const auto failure = availability.find_failure(publication, node);
         if (failure && item.find("obstacle") == nullptr) item.set("obstacle", *failure);
     }
-    return api::json_response(Json::object(
-        {{"may_switch", !refuse_non_manager(caller, node)}, {"views", std::move(views)}}));
+    Json::Array offered;
+    for (const auto& form : forms.list(node)) offered.push_back(form->describe(node));
+    return api::json_response(Json::object({{"askable", describe_askable_columns(node.tip->state)},
+                                            {"forms", std::move(offered)},
+                                            {"may_switch", !refuse_non_manager(caller, node)},
+                                            {"views", std::move(views)}}));
 }
 
 api::Response answer_preview(const api::Caller& caller, const ViewName& name,
@@ -90,7 +102,7 @@ api::Response answer_preview(const api::Caller& caller, const ViewName& name,
 }
 
 api::Response answer_switch(const api::Request& request, const engine::View& node,
-                            const logging::Logger& log) {
+                            FormCatalog& forms, const logging::Logger& log) {
     const auto wanted = parse_switch(request.body);
     if (!wanted)
         return api::bad_request(
@@ -100,18 +112,21 @@ api::Response answer_switch(const api::Request& request, const engine::View& nod
     // The operator can always switch a view off.
     if (wanted->is_on || !caller.has_api_key)
         if (auto refusal = refuse_non_manager(caller, node)) return std::move(*refusal);
+    const auto save = [&](const auto& offer, const char* noun) {
+        if (const auto conflict = find_conflict(offer, *wanted, node))
+            return api::problem(409, "Conflict", *conflict);
+        const auto wallet = api::find_caller_wallet(node, caller);
+        if (!offer.save_switch(node, wallet ? base::text(wallet->id) : "", wanted->is_on))
+            return api::report_unsaved_decision();
+        log.write("access",
+                  fmt::format("The {} {} of version {} was switched {} by {}.", noun,
+                              wanted->name.path(), offer.version(), wanted->is_on ? "on" : "off",
+                              api::describe_client(request, caller.wallet, node.tip->state)));
+        return api::json_response(offer.describe(node));
+    };
+    if (const auto form = forms.find(node, wanted->name)) return save(*form, "form");
     const auto publication = Publication::find(node.tip->state, wanted->name);
-    if (!publication) return refuse_undeclared();
-    if (const auto conflict = find_conflict(*publication, *wanted, node))
-        return api::problem(409, "Conflict", *conflict);
-    const auto wallet = api::find_caller_wallet(node, caller);
-    if (!publication->save_switch(node, wallet ? base::text(wallet->id) : "", wanted->is_on))
-        return api::report_unsaved_decision();
-    log.write("access",
-              fmt::format("The view {} of version {} was switched {} by {}.", wanted->name.path(),
-                          publication->version(), wanted->is_on ? "on" : "off",
-                          api::describe_client(request, caller.wallet, node.tip->state)));
-    return api::json_response(publication->describe(node));
+    return publication ? save(*publication, "view") : refuse_undeclared();
 }
 
 }  // namespace published

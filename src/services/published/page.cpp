@@ -15,9 +15,6 @@
 
 namespace published {
 
-namespace {
-
-/// The result is safe in an element, and in an attribute between double quotes.
 std::string escape_html(std::string_view text) {
     std::string html;
     for (const char c : text) {
@@ -44,6 +41,8 @@ std::string write_document(const Words& words, std::string_view title, std::stri
 )",
                        words.code, escape_html(title), kPageStyle, content);
 }
+
+namespace {
 
 std::string_view write_class(const Listing::Column& column) {
     if (column.kind == &registers::kIntegerType || column.kind == &registers::kDecimalType)

@@ -10,6 +10,11 @@
 
 namespace published {
 
+/// The result is safe in an element, and in an attribute between double quotes.
+std::string escape_html(std::string_view text);
+/// `title` is text, and `content` is HTML.
+std::string write_document(const Words& words, std::string_view title, std::string_view content);
+
 std::string write_page(const Listing& listing);
 /// `detail` is in English, and may be empty.
 std::string write_notice_page(const Words& words, std::string_view notice, std::string_view detail);

@@ -7,10 +7,10 @@ namespace published {
 /// On a narrow screen, each row is a card, and the headers are a line of links that sort.
 inline constexpr std::string_view kPageStyle = R"(
 :root { color-scheme: light dark; --paper: #f3f3ee; --sheet: #fff; --ink: #172025;
-  --muted: #55616a; --line: #e2e5e0; --edge: #7a8482; --accent: #0a6b67; }
+  --muted: #55616a; --line: #e2e5e0; --edge: #7a8482; --accent: #0a6b67; --wrong: #b3261e; }
 @media screen and (prefers-color-scheme: dark) {
   :root { --paper: #0e1316; --sheet: #151b1f; --ink: #e6ebed; --muted: #9dabb4; --line: #28323a;
-    --edge: #6b7882; --accent: #62cbc4; }
+    --edge: #6b7882; --accent: #62cbc4; --wrong: #ffb4ab; }
 }
 * { box-sizing: border-box; }
 body { margin: 0; border-top: 4px solid var(--accent); background: var(--paper);
@@ -25,9 +25,9 @@ p a { margin-left: .5rem; }
   justify-content: space-between; margin: .75rem 0; }
 nav { justify-content: center; }
 form { display: flex; gap: .5rem; max-width: 32rem; margin-top: 1.25rem; }
-input, button { padding: .55rem .9rem; border: 1px solid var(--edge); border-radius: .4rem;
-  font: inherit; }
-input { flex: 1; min-width: 0; background: var(--sheet); color: inherit; }
+input, select, textarea, button { padding: .55rem .9rem; border: 1px solid var(--edge);
+  border-radius: .4rem; font: inherit; }
+input, select, textarea { flex: 1; min-width: 0; background: var(--sheet); color: inherit; }
 button { border-color: var(--accent); background: var(--accent); color: var(--sheet);
   font-weight: 600; cursor: pointer; }
 .sheet { overflow-x: auto; border: 1px solid var(--line); border-radius: .5rem;
@@ -42,6 +42,22 @@ td { max-width: 30rem; overflow-wrap: break-word; white-space: pre-line; }
 tbody tr { border-top: 1px solid var(--line); break-inside: avoid; }
 .number { text-align: right; }
 td.number, td.date { white-space: nowrap; }
+.entry { display: flex; flex-direction: column; gap: 1.1rem; max-width: 36rem; margin: auto;
+  overflow-wrap: anywhere; }
+.entry .bar { margin-bottom: 0; }
+.entry p { white-space: pre-line; }
+.entry p:empty { display: none; }
+.entry :is(input, select, textarea) { display: block; width: 100%; min-height: 2.75rem;
+  margin-top: .3rem; scroll-margin-top: 6rem; }
+.entry button { min-height: 2.75rem; }
+.entry .sheet { padding: 1rem; }
+.entry .sheet a { margin-right: .75rem; }
+h2 { margin: 0 0 .25rem; font-size: 1.15rem; }
+label { font-weight: 600; }
+label span { color: var(--muted); font-weight: 400; }
+.mistake { color: var(--wrong); }
+[aria-invalid], .sheet[role=alert] { border: 2px solid var(--wrong); }
+#number { display: block; margin: .5rem 0; font: 600 1.6rem ui-monospace, monospace; }
 @media screen and (max-width: 40rem) {
   main { padding-top: 1rem; }
   table, thead, tbody, tr { display: block; }
@@ -54,7 +70,7 @@ td.number, td.date { white-space: nowrap; }
 }
 @media print {
   body { background: none; }
-  form, .bar > :last-child, nav a { display: none; }
+  [role=search], .bar > :last-child:not(h1), nav a { display: none; }
 }
 )";
 

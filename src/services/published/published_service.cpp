@@ -10,6 +10,7 @@
 #include "published/answers.hpp"
 #include "published/availability.hpp"
 #include "published/extract_cache.hpp"
+#include "published/forms/reception.hpp"
 #include "published/management.hpp"
 
 namespace published {
@@ -50,10 +51,11 @@ api::Response answer_visit(const Visit& visit, ExtractCache& extracts, Availabil
 }  // namespace
 
 PublishedService::PublishedService(read_model::ReadModel* lists, inbox::Inbox* entries,
-                                   const base::Latest<engine::View>& view,
+                                   std::int64_t rate, const base::Latest<engine::View>& view,
                                    const logging::Logger& log)
     : lists_{lists},
-      inbox_{entries},
+      forms_{std::make_shared<FormCatalog>()},
+      reception_{std::make_shared<Reception>(entries, rate)},
       view_{view},
       log_{log},
       extracts_{std::make_shared<ExtractCache>()},
@@ -75,8 +77,9 @@ void PublishedService::answer(api::PublishedRequest what, const api::Request& re
         case api::PublishedRequest::show: return show(request, respond);
         case api::PublishedRequest::preview: return preview(request, respond);
         case api::PublishedRequest::list:
-            return respond(answer_list(request.caller, *view_.get(), *availability_));
+            return respond(answer_list(request.caller, *view_.get(), *availability_, *forms_));
         case api::PublishedRequest::change: return change(request, respond);
+        case api::PublishedRequest::submit: return submit(request, respond);
     }
 }
 
@@ -91,6 +94,10 @@ void PublishedService::show(const api::Request& request, const Respond& respond)
     if (!visit->selection.format) visit->selection.format = Format::html;
     if (lists_ == nullptr || !may_be_on(*now, visit->name))
         return respond(answer_not_published(visit->selection));
+    if (const auto form = forms_->find(*now, visit->name))
+        return respond(form->find_state(*now) == State::on
+                           ? reception_->show(*form, request, *now)
+                           : answer_not_published(visit->selection));
     const auto read = [visit, extracts = extracts_, availability = availability_](
                           api::Queries& queries, const engine::View& node) {
         auto response = answer_visit(*visit, *extracts, *availability, queries, node);
@@ -106,15 +113,25 @@ void PublishedService::preview(const api::Request& request, const Respond& respo
     if (auto refusal = refuse_non_manager(request.caller, *view_.get()))
         return respond(std::move(*refusal));
     if (lists_ == nullptr) return respond(refuse_without_lists());
+    if (const auto form = forms_->find(*view_.get(), read_view_name(request)))
+        return respond(Reception::preview(*form, request));
     api::Query query{std::bind_front(answer_preview, request.caller, read_view_name(request),
                                      Selection::parse(request.query))};
     lists_->ask_published(request.client, true, std::move(query), respond);
 }
 
+void PublishedService::submit(const api::Request& request, const Respond& respond) {
+    const auto now = view_.get();
+    const auto name = read_view_name(request);
+    auto form = lists_ != nullptr && may_be_on(*now, name) ? forms_->find(*now, name) : nullptr;
+    if (form && form->find_state(*now) != State::on) form.reset();
+    reception_->receive(form, request, *now, respond);
+}
+
 void PublishedService::change(const api::Request& request, const Respond& respond) {
     if (lists_ == nullptr) return respond(refuse_without_lists());
-    const auto save = [request, &log = log_](const engine::View& node) {
-        return answer_switch(request, node, log);
+    const auto save = [request, forms = forms_, &log = log_](const engine::View& node) {
+        return answer_switch(request, node, *forms, log);
     };
     lists_->ask(request, api::make_decision_query(save), respond);
 }

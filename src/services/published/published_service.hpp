@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// Shows published views to anybody.  extract.hpp explains why nothing else can show.
+// Shows published views and forms to anybody.  extract.hpp explains why nothing else can show.
 #pragma once
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -17,6 +18,8 @@
 
 namespace published {
 
+class FormCatalog;
+class Reception;
 class Availability;
 class ExtractCache;
 
@@ -27,7 +30,8 @@ class PublishedService {
     using Respond = std::function<void(api::Response)>;
 
     /// The pointers may be null.  All arguments must outlive the service and its queries.
-    PublishedService(read_model::ReadModel* lists, inbox::Inbox* entries,
+    /// `rate` is --api-rate.
+    PublishedService(read_model::ReadModel* lists, inbox::Inbox* entries, std::int64_t rate,
                      const base::Latest<engine::View>& view, const logging::Logger& log);
 
     /// Calls `respond`, possibly later and on a thread of the read model.
@@ -39,10 +43,12 @@ class PublishedService {
   private:
     void show(const api::Request& request, const Respond& respond);
     void preview(const api::Request& request, const Respond& respond);
+    void submit(const api::Request& request, const Respond& respond);
     void change(const api::Request& request, const Respond& respond);
 
     read_model::ReadModel* lists_;
-    [[maybe_unused]] inbox::Inbox* inbox_;
+    std::shared_ptr<FormCatalog> forms_;
+    std::shared_ptr<Reception> reception_;
     const base::Latest<engine::View>& view_;
     const logging::Logger& log_;
     std::shared_ptr<ExtractCache> extracts_;

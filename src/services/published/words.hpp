@@ -30,7 +30,7 @@ inline constexpr Words kEnglish{
     .of = "of",
     .previous = "Previous",
     .next = "Next",
-    .not_found = "No list is published at this address.",
+    .not_found = "Nothing is published at this address.",
     .bad_request = "The address has a mistake.",
     .unavailable = "This list is not available at present. Try again later.",
 };
@@ -51,7 +51,7 @@ inline constexpr Words kGerman{
     .of = "von",
     .previous = "Zurück",
     .next = "Weiter",
-    .not_found = "Unter dieser Adresse ist keine Liste veröffentlicht.",
+    .not_found = "Unter dieser Adresse ist nichts veröffentlicht.",
     .bad_request = "Die Adresse enthält einen Fehler.",
     .unavailable = "Diese Liste ist zurzeit nicht verfügbar. Versuchen Sie es später noch einmal.",
 };

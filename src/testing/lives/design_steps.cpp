@@ -194,6 +194,21 @@ bool run_take_right(const Step& step) {
     return true;
 }
 
+/// Returns no edit if the dice choose no column.
+std::vector<design::Edit> draw_form(const Step& step, const std::string& name) {
+    design::Edit form{.verb = Verb::add_form, .value = name};
+    for (auto& column : step.world.model.declared.columns) {
+        const bool is_askable = !column.is_removed && !column.is_computed() && !column.has_steps &&
+                                column.type != Type::reference && column.type != Type::organisation;
+        if (!is_askable || !step.dice.chance("asks " + column.id, 50)) continue;
+        form.view.columns.push_back(column.name);
+        column.forms.insert(name);
+    }
+    if (form.view.columns.empty()) return {};
+    step.world.story.push_back("the same version adds " + name);
+    return {form};
+}
+
 /// checks/views.cpp says which records it must have.
 bool run_add_view(const Step& step) {
     auto& [model, story, product] = step.world;
@@ -218,8 +233,10 @@ bool run_add_view(const Step& step) {
         view.published.push_back(other.name);
         model.declared.column(column->id).published.insert(other.id);
     }
-    product.edit(
+    auto edits = draw_form(step, "form-" + column->id);
+    edits.push_back(
         {.verb = Verb::add_view, .value = column->id, .conditions = {condition}, .view = view});
+    product.edit_together(edits);
     model.declared.column(column->id).has_view = true;
     model.declared.column(column->id).is_pinned = true;
     return true;

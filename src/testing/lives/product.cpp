@@ -221,9 +221,9 @@ Refusal Product::retire() const {
         [&] { admin().submit(R"([{"action":"contract.retire","name":"life"}])"); });
 }
 
-void Product::publish_views() const {
+void Product::publish_views(const char* list) const {
     const auto answer = admin().node.get("/v1/published");
-    for (const Json& view : client::list_of(answer, "views")) {
+    for (const Json& view : client::list_of(answer, list)) {
         if (client::text_of(view, "state") == "on") continue;
         auto body = Json::object({{"on", true}});
         for (const char* name : {"collection", "version", "view"})

@@ -61,8 +61,8 @@ class Product {
     Refusal call(const Act& act, const std::string& action,
                  base::Json arguments = base::Json::object()) const;
 
-    /// Switches the published views on that are off.
-    void publish_views() const;
+    /// Switches the published `views` or `forms` on that are off.
+    void publish_views(const char* list = "views") const;
 
     // These register the next version, and throw if that is refused.  A refusal that has changed
     // the ledger is no refusal at a limit.

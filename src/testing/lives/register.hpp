@@ -59,6 +59,7 @@ struct Column {
         false;  // they lead from each choice to the next, and only the last needs a reason
     std::set<std::string> published = {};  // the ids of the columns that its view publishes
     bool has_range = false;
+    std::set<std::string> forms = {};  // the names of those that ask for it
 
     [[nodiscard]] bool is_computed() const { return !input.empty(); }
     [[nodiscard]] bool is_number() const { return type == Type::integer || type == Type::decimal; }

@@ -141,6 +141,9 @@ export type Edit = {
     | "add_view"
     | "remove_view"
     | "publish_view"
+    | "add_form"
+    | "change_form"
+    | "remove_form"
     | "add_collection"
     | "require"
     | "make_optional"
@@ -171,6 +174,7 @@ export type Edit = {
   group?: string;
   columns?: string[];
   published?: string[];
+  introduction?: string;
   formula?: string;
   characters?: number;
   right?: "create" | "create_any" | "update" | "delete" | "erase" | "read" | "limit";

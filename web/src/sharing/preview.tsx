@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// What strangers will see, in the node's own texts.  Only here can a view be switched on.
+// What strangers will see, in the node's own texts.  Only a preview can switch it on.
 import {apiPath} from "jotchain/transport";
-import type {JSX} from "preact";
+import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
 import {reportFailure} from "../records/failure";
 import {useQuery} from "../state/query";
@@ -28,21 +28,24 @@ const Cells = ({page: {columns, cells}}: {page: PreviewPage}): JSX.Element => (
   />
 );
 
-function SwitchOn({item, page}: {item: PublishedView; page: PreviewPage}): JSX.Element {
+/** `version` is the one that the preview shows. */
+type SwitchProps = {item: PublishedView; version: number; title: string; children: Children};
+
+export function SwitchOn({item, version, title, children}: SwitchProps): JSX.Element {
   const words = t.publishing;
   const run = (): Promise<unknown> =>
-    switchView({...item, version: page.version}, true).catch(reportFailure(words.switchOn));
+    switchView({...item, version}, true).catch(reportFailure(words.switchOn));
   return (
     <Note
       kind="warn"
-      title={words.willSee(page.total, formatNumber(page.total))}
+      title={title}
       buttons={
         <Button class="main" onClick={run}>
           {words.switchOn}
         </Button>
       }
     >
-      {words.staysCurrent}
+      {children}
     </Note>
   );
 }
@@ -62,7 +65,15 @@ export function Preview({item}: {item: PublishedView}): JSX.Element {
       <Loaded query={preview}>
         {(page) => (
           <>
-            {state !== "on" && <SwitchOn item={item} page={page} />}
+            {state !== "on" && (
+              <SwitchOn
+                item={item}
+                version={page.version}
+                title={t.publishing.willSee(page.total, formatNumber(page.total))}
+              >
+                {t.publishing.staysCurrent}
+              </SwitchOn>
+            )}
             <Cells page={page} />
             {page.total > 0 && (
               <Pager offset={offset} total={page.total} size={PAGE_ROWS} onMove={setOffset} />

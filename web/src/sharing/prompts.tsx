@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says that strangers or programs are locked out until the user acts.
 import type {JSX} from "preact";
-import {savedViews} from "../state/descriptions";
+import {declaredForms, savedViews} from "../state/descriptions";
 import {isManager, looksAfterNode, members} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_sharing";
@@ -10,14 +10,14 @@ import {showInvisible} from "../texts/names";
 import {Button, Note} from "../ui/basics";
 import {isServiceAccount} from "../widgets/held_keys";
 import {needsConfirmation, useAccounts} from "./accounts";
-import {isUnavailable, linkToPreview, usePublished} from "./published";
+import {isUnavailable, linkToPreview, listOffers, usePublished} from "./published";
 
 function UnpublishedViews(): JSX.Element {
   const words = t.publishing;
   const {data} = usePublished();
   return (
     <>
-      {data?.views
+      {listOffers(data)
         .filter(({state}) => state === "outdated")
         .map(({collection, view}) => (
           <Note
@@ -25,22 +25,24 @@ function UnpublishedViews(): JSX.Element {
             kind="warn"
             title={words.isOutdated(showInvisible(labelOfView(view)))}
             buttons={
-              data.may_switch && (
+              data?.may_switch && (
                 <Button href={linkToPreview(collection, view)}>{words.look}</Button>
               )
             }
           >
-            {!data.may_switch && words.whoSwitches}
+            {!data?.may_switch && words.whoSwitches}
           </Note>
         ))}
-      {data?.views.filter(isUnavailable).map(({path, view}) => (
-        <Note
-          key={path}
-          kind="warn"
-          title={words.isUnavailable(showInvisible(labelOfView(view)))}
-          buttons={<Button href="#published">{t.navigation.published}</Button>}
-        />
-      ))}
+      {listOffers(data)
+        .filter(isUnavailable)
+        .map(({path, view}) => (
+          <Note
+            key={path}
+            kind="warn"
+            title={words.isUnavailable(showInvisible(labelOfView(view)))}
+            buttons={<Button href="#published">{t.navigation.published}</Button>}
+          />
+        ))}
     </>
   );
 }
@@ -52,7 +54,9 @@ function UnconfirmedKeys(): JSX.Element | null {
 }
 
 export const PublishingPrompt = (): JSX.Element | null =>
-  looksAfterNode() && savedViews.value.some(({published}) => published.length > 0) ? (
+  looksAfterNode() &&
+  (declaredForms.value.length > 0 ||
+    savedViews.value.some(({published}) => published.length > 0)) ? (
     <UnpublishedViews />
   ) : null;
 

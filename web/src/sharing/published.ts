@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The views that a register declares for anybody, and whether this node shows them.
+// The views and forms that a register declares for anybody, and whether this node shows them.
 import {notify} from "../state/events";
 import {type Query, useQuery} from "../state/query";
 import {linkTo} from "../state/router";
@@ -16,7 +16,16 @@ export type PublishedView = {
   by?: string;
   obstacle?: string;
 };
-export type PublishedViews = {may_switch: boolean; views: PublishedView[]};
+export type PublishedViews = {
+  may_switch: boolean;
+  views: PublishedView[];
+  forms: PublishedView[];
+  /** By table: the columns for which a form can ask. */
+  askable: Record<string, string[] | undefined>;
+};
+
+export const listOffers = (all?: PublishedViews): PublishedView[] =>
+  all ? [...all.views, ...all.forms] : [];
 
 export const usePublished = (): Query<PublishedViews> =>
   useQuery([":published", "wallets", "roles", "functions", "epochs"], (signal) =>

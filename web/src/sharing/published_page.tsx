@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// #published, and the preview of one view at #published/TABLE/VIEW.
+// #published, and the preview of one view or form at #published/TABLE/VIEW.
 import type {JSX} from "preact";
 import {mayChangeColumns} from "../designer/column_tasks";
 import {isLocalAddress, nameMember} from "../members/common";
@@ -19,6 +19,8 @@ import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {Loaded} from "../widgets/loaded";
 import {CopyField} from "./copy_field";
+import {FormPreview} from "./form_preview";
+import {showFormRemoval, showFormSheet} from "./form_sheet";
 import {Preview} from "./preview";
 import {showColumnsOf, showWithdrawal} from "./publish_sheet";
 import {
@@ -26,36 +28,41 @@ import {
   type PublishedViews,
   isUnavailable,
   linkToPreview,
+  listOffers,
   switchView,
   usePublished,
 } from "./published";
 
 const PILLS = {on: "good", off: undefined, outdated: "warn", unavailable: "warn"};
 
-type CardProps = {item: PublishedView; maySwitch: boolean; hasPreview: boolean};
+type CardProps = {item: PublishedView; isForm: boolean; maySwitch: boolean; hasPreview: boolean};
 
-function Links({item}: {item: PublishedView}): JSX.Element {
+function Links({item, isForm}: CardProps): JSX.Element {
   const words = t.publishing.links;
   const url = nodeAddress + item.path;
   return (
     <>
       <CopyField label={words.page} text={url} />
-      <CopyField label={words.csv} text={`${url}?format=csv`} />
-      <CopyField label={words.json} text={`${url}?format=json`} />
+      {!isForm && <CopyField label={words.csv} text={`${url}?format=csv`} />}
+      {!isForm && <CopyField label={words.json} text={`${url}?format=json`} />}
       {isLocalAddress(url) && <p class="under">{t.members.localLink}</p>}
     </>
   );
 }
 
-function CardButtons({item, maySwitch, hasPreview}: CardProps): JSX.Element {
+function CardButtons({item, isForm, maySwitch, hasPreview}: CardProps): JSX.Element {
   const words = t.publishing;
   const {collection, view, state} = item;
   return (
     <div class="buttons">
       {mayChangeColumns(collection) && (
         <Menu label={t.navigation.more} icon="dots">
-          <Button onClick={() => showColumnsOf(collection, view)}>{words.changeColumns}</Button>
-          <Button onClick={() => showWithdrawal(collection, view)}>{words.withdraw}</Button>
+          <Button onClick={() => (isForm ? showFormSheet : showColumnsOf)(collection, view)}>
+            {isForm ? t.outsideForms.change : words.changeColumns}
+          </Button>
+          <Button onClick={() => (isForm ? showFormRemoval : showWithdrawal)(collection, view)}>
+            {isForm ? t.outsideForms.remove : words.withdraw}
+          </Button>
         </Menu>
       )}
       {state === "on" && (
@@ -88,16 +95,16 @@ function ViewFacts({
   );
   const rows: [string, JSX.Element | string | undefined][] = [
     [words.table, <a href={linkToList(collection)}>{labelOf(collection)}</a>],
-    [words.records, declared && (describeRule(collection, declared) || words.all)],
-    [words.columns, nameColumns(collection, columns)],
   ];
+  if (declared) rows.push([words.records, describeRule(collection, declared) || words.all]);
+  rows.push([words.columns, nameColumns(collection, columns)]);
   if (state === "on" && by) rows.push([words.by, nameMember(by)]);
   return <Facts rows={rows} />;
 }
 
 function ViewCard(props: CardProps): JSX.Element {
   const words = t.publishing;
-  const {item, maySwitch} = props;
+  const {item, isForm, maySwitch} = props;
   const {state, obstacle} = item;
   const shownState = isUnavailable(item) ? "unavailable" : state;
   const name = showInvisible(labelOfView(item.view));
@@ -107,26 +114,28 @@ function ViewCard(props: CardProps): JSX.Element {
         <h2>
           <bdi>{name}</bdi>
         </h2>
+        {isForm && <span class="pill">{t.outsideForms.form}</span>}
         <span class="pill" role="status" data-kind={PILLS[shownState]}>
           {words.states[shownState]}
         </span>
         <CardButtons {...props} />
       </header>
       {obstacle && (
-        <Note kind="warn" title={words.cannotShow}>
+        <Note kind="warn" title={(isForm ? t.outsideForms : words).cannotShow}>
           <NodeText text={obstacle} />
         </Note>
       )}
       {state !== "on" && !maySwitch && <Note kind="lock" title={words.whoSwitches} />}
       <ViewFacts item={item} />
-      {state === "on" && <Links item={item} />}
+      {state === "on" && <Links {...props} />}
     </section>
   );
 }
 
 function Views({all, args: [table, name]}: PageProps & {all: PublishedViews}): JSX.Element {
-  const chosen = all.views.find(({collection, view}) => collection === table && view === name);
-  if (all.views.length === 0)
+  const offers = listOffers(all);
+  const chosen = offers.find(({collection, view}) => collection === table && view === name);
+  if (offers.length === 0)
     return (
       <Empty icon="view" title={t.publishing.none}>
         {t.publishing.noneAdvice}
@@ -134,10 +143,19 @@ function Views({all, args: [table, name]}: PageProps & {all: PublishedViews}): J
     );
   return (
     <>
-      {(chosen ? [chosen] : all.views).map((item) => (
-        <ViewCard key={item.path} item={item} maySwitch={all.may_switch} hasPreview={!!chosen} />
+      {(chosen ? [chosen] : offers).map((item) => (
+        <ViewCard
+          key={item.path}
+          item={item}
+          isForm={all.forms.includes(item)}
+          maySwitch={all.may_switch}
+          hasPreview={!!chosen}
+        />
       ))}
-      {chosen && all.may_switch && !chosen.obstacle && <Preview item={chosen} />}
+      {chosen &&
+        all.may_switch &&
+        !chosen.obstacle &&
+        (all.forms.includes(chosen) ? <FormPreview item={chosen} /> : <Preview item={chosen} />)}
     </>
   );
 }

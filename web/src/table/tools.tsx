@@ -38,6 +38,9 @@ import type {Worksheet} from "./worksheet";
 const openRequests = async ({collection}: ShownList): Promise<void> =>
   (await import("../sharing")).showRequests(collection);
 
+const openOutsideForm = async ({collection}: ShownList): Promise<void> =>
+  (await import("../sharing")).showFormSheet(collection);
+
 async function openPublishing({
   collection,
   view,
@@ -94,6 +97,14 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
             onClick={() => openPublishing(list).catch(reportFailure(t.grid.publish))}
           >
             {t.grid.publish}
+          </Button>
+        )}
+        {mayChangeColumns(collection) && (
+          <Button
+            icon="plus"
+            onClick={() => openOutsideForm(list).catch(reportFailure(t.grid.outsideForm))}
+          >
+            {t.grid.outsideForm}
           </Button>
         )}
         {singular && hasRole("admin") && (

@@ -10,6 +10,7 @@ const texts: GridTexts = {
     show: "Zeigen",
     useFromProgram: "Aus einem Programm nutzen",
     publish: "Veröffentlichen",
+    outsideForm: "Formular für Außenstehende",
     unsaved: (count) => `${count} ${count === 1 ? "Zeile ist" : "Zeilen sind"} nicht gespeichert.`,
     held: {
       title: (count) => `${count} Zeilen speichern`,

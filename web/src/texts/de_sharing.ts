@@ -76,12 +76,32 @@ const texts: SharingTexts = {
     spreadsheets:
       "Fragt ein Programm nach Benutzername und Passwort, geben Sie einen beliebigen Namen und als Passwort den API-Schlüssel ein.",
   },
+  outsideForms: {
+    form: "Formular",
+    newForm: "Ein neues Formular",
+    name: "Titel des Formulars",
+    usualName: "Antrag",
+    introduction: "Einleitung",
+    columnsHint:
+      "Kreuzen Sie mindestens eine an. Nach Dateien, Verweisen, Personen und berechneten Werten kann ein Formular nicht fragen. Was sonst fehlt, wird beim Annehmen ergänzt.",
+    isDeclared: "Dieses Formular ist schon so eingerichtet.",
+    change: "Formular ändern",
+    remove: "Formular entfernen",
+    removeEffect: "Danach kann kein Knoten dieses Formular mehr anbieten.",
+    cannotShow: "Dieser Knoten kann das Formular nicht anbieten.",
+    willSend: "Alle werden das folgende Formular absenden können.",
+    waits: "Jede Einsendung wartet auf diesem Knoten, bis sie angenommen oder abgelehnt wird.",
+    optional: "freiwillig",
+    publicColumns: (columns) =>
+      `Nach dem Annehmen können alle Teilnehmenden diese Spalten dauerhaft lesen: ${columns}.`,
+  },
   publishing: {
     introduction:
-      "Alle, die diesen Knoten erreichen, können eine eingeschaltete Ansicht ohne Anmeldung lesen.",
+      "Alle, die diesen Knoten erreichen, können ohne Anmeldung eine eingeschaltete Ansicht lesen oder ein eingeschaltetes Formular absenden.",
     none: "Nichts ist veröffentlicht.",
-    noneAdvice: "Dazu öffnet ein Admin die Tabelle und wählt Mehr, „Veröffentlichen“.",
-    showAll: "Alle Ansichten",
+    noneAdvice:
+      "Dazu öffnet ein Admin die Tabelle und wählt Mehr, dann „Veröffentlichen“ oder „Formular für Außenstehende“.",
+    showAll: "Alle Ansichten und Formulare",
     needsVersion3: "Zum Veröffentlichen braucht das Netzwerk die Protokollversion 3.",
     notYet: "Dieser Schritt veröffentlicht noch nichts.",
     previewFirst:

@@ -12,6 +12,7 @@ const texts = {
     show: "Show",
     useFromProgram: "Use from a program",
     publish: "Publish",
+    outsideForm: "Form for outsiders",
     unsaved: (count: number): string =>
       `${count} ${count === 1 ? "row is" : "rows are"} not saved.`,
     held: {

@@ -72,12 +72,31 @@ const texts = {
     spreadsheets:
       "If a program asks for a user name and a password, enter any name, and the API key as the password.",
   },
+  outsideForms: {
+    form: "Form",
+    newForm: "A new form",
+    name: "Title of the form",
+    usualName: "Application",
+    introduction: "Introduction",
+    columnsHint:
+      "Tick at least one. A form cannot ask for files, references, people or computed values. A clerk adds what else a record needs.",
+    isDeclared: "This form is set up like this already.",
+    change: "Change the form",
+    remove: "Remove the form",
+    removeEffect: "No node can offer this form afterwards.",
+    cannotShow: "This node cannot offer the form.",
+    willSend: "Anybody will be able to send the form below.",
+    waits: "Each entry waits on this node until a clerk accepts or rejects it.",
+    optional: "optional",
+    publicColumns: (columns: string): string =>
+      `Once an entry is accepted, all participants can read these columns permanently: ${columns}.`,
+  },
   publishing: {
     introduction:
-      "Anybody who can reach this node can read a view that is switched on, without signing in.",
+      "Anybody who can reach this node can read a view or send a form that is switched on, without signing in.",
     none: "Nothing is published.",
-    noneAdvice: "To publish a view, an admin opens its table and chooses More, “Publish”.",
-    showAll: "All views",
+    noneAdvice: "An admin opens a table and chooses More, and “Publish” or “Form for outsiders”.",
+    showAll: "All views and forms",
     needsVersion3: "Publishing needs protocol version 3.",
     notYet: "This step publishes nothing yet.",
     previewFirst:

@@ -99,7 +99,8 @@ struct Dispatcher::Impl {
          .data_keys = options.data_keys}};
     BackupDownloads backups{options.home, log};
     own_views::ViewService saved_views{options.home, options.lists, view, log};
-    published::PublishedService published_views{options.lists, options.entries, view, log};
+    published::PublishedService published_views{options.lists, options.entries, options.rate, view,
+                                                log};
     const std::unique_ptr<SignOnEndpoints> sign_on =
         options.sign_on == nullptr
             ? nullptr

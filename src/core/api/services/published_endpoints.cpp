@@ -10,15 +10,18 @@ std::span<const Endpoint> published_endpoints() {
     constexpr Policy kPrivate{.logging = Logging::private_read};
     static constexpr std::array kRows{
         Endpoint{"GET", "/published/{table}/{view}", ask_service<PublishedRequest::show>,
-                 Access::outsiders, "Returns a published view as a page, CSV or JSON.", "",
-                 kForStrangers},
+                 Access::outsiders, "Returns a published view as a page, CSV or JSON, or a form.",
+                 "", kForStrangers},
+        Endpoint{"POST", "/published/{table}/{view}", ask_service<PublishedRequest::submit>,
+                 Access::outsiders, "Puts the answers to a form into the inbox.",
+                 "application/x-www-form-urlencoded", kForStrangers},
         Endpoint{"GET", "/v1/published", ask_service<PublishedRequest::list>, Access::signed_in,
-                 "Lists the views that this node can publish."},
+                 "Lists the views and forms that this node can publish."},
         Endpoint{"POST", "/v1/published", ask_service<PublishedRequest::change>, Access::reader,
-                 "Switches a published view on or off.", "application/json", kPrivate},
+                 "Switches a published view or a form on or off.", "application/json", kPrivate},
         Endpoint{"GET", "/v1/published/{table}/{view}", ask_service<PublishedRequest::preview>,
-                 Access::reader, "Returns what anybody gets if this view is switched on.", "",
-                 kPrivate},
+                 Access::reader, "Returns what anybody gets if this view or form is switched on.",
+                 "", kPrivate},
     };
     return kRows;
 }

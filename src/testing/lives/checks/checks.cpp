@@ -31,6 +31,7 @@ void check_node(const World& world) {
     check_views(world);
     check_linked_search(world);
     check_published_views(world);
+    check_forms(world);
     check_partial_reader(world);
     check_cell_states(world);
     if (model.today > 0) {

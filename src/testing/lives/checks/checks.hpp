@@ -84,6 +84,10 @@ void check_search(const World& world, const Column& column, const std::string& c
 
 void check_published_views(const World& world);
 
+// forms.cpp: a form takes a value for each of its columns, whatever their names and types are now.
+
+void check_forms(const World& world);
+
 // erasures.cpp: an erasure removes what it names and nothing else, in all places.
 
 /// `shown` is empty if `place` has no value.

@@ -50,7 +50,7 @@ struct Interview {
         api::Request request;
         request.set_target(endpoint.method, questions.at(index).target);
         request.body = questions.at(index).body;
-        request.content_type = "application/json";
+        request.content_type = endpoint.body_type;
         if (asker != Asker::stranger)
             request.authorization =
                 "Bearer " + (asker == Asker::clerk_account ? keys.clerk : keys.cashier);

@@ -27,6 +27,16 @@ void declare_published_views(const World& world) {
     world.product.edit_together({shown, declared});
 }
 
+void offer_form(const World& world) {
+    const auto& declared = world.model.declared;
+    design::Edit form{.verb = design::Edit::Verb::add_form,
+                      .value = "apply",
+                      .view = {.columns = {declared.column("person").name}}};
+    if (!declared.is_numbered) form.view.columns.emplace_back("id");
+    world.product.edit(form);
+    world.product.publish_views("forms");
+}
+
 /// Empty pages would be equal in both worlds too.
 void require_published_value(const World& world) {
     const auto page = world.product.node().send({"GET", "/published/items/shown", "", "", "", ""});
@@ -55,6 +65,7 @@ void create_own_organisation(const test_node::User& admin) {
 
 void publish_views(const World& world) {
     declare_published_views(world);
+    offer_form(world);
     const auto& node = world.product.admin().node;
     const auto version = client::number_of(node.get("/v1/contracts/life"), "version");
     const auto body = base::write_json(Json::object(

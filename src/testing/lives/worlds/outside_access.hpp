@@ -9,7 +9,8 @@
 namespace lives {
 
 /// Switches on the view `shown`, which has the rows and some private columns of the inspector.  The
-/// view `declared` has hidden values, and stays off.
+/// view `declared` has hidden values, and stays off.  The form `apply` asks for the key and
+/// `person`.
 void publish_views(const World& world);
 
 struct AccountKeys {

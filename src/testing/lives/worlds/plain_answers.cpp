@@ -34,7 +34,13 @@ bool is_word_letter(char letter) {
     return std::isalnum(static_cast<unsigned char>(letter)) != 0 || letter == '-' || letter == '_';
 }
 
+/// Such as 7KQ2-M9XD-41TB.  It is random.
+bool is_entry_number(std::string_view word) {
+    return word.size() == 14 && word[4] == '-' && word[9] == '-';
+}
+
 std::string make_word_plain(std::string_view word) {
+    if (is_entry_number(word)) return "#";
     if (word.size() < kRandomLengthMin) return std::string{word};
     const auto json = base::parse_json(base::base64url_decode(word).value_or(""));
     return json ? make_json_plain(*json) : "#";

@@ -340,7 +340,21 @@ Questions ask_tables(const Subject& subject, const Endpoint& endpoint) {
 Questions ask_published(const Subject& subject, const Endpoint& endpoint) {
     const Strings formats{"format=html", "format=json", "format=csv"};
     auto questions = ask_with(subject, endpoint, formats);
+    questions.push_back({"/published/items/apply"});
     add_flat_lists(subject, subject.fill_path(endpoint.path).front(), formats, 1, questions);
+    return questions;
+}
+
+/// The key is taken in both worlds, and each person is in only one of them.
+Questions send_guesses(const Subject& subject, const Endpoint& endpoint) {
+    const auto& model = subject.world.model;
+    const auto key = model.declared.is_numbered ? "" : "id=" + model.histories.rbegin()->first;
+    const auto& [first, second] = subject.hidden.at("person").back();
+    auto questions = ask_plainly(subject, endpoint);
+    for (const auto& guess : Strings{first, second, std::string(999, 'x')})
+        questions.push_back(
+            {"/published/items/apply",
+             fmt::format("{}&{}={}", key, model.declared.column("person").name, guess)});
     return questions;
 }
 
@@ -412,7 +426,8 @@ std::vector<Topic> list_topics() {
         {success, create_guesses, {"POST /v1/tables/{table}"}, Asker::clerk_account},
         {success, delete_hidden_record, {"DELETE /v1/tables/{table}/{key}"}, Asker::clerk_account},
         {success, call_with_guess, {"/v1/actions/{name}"}, Asker::clerk_account},
-        {success, ask_published, {"/published/{table}/{view}"}, Asker::stranger},
+        {success, ask_published, {"GET /published/{table}/{view}"}, Asker::stranger},
+        {success, send_guesses, {"POST /published/{table}/{view}"}, Asker::stranger},
         {success, ask_list, {"/v1/records/{collection}", "/v1/totals/{collection}",
             "/v1/keys/{collection}"}},
         {success, ask_changes, {"/v1/change-log", "/v1/changes"}},

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// The fields of a form, and how their answers are read.  They know only the contract, so nothing
+// that a stranger is told can depend on a record.
+#pragma once
+#include <cstdint>
+#include <expected>
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "contract/schema.hpp"
+#include "lang/utc_offset.hpp"
+#include "published/forms/form_words.hpp"
+#include "registers/form.hpp"
+#include "registers/types/value_type.hpp"
+
+namespace published {
+
+enum class Control : std::uint8_t { line, lines, choice, integer, decimal, date, time };
+
+/// One column of a form, in one language.
+struct Field {
+    struct Choice {
+        std::string value;
+        std::string label;
+    };
+
+    std::string name = {};
+    std::string label = {};
+    Control control = Control::lines;
+    bool is_required = false;
+    std::vector<Choice> choices = {};
+    registers::MemberType type = {};
+    contract::Schema schema = {};  // of the plain value
+    lang::UtcOffset zone = {};     // in which a time is typed
+
+    /// Returns null for an optional field that is empty.  The error is a sentence for the sender.
+    [[nodiscard]] std::expected<base::Json, std::string> read(const std::string& typed,
+                                                              const FormWords& words) const;
+};
+
+/// All that a stranger reads of a contract, in one language.
+struct Questionnaire {
+    std::string title = {};
+    std::string introduction = {};
+    std::vector<Field> fields = {};
+
+    static Questionnaire make(const base::Json& contract, const registers::Form& form,
+                              const FormWords& words);
+    /// Returns a FormPreview of openapi/schemas.json, without `version` and `retention`.
+    [[nodiscard]] base::Json describe() const;
+};
+
+}  // namespace published

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "published/forms/form_page.hpp"
+
+#include <fmt/core.h>
+
+#include "base/json.hpp"
+#include "published/page.hpp"
+#include "text/normal_form.hpp"
+
+namespace published {
+
+namespace {
+
+/// A browser would empty a field for dates that has a wrong one.  Its field for numbers would
+/// follow the language of the device, and the numeric keyboard of a phone can lack the minus sign.
+std::string_view write_input_type(const Field& field, const std::string& answer) {
+    const bool has_sign = registers::read_limits(field.schema.document()).first < 0;
+    if (field.control == Control::date && (answer.empty() || contract::parse_date(answer)))
+        return R"( type="date" max="9999-12-31")";
+    if (field.control == Control::time &&
+        (answer.empty() || contract::parse_instant(answer + ":00Z")))
+        return R"( type="datetime-local")";
+    if (field.control == Control::integer && !has_sign) return R"( inputmode="numeric")";
+    if (field.control == Control::decimal && !has_sign) return R"( inputmode="decimal")";
+    return R"( dir="auto")";
+}
+
+/// No control has `maxlength`, with which a browser would cut a pasted text without a word.
+std::string write_control(const Field& field, const std::string& answer,
+                          const std::string& attributes) {
+    if (field.control == Control::lines)
+        return fmt::format(R"(<textarea {} dir="auto" rows="4">{}</textarea>)", attributes,
+                           escape_html(answer));
+    if (field.control != Control::choice)
+        return fmt::format(R"(<input {}{} value="{}">)", attributes,
+                           write_input_type(field, answer), escape_html(answer));
+    std::string options = R"(<option value="">–</option>)";
+    for (const auto& [value, label] : field.choices)
+        options += fmt::format(R"(<option value="{}"{}>{}</option>)", escape_html(value),
+                               value == answer ? " selected" : "", escape_html(label));
+    return fmt::format("<select {}>{}</select>", attributes, options);
+}
+
+std::string write_field(const Field& field, const FormState& state) {
+    const auto name = escape_html(field.name);
+    auto label = escape_html(field.label);
+    auto attributes = fmt::format(R"(id="field-{0}" name="{0}")", name);
+    if (field.control == Control::time)
+        label += fmt::format(" <span>(UTC{})</span>", field.zone.write());
+    if (field.is_required)
+        attributes += R"( aria-required="true")";
+    else
+        label += fmt::format(" <span>({})</span>", state.words->optional);
+    std::string mistake;
+    if (state.mistakes.contains(field.name)) {
+        attributes += fmt::format(R"( aria-invalid="true" aria-describedby="mistake-{}")", name);
+        mistake = fmt::format(R"(<p class="mistake" id="mistake-{}">{}</p>)", name,
+                              escape_html(state.mistakes.at(field.name)));
+    }
+    return fmt::format("<div><label for=\"field-{}\">{}</label>{}{}</div>\n", name, label, mistake,
+                       write_control(field, state.sent.find_answer(field.name), attributes));
+}
+
+std::string write_refusal(const Questionnaire& form, const FormState& state) {
+    if (state.refusal.empty()) return {};
+    std::string links;
+    for (const auto& field : form.fields)
+        if (state.mistakes.contains(field.name))
+            links += fmt::format(R"(<a href="#field-{}">{}</a> )", escape_html(field.name),
+                                 escape_html(field.label));
+    return fmt::format(
+        R"(<div class="sheet" role="alert" tabindex="-1" autofocus><h2>{}</h2><p>{}</p>{}</div>)",
+        state.words->not_sent, state.refusal, links);
+}
+
+/// The link to the other language would lose the answers, so only an empty form has it.
+std::string write_form_heading(const Questionnaire& form, const FormState& state) {
+    if (form.title.empty()) return {};
+    const auto& words = *state.words->common;
+    const auto link = fmt::format(R"(<a href="?lang={0}" lang="{0}">{1}</a>)", words.other_code,
+                                  words.other_language);
+    return fmt::format(R"(<div class="bar"><h1 dir="auto">{}</h1>{}</div>)",
+                       escape_html(form.title), state.sent.answers.empty() ? link : "");
+}
+
+}  // namespace
+
+std::string write_form_page(const Questionnaire& form, const FormState& state) {
+    const auto& words = *state.words;
+    auto html = fmt::format(
+        R"(<form class="entry" method="post" action="?lang={}">{}{}<p dir="auto">{}</p>)",
+        words.common->code, write_form_heading(form, state), write_refusal(form, state),
+        escape_html(form.introduction));
+    for (const auto& field : form.fields) html += write_field(field, state);
+    html += fmt::format(
+        R"(<input type="hidden" name="{}" value="{}"><p>{}</p><button>{}</button></form>)",
+        kTicketField, escape_html(state.sent.ticket), state.retention, words.send);
+    if (!base::is_utf8(html)) html = text::to_nfc(html);  // this replaces the wrong bytes
+    return write_document(*words.common, state.refusal.empty() ? form.title : words.not_sent, html);
+}
+
+std::string write_receipt_page(const Questionnaire& form, const FormState& state,
+                               std::string_view number) {
+    const auto& words = *state.words;
+    return write_document(
+        *words.common, words.received,
+        fmt::format(R"(<div class="entry">{}<div class="sheet" role="status"><h2>{}</h2>)"
+                    R"(<strong id="number">{}</strong><p>{}</p></div><p>{}</p></div>)",
+                    write_form_heading(form, state), words.received, escape_html(number),
+                    words.keep_number, state.retention));
+}
+
+}  // namespace published

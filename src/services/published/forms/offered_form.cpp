@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "published/forms/offered_form.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "api/rights/acceptance.hpp"
+#include "base/hash.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "registers/closed_tables.hpp"
+
+namespace published {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+bool can_create_records(const Json& contract, const std::string& collection) {
+    const auto creates = [&](const base::JsonMember& action) {
+        return loose::text_or_empty(action.value, "collection") == collection &&
+               loose::text_or_empty(action.value, "verb") == "create";
+    };
+    return !registers::is_closed_table(registers::find_collection_entry(contract, collection)) &&
+           std::ranges::any_of(
+               loose::members_or_none(loose::part_or_null(contract, {"description", "actions"})),
+               creates);
+}
+
+}  // namespace
+
+OfferedForm::OfferedForm(const std::shared_ptr<const Json>& record, const registers::Form& declared)
+    : Offer{record, {declared.collection, declared.name}},
+      form{declared},
+      table{registers::Table::parse(registers::find_collection_entry(*record, form.collection))},
+      english{Questionnaire::make(*record, form, kEnglishForm)},
+      german{Questionnaire::make(*record, form, kGermanForm)},
+      fingerprint{base::hex(base::sha256(base::write_json(english.describe()) +
+                                         base::write_json(german.describe())))},
+      takes_records{can_create_records(*record, form.collection)} {}
+
+std::optional<std::string> OfferedForm::find_obstacle(const engine::View& node) const {
+    const auto own = api::find_node_wallet(node);
+    if (!own || own->revoked) return "A node takes no entries while it has no registered wallet.";
+    if (table.is_owned && !own->staff)
+        return "The records of " + form.collection +
+               " belong to organisations, and this node belongs to none, so nobody could see the "
+               "entries. Each organisation can switch the form on for its own node.";
+    if (takes_records) return std::nullopt;
+    return "Nobody could accept an entry, because " + form.collection +
+           " is being retired, or no role has the right to add records to it.";
+}
+
+Json OfferedForm::describe(const engine::View& node) const {
+    auto item = describe_switch(node);
+    item.set("columns", Json::Array(form.columns.begin(), form.columns.end()));
+    item.set("view", form.name);
+    if (const auto obstacle = find_obstacle(node)) item.set("obstacle", *obstacle);
+    return item;
+}
+
+std::vector<std::shared_ptr<const OfferedForm>> FormCatalog::list(const engine::View& node) {
+    const std::scoped_lock lock{mutex_};
+    if (auto tip = node.tip->id().hex(); tip != tip_) {
+        update(node);
+        tip_ = std::move(tip);
+    }
+    return forms_;
+}
+
+std::shared_ptr<const OfferedForm> FormCatalog::find(const engine::View& node,
+                                                     const ViewName& name) {
+    for (const auto& offered : list(node))
+        if (offered->name.collection == name.collection && offered->name.view == name.view)
+            return offered;
+    return nullptr;
+}
+
+void FormCatalog::update(const engine::View& node) {
+    const auto& state = node.tip->state;
+    const auto texts = registers::list_contract_texts(state);
+    if (std::ranges::equal(texts, contracts_)) return;
+    forms_.clear();
+    for (Json& record : registers::read_contract_records(state)) {
+        const auto shared = std::make_shared<const Json>(std::move(record));
+        for (const auto& form : registers::list_forms(*shared)) {
+            const auto owner = ledger::find_collection_owner(state, form.collection);
+            if (!owner || owner->contract != loose::text_or_empty(*shared, "name")) continue;
+            forms_.push_back(std::make_shared<const OfferedForm>(shared, form));
+        }
+    }
+    contracts_.assign(texts.begin(), texts.end());
+}
+
+}  // namespace published

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/json.hpp"
+#include "engine/view.hpp"
+#include "published/forms/fields.hpp"
+#include "published/offer.hpp"
+#include "registers/form.hpp"
+#include "registers/table.hpp"
+
+namespace published {
+
+/// A form in the present version of the contract that owns its collection.
+struct OfferedForm : Offer {
+    registers::Form form;
+    registers::Table table;
+    Questionnaire english;
+    Questionnaire german;
+    std::string fingerprint;  // of all that a stranger reads
+    bool takes_records;       // the table has a `create` right, and is not closed
+
+    OfferedForm(const std::shared_ptr<const base::Json>& record, const registers::Form& declared);
+
+    [[nodiscard]] const Questionnaire& choose_language(const FormWords& words) const {
+        return &words == &kGermanForm ? german : english;
+    }
+    /// Says why nobody on this node could accept an entry.  The sentence is not for strangers.
+    [[nodiscard]] std::optional<std::string> find_obstacle(const engine::View& node) const;
+    /// Returns a PublishedView of openapi/schemas.json.
+    [[nodiscard]] base::Json describe(const engine::View& node) const;
+};
+
+/// Keeps the forms until a contract changes, so that a request parses none.  Any thread may call
+/// it.
+class FormCatalog {
+  public:
+    std::vector<std::shared_ptr<const OfferedForm>> list(const engine::View& node);
+    /// Returns null if no contract declares it.
+    std::shared_ptr<const OfferedForm> find(const engine::View& node, const ViewName& name);
+
+  private:
+    void update(const engine::View& node);
+
+    std::mutex mutex_;
+    std::string tip_;
+    std::vector<std::string> contracts_;  // as they are stored after that block
+    std::vector<std::shared_ptr<const OfferedForm>> forms_;
+};
+
+}  // namespace published

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+// A faculty offers a form without a line of source, and a stranger sends it from a phone.
+import {expect} from "@playwright/test";
+import {test} from "./fixtures.js";
+import {takePicture} from "./grid.js";
+import {
+  declareForm,
+  findField,
+  openAsStranger,
+  readEntryNumber,
+  sendForm,
+  switchFormOn,
+} from "./outside_forms.js";
+
+const NAME = '<b>Zoë</b> "ليلى"';
+
+test.use({nodeScript: "faculty_office.py"});
+
+test("a stranger applies to the faculty", async ({office, browser, usualRegister: node}) => {
+  await declareForm(office, "Students", {
+    title: "Apply for 2027/28",
+    introduction: "We answer within <i>two</i> weeks.\nApplying is free.",
+    columns: ["Name (private)", "Date of birth (private)", "E-mail (private)", "Department"],
+  });
+  const url = await switchFormOn(office);
+  const stranger = await openAsStranger(browser, url);
+  await expect(stranger.locator("main")).toContainText("<i>two</i>");
+
+  await test.step("a mistake keeps the other answers, and a reload keeps the number", async () => {
+    await sendForm(stranger, {Name: NAME, "Date of birth": "2004-02-29", "E-mail": "z"});
+    await expect(findField(stranger, "E-mail")).toHaveAccessibleDescription(/at least 3/);
+    await expect(findField(stranger, "Name")).toHaveValue(NAME);
+    await takePicture(stranger, "form_mistakes");
+    await sendForm(stranger, {"E-mail": "zoe@example.org", Department: "Physics"});
+    const number = await readEntryNumber(stranger);
+    await takePicture(stranger, "form_receipt");
+    await stranger.reload();
+    expect(await readEntryNumber(stranger)).toBe(number);
+    expect((await node.get("/v1/records/students")).total).toBe(0);
+  });
+
+  await test.step("an address over its limit keeps its answers", async () => {
+    await stranger.goto(url);
+    const body = new URLSearchParams({name: "Tom", department: "Physics"});
+    for (let sent = 0; sent < 55; sent++) await (await fetch(url, {method: "POST", body})).text();
+    await sendForm(stranger, {Name: NAME, Department: "Physics"});
+    await expect(stranger.getByRole("alert")).toContainText("from your network");
+    await expect(findField(stranger, "Name")).toHaveValue(NAME);
+  });
+
+  await test.step("the admin changes the form, and removes it", async () => {
+    const choose = async (name) => {
+      await office.locator("main").getByRole("button", {name: "More"}).click();
+      await office.getByRole("button", {name}).click();
+    };
+    const apply = () => office.getByRole("button", {name: "Apply the change"}).click();
+    await choose("Change the form");
+    await office.getByLabel("Introduction").fill("Apply by May.");
+    await apply();
+    await expect(office.locator(".questions")).toContainText("Apply by May.");
+    await choose("Remove the form");
+    await apply();
+    await expect(office.locator("main")).toContainText("Nothing is published.");
+    expect((await stranger.goto(url)).status()).toBe(404);
+  });
+});
