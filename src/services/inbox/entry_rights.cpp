@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "api/records/record_filters.hpp"
 #include "api/rights/acceptance.hpp"
 #include "api/rights/wallet_rights.hpp"
 #include "base/loose_json.hpp"
@@ -11,19 +12,42 @@ namespace inbox {
 
 namespace {
 
-bool is_unconditional(const registers::ColumnRight& right) {
-    return right.where.empty() && right.condition.empty();
+bool proves_filter(const Entry& entry, const registers::Table& table,
+                   const api::RecordQuery::Filter& filter) {
+    const auto wanted = api::list_filter_values(filter);
+    if (!wanted || (filter.op != api::FilterOperator::eq && filter.op != api::FilterOperator::in))
+        return false;
+    return std::ranges::any_of(table.stored_names(filter.member), [&](const std::string& name) {
+        const auto* value = entry.sent.values.find(name);
+        return value != nullptr && std::ranges::count(*wanted, api::write_filter_value(*value)) > 0;
+    });
 }
 
-bool may_read_column(const api::ReadRights& rights, const std::string& column, bool is_for_owner) {
-    if (is_for_owner ? rights.reads_own() : rights.reads_common()) return true;
-    const auto number = rights.is_partial() ? rights.columns().find_number(column) : std::nullopt;
-    if (!number) return false;
+/// Asks the rights about a new record that has only the values of the entry.
+bool may_read_columns(const api::ReadRights& rights, const registers::Table& table,
+                      const Entry& entry) {
+    if (table.is_for_owner ? rights.reads_own() : rights.reads_common()) return true;
+    const api::CellFacts private_cell{.has_common = !table.is_for_owner,
+                                      .has_own = table.is_for_owner};
+    api::RecordFacts record;
     api::RuleSet passed;
-    for (std::size_t i = 0; i < rights.rules().size(); ++i)
-        passed[i] = is_unconditional(rights.rules()[i].right);
-    return rights.opens({}, passed, *number,
-                        {.has_common = !is_for_owner, .has_own = is_for_owner});
+    if (rights.is_partial()) {
+        record.cells.assign(rights.columns().description.members.size(), private_cell);
+        for (std::size_t i = 0; const auto& rule : rights.rules())
+            passed[i++] =
+                rule.paths.empty() && std::ranges::all_of(rule.filters, [&](const auto& filter) {
+                    return proves_filter(entry, table, filter);
+                });
+    }
+    return std::ranges::all_of(
+        base::loose::members_or_none(entry.sent.values), [&](const auto& value) {
+            const auto column = table.find_column(value.name);
+            if (!table.has_private_part(column) &&
+                std::ranges::count(entry.private_columns, value.name) == 0)
+                return true;
+            const auto number = passed.any() ? rights.columns().find_number(column) : std::nullopt;
+            return number && rights.opens(record, passed, *number, private_cell);
+        });
 }
 
 }  // namespace
@@ -38,7 +62,7 @@ bool EntryRights::may_add(const std::string& collection, const registers::Table&
     if (!wallet_ || wallet_->revoked) return false;
     if (table.is_owned && !api::find_colleague(node_, base::text(wallet_->id))) return false;
     const auto right = api::find_create_right(node_, collection);
-    return right && is_unconditional(*right) ? right->is_held_with(wallet_->roles)
+    return right && right->condition.empty() ? right->is_held_with(wallet_->roles)
                                              : api::oversees_node(node_, *wallet_);
 }
 
@@ -54,14 +78,7 @@ const EntryRights::Access& EntryRights::find_access(const Entry& entry) {
 
 bool EntryRights::may_see(const Entry& entry) {
     const auto& access = find_access(entry);
-    const auto is_readable = [&](const base::JsonMember& value) {
-        const auto column = access.table.find_column(value.name);
-        return may_read_column(access.reading, column, access.table.is_for_owner) ||
-               (!access.table.has_private_part(column) &&
-                std::ranges::count(entry.private_columns, value.name) == 0);
-    };
-    return access.may_add &&
-           std::ranges::all_of(base::loose::members_or_none(entry.sent.values), is_readable);
+    return access.may_add && may_read_columns(access.reading, access.table, entry);
 }
 
 }  // namespace inbox

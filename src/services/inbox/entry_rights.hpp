@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Decides who sees an entry: those who may add its record, and may read all of its columns.
 //
-// The record does not exist yet, so nothing proves a condition, and a right with one does not
-// count. If that leaves a table without a right to add records, or if the table is retired, the
-// managers of the node take the place of its clerks.  Otherwise nobody could find or erase its
-// entries.
+// The record does not exist yet.  So a `read` right counts only if the values of the entry prove
+// its condition, and a `create` only if it has none.  In a table without such a `create`, the
+// managers of the node take the place of the clerks, or nobody could find and erase its entries.
 #pragma once
 #include <map>
 #include <optional>

@@ -34,7 +34,8 @@ collection people keep history {
     read name by trainee;
     read by inspector if section == "rowing";
 }
-collection hints { key no: number; text: string(1..100); check text != "bad", "no"; create by clerk; }
+collection hints { key no: number; text: string(1..100); check text != "bad", "no";
+                   create by clerk; }
 collection cards { key no: number; holder: wallet; create by clerk if holder == caller; }
 )";
 
@@ -93,7 +94,7 @@ struct InboxOffice : testing::Test {
 };
 
 TEST_F(InboxOffice, shows_an_entry_to_those_who_may_add_it_and_read_its_columns) {
-    const auto whole = add("people", R"({"name":"Zoë Berg","section":"rowing","town":"Turku"})");
+    const auto whole = add("people", R"({"name":"Zoë Berg","section":"diving","town":"Turku"})");
     for (const char* name : {"bob", "carol", "founder"}) {
         EXPECT_EQ(count(name), "[]") << name;
         EXPECT_TRUE(find(name, "Turku").empty());
@@ -108,6 +109,10 @@ TEST_F(InboxOffice, shows_an_entry_to_those_who_may_add_it_and_read_its_columns)
     const auto reads = base::write_json(sign_in("founder").get("/v1/reads"));
     for (const auto& part : {whole, named, std::string{R"("way":"inbox")"}})
         EXPECT_THAT(reads, HasSubstr(part));
+
+    const auto rower = add("people", R"({"section":"rowing","town":"Kiel"})");
+    add("people", R"({"town":"Kiel"})");
+    EXPECT_EQ(find("bob", "Kiel"), std::vector{rower}) << "it proves the condition of `read`";
 
     const auto card = add("cards", "{}");
     EXPECT_EQ(find("founder"), std::vector{card}) << "nothing proves the condition of `create`";
@@ -135,7 +140,8 @@ TEST_F(OwnedInbox, is_only_for_the_staff_of_the_node) {
     EXPECT_EQ(count("bob"), "[]");
 }
 
-TEST_F(InboxOffice, makes_one_record_of_an_entry_and_keeps_it_until_that_is_final) {
+// Here a transaction is final at once.  inbox_restore_test.py has one that waits.
+TEST_F(InboxOffice, keeps_an_entry_after_a_refusal_and_makes_one_record_of_it) {
     const auto number = add("hints", R"({"text":"good"})");
     const auto for_alice = open("alice", number);
     const auto for_bob = open("bob", number);
@@ -145,10 +151,7 @@ TEST_F(InboxOffice, makes_one_record_of_an_entry_and_keeps_it_until_that_is_fina
     const auto first = sign_hint("alice", for_alice);
     ASSERT_THAT(submit(first), HasSubstr("202: "));
     EXPECT_THAT(submit(first), testing::Not(HasSubstr("This entry"))) << "after a lost answer";
-    EXPECT_THAT(submit(sign_hint("bob", for_bob)), HasSubstr("being accepted"));
-    EXPECT_THAT(submit(sign_hint("alice", for_alice)), HasSubstr("being accepted"));
-    EXPECT_EQ(reject("bob", {number}), 0);
-    EXPECT_TRUE(has_file(number));
+    EXPECT_THAT(submit(sign_hint("alice", for_alice)), HasSubstr("409: "));
 
     node.clock().sleep_for(std::chrono::minutes{1});
     EXPECT_THAT(submit(sign_hint("bob", for_bob)), HasSubstr("no longer in the inbox"));
