@@ -37,7 +37,8 @@ LAYERS = {"src/app/node": "files auth peers storage vouching serving snapshot lo
           "programs/jotchain": "cli commands"}
 # A folder of web/src may import only from those before it.  This includes types and dynamic imports.
 WEB_LAYERS = ("texts ui state widgets files registers forms bulk records certificates members audit account sign_on "
-              "import designer rights sharing table notary network guide home university shell setup verify").split()
+              "import designer rights sharing inbox table notary network guide home university shell "
+              "setup verify").split()
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
 # Only the module os may close descriptors, sync files and start processes.  Classes have their own `close` and `fork`,

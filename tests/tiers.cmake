@@ -29,7 +29,7 @@ set(share_3
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_sign_on office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again
     own_organisation page_verify private_columns rights_page sharing sign_on_registrar three_organisations
-    linked_certificates linked_search trial_training who_has_read writing_rights
+    inbox linked_certificates linked_search trial_training who_has_read writing_rights
     # Single sign-on
     client_js_sign_on own_record sign_on_providers sign_on_records sign_on_students sign_on_tokens
     # Commands and queries
@@ -43,6 +43,7 @@ set(share_4
     library_types notarise_files outsiders_varied proof_eras proof_offline verify_file wallet_formats
     wallet_saved
     # Failures and load
+    inbox_restore
     backups_upkeep bad_days_lone finality_pinned_again load_measured node_killed replicate_connection storage_restart
     sync_downloads_once webhook_outages
     # Tools

@@ -111,6 +111,7 @@ visit("#sign-on", "This page does not exist")  # office_sign_on.py has names tha
 visit("#rights")
 visit("#reads")
 visit("#service-accounts")  # sharing.spec.js has an account and a choice that look like HTML
+visit(f"#inbox/students/{quote(IMAGE, safe='')}", "This entry is not in your inbox.")
 visit(f"#published/students/{quote(IMAGE, safe='')}", "Nothing is published.")
 visit("#design")  # office_designer.py has cells that look like HTML
 visit("#import/register_student")

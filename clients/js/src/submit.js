@@ -129,11 +129,12 @@ export async function sendTransaction(client, signed, disclosures, force, isRepe
  * @param {Client} client @param {Wallet} wallet @param {UnsignedTransaction} transaction
  * @returns {Promise<SignedTransaction>}
  */
-export async function signTransaction(client, wallet, {actions, seq}) {
+export async function signTransaction(client, wallet, {actions, seq, mark = ""}) {
+  if (/[^ \t\n\r]/.test(mark)) throw new InputError("A mark has only whitespace.");
   const iat = nowSeconds() - CLOCK_TOLERANCE_SECONDS, exp = iat + LIFETIME_SECONDS;
   const payload = {aud: await client.networkId(), seq, iat, exp, actions};
   const nonce = Array.from(randomBytes(NONCE_CHARACTERS), (byte) => " \t\n\r"[byte & 3]).join("");
-  const input = signingInput("transaction+jwt", wallet.keyId, payload, nonce);
+  const input = signingInput("transaction+jwt", wallet.keyId, payload, nonce + mark);
   const token = `${input}.${await wallet.signText(input)}`;
   return {id: await hashText(token), exp, token};
 }
@@ -143,7 +144,7 @@ export async function signTransaction(client, wallet, {actions, seq}) {
  * @param {SubmitOptions} options @returns {Promise<Accepted>}
  */
 export async function signAndSubmit(client, wallet, actions, options) {
-  const {orPropose, signal, onSigned, idempotencyKey} = options;
+  const {orPropose, signal, onSigned, idempotencyKey, mark} = options;
   const deadline = Date.now() + SUBMISSION_MS;
   const log = idempotencyKey === undefined ? undefined
     : await AttemptLog.open(client, wallet, actions, options);
@@ -158,7 +159,7 @@ export async function signAndSubmit(client, wallet, actions, options) {
    */
   const send = async (actions, disclosures, seq, proposed = false) => {
     // A node that holds the key does not sign for a number that is used.
-    const [signed] = await wallet.signTransactions(client, [{actions, seq}])
+    const [signed] = await wallet.signTransactions(client, [{actions, seq, ...mark && {mark}}])
       .catch((error) => mayTakeNextNumber(error) ? [] : Promise.reject(error));
     if (!signed) return;
     signal?.throwIfAborted();  // A transaction that was sent cannot be cancelled.

@@ -45,6 +45,7 @@ export class TerminalSigner {
   async submit(client, actions, options = {}) {
     const {signal, idempotencyKey} = options;
     if (idempotencyKey !== undefined) throw new InputError("An idempotency key needs a `Wallet`.");
+    if (options.mark) throw new InputError("A terminal cannot accept an entry of the inbox.");
     const adapted = await adaptArguments(client, actions);
     // This reports wrong arguments as a wallet does.  The command must show the plain values.
     await sealActions(client, client.login?.wallet ?? "", adapted, options);

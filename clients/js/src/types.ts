@@ -76,7 +76,7 @@ export interface Signer {
   signToken(typ: string, payload: object): Promise<string>;
 }
 /** The actions are sealed. */
-export interface UnsignedTransaction { actions: Action[]; seq: number }
+export interface UnsignedTransaction { actions: Action[]; seq: number; mark?: string }
 /** If a node holds the key, `token` is a ticket that only this node can open. */
 export interface SignedTransaction { id: string; exp: number; token: string }
 /** Signs without asking its user: a `Wallet`, or a `SignOnSigner` that is signed in. */
@@ -104,6 +104,8 @@ export interface SubmitOptions extends Abortable {
   force?: boolean;
   /** Not for a terminal: the number of the transaction.  By default, the client asks the node. */
   seq?: number;
+  /** Not for a terminal: the `mark` of the entry of the inbox that the actions accept. */
+  mark?: string;
   /** Not for a terminal: gets each id.  The transaction is sent when this has succeeded. */
   onSigned?: (id: string) => unknown;
   /** Not for a terminal: if a call with this key was accepted, returns its transaction. */

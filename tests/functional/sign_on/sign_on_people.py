@@ -73,6 +73,16 @@ def test_forged_returns_are_refused() -> None:
         assert secret not in read_log() and secret.encode() not in files, secret
 
 
+def test_a_ticket_carries_the_mark_of_an_entry_and_no_other_text() -> None:
+    paul = office.person("paul", "clerks").sign_in()
+    wanted = {"actions": [sample("X")], "seq": office.wallet(paul.id)["next_seq"]}
+    mark = "".join(" \t\n\r"[byte >> shift & 3] for byte in b"form" + bytes(24) for shift in (6, 4, 2, 0))
+    signed, = paul.post("sign", transactions=[wanted | {"mark": mark}])[1]["transactions"]
+    assert "no longer in the inbox" in paul.send(signed["ticket"])[1]["detail"]
+    for wrong in "{}", " " * 257, 1:
+        assert paul.post("sign", transactions=[wanted | {"mark": wrong}])[0] == 400
+
+
 def test_only_actions_of_contracts_are_signed_and_only_a_session_sends_them() -> None:
     paul, rita = (office.person(login, "clerks").sign_in() for login in ("paul", "rita"))
     for name in ("set_key", "staff.add", "organisation.confirm", "later.action"):

@@ -2,6 +2,7 @@
 // What the user should do next.
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
+import {waitingForms} from "../state/inbox";
 import {
   attention, isForMe, isManager, listUnanswered, listWaiting, me, organisations, status,
 } from "../state/network";
@@ -10,7 +11,7 @@ import {linkTo} from "../state/router";
 import {type Counts, type Task, template} from "../state/template";
 import {showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
-import {asSentence, formatList, labelOfView} from "../texts/format";
+import {asSentence, formatList, formatNumber, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 const STATUS_MS = 10_000;
@@ -46,15 +47,21 @@ const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
   text: asSentence(t.home.waiting(view.count, showWaiting([view]))),
 }));
 
+const listInboxTasks = (): Task[] => waitingForms.value.map(({collection, count, form, full}) => ({
+  icon: full ? "warn" : "import", link: linkTo("inbox", collection), title: labelOfView(form),
+  text: `${t.home.entries(formatNumber(count))} ${full ? t.home.inboxFull : ""}`,
+}));
+
 /** A template adds hooks, so this component needs another key while there is one. */
 export function Attention({counts}: {counts: Counts}) {
   // No event says that a miner has gone.
   useEffect(() => {
+    notify([":inbox-count"]);
     const timer = setInterval(() => document.hidden || notify([":status"]), STATUS_MS);
     return () => clearInterval(timer);
   }, []);
-  const tasks =
-    [...listViewTasks(), ...listNetworkTasks(), ...template.value.useTasks?.(counts) ?? []];
+  const tasks = [...listInboxTasks(), ...listViewTasks(), ...listNetworkTasks(),
+    ...template.value.useTasks?.(counts) ?? []];
   return <section>
     <h2>{t.home.attention}</h2>
     {tasks.length === 0 && <p class="under">{t.home.nothingToDo}</p>}

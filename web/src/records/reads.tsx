@@ -108,14 +108,14 @@ export async function requestReadsAbout(
   return {...logs[0], reads: [...reads.values()].toSorted((a, b) => b.time - a.time)};
 }
 
-function Records({read: {collection, keys}, isPlain}: {read: Read; isPlain: boolean}): VNode {
+function Records({read: {collection, keys, way}, isPlain}: {read: Read; isPlain: boolean}): VNode {
   if (!collection) return <>{t.reads.anyRecord}</>;
   const showKey = (key: string, index: number): VNode => {
     const text = <bdi>{showDirections(key)}</bdi>;
     return (
       <>
         {index > 0 && ", "}
-        {isPlain ? text : <a href={linkToRecord(collection, key)}>{text}</a>}
+        {isPlain || way === "inbox" ? text : <a href={linkToRecord(collection, key)}>{text}</a>}
       </>
     );
   };

@@ -5,6 +5,7 @@ import {handlesCertificates, isOwnView, listOwnTables} from "../registers/own_ta
 import {type ChangeState, changes} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {describeAction, hasDeclaredRights} from "../state/descriptions";
+import {countEntries, hasInbox} from "../state/inbox";
 import {
   attention, functions, hasRole, isForMe, isManager, listUnanswered, looksAfterNode, mayCall,
   maySeeReads, me, network, organisations, readableCollections,
@@ -89,6 +90,7 @@ function listToolEntries(): Entry[] {
   const callable = functions.value.filter(({name}) => mayCall(name))
     .map(({name}) => describeAction(name));
   return [
+    hasInbox() && pageLink("inbox", "import", countEntries()),
     (!hasDeclaredRights() || callable.length > 0) &&
       {...pageLink("import", "import"), isOwn: callable.some((one) => !one || one.verb === "create")},
     hasNotary() && {...pageLink("notarise", "check"), isOwn: true},

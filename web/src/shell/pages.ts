@@ -26,6 +26,7 @@ export const PAGES = new Map<string, Page>([
   ["approvals", {load: async () => (await import("../members/approvals")).ApprovalsPage}],
   ["changes", {load: async () => (await import("./changes_page")).ChangesPage}],
   ["network", {load: async () => (await import("../network/page")).NetworkPage}],
+  ["inbox", {load: async () => (await import("../inbox/page")).InboxPage}],
   ["import", {load: async () => (await import("../import/page")).ImportPage}],
   ["design", {load: async ([contract, task]) => contract && task !== "add"
     ? (await import("../designer/change_page")).ChangeRegisterPage

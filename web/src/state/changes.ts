@@ -25,6 +25,8 @@ export type Description = {
   link?: string;
   /** The records that show the badge of this change. */
   records?: RecordName[];
+  /** That of the entry of the inbox which the change accepts. */
+  mark?: string;
   /** Returns a better description when the transaction has a receipt. */
   describeApplied?: (transaction: Transaction) => Description;
 };
@@ -115,8 +117,8 @@ export class Change {
     let attempt = async () => {
       const actions = await makeActions();
       if (walletId.value !== this.wallet) throw new SignedOutError();
-      return client.submit(actions,
-        {orPropose: true, functions: seen, acceptNewReaders: acceptsReaders(actions, seen)});
+      return client.submit(actions, {orPropose: true, functions: seen, mark: this.description.mark,
+        acceptNewReaders: acceptsReaders(actions, seen)});
     };
     while (!this.accepted.value) {
       if (offlineSince.value) this.note.value = t.changes.kept;

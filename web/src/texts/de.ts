@@ -5,6 +5,7 @@ import allowedTexts from "./de_allowed";
 import auditTexts from "./de_audit";
 import backupTexts from "./de_backups";
 import columnTexts from "./de_columns";
+import inboxTexts from "./de_inbox";
 import incidentTexts from "./de_incidents";
 import designerTexts from "./de_designer";
 import fileTexts from "./de_files";
@@ -32,6 +33,7 @@ const texts: Texts = {
   ...backupTexts,
   ...columnTexts,
   ...retiringTexts,
+  ...inboxTexts,
   ...incidentTexts,
   ...designerTexts,
   ...fileTexts,
@@ -103,6 +105,7 @@ const texts: Texts = {
     records: "Register",
     rights: "Rechte",
     "service-accounts": "Dienstkonten",
+    inbox: "Posteingang",
     published: "Veröffentlichungen",
     work: "Arbeit",
     others: "Sonstige Seiten",
@@ -212,6 +215,8 @@ const texts: Texts = {
     attention: "Zu erledigen",
     waiting: (count, written) =>
       `${written} ${count === 1 ? "Datensatz wartet" : "Datensätze warten"}.`,
+    entries: (count) => `${count} im Posteingang.`,
+    inboxFull: "Der Posteingang ist voll, daher nimmt das Formular nichts mehr an.",
     nothingToDo: "Nichts wartet auf Sie.",
     look: "Ansehen",
     refused: (count: number) =>

@@ -49,6 +49,7 @@ const texts: AuditTexts = {
       derived: "Ergebnis einer Formel",
       totals: "Summen oder Gruppen",
       file: "Abruf einer Datei",
+      inbox: "Einsendung im Posteingang",
       saved_view: "Gespeicherter Filter",
       export: "Export",
       statement: "Prüfauszug",

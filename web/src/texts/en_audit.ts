@@ -55,6 +55,7 @@ const texts = {
       derived: "Result of a formula",
       totals: "Totals or groups",
       file: "Download of a file",
+      inbox: "Entry of the inbox",
       saved_view: "Saved filter",
       export: "Export",
       statement: "Statement",

@@ -12,6 +12,7 @@ import type {DesignerTexts} from "./en_designer";
 import type {FileTexts} from "./en_files";
 import type {FormTexts} from "./en_forms";
 import type {GridTexts} from "./en_grid";
+import type {InboxTexts} from "./en_inbox";
 import type {IncidentTexts} from "./en_incidents";
 import type {InvitationTexts} from "./en_invitation";
 import type {MailTexts} from "./en_mail";
@@ -31,6 +32,7 @@ import type {NodeSentences} from "./coded_text";
 type CommonTexts = typeof english & AccountTexts & FileTexts & FormTexts & InvitationTexts &
   RegisterTexts & SignOnTexts & TransferTexts & AllowedTexts & OwnRecordTexts;
 export type Texts = BackupTexts & ColumnTexts & IncidentTexts & RetiringTexts & SharingTexts &
+  InboxTexts &
   CommonTexts & DesignerTexts & MemberTexts & OrganisationTexts & PageTexts & RightTexts &
   AuditTexts & GridTexts & MailTexts & StatementTexts & {nodeSentences?: NodeSentences};
 /** A template declares its own texts as members of this. */

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+// The entries that strangers have sent through forms.
+import {hasStatus} from "jotchain/errors";
+import {apiPath} from "jotchain/transport";
+import {type Member, listMembers} from "../registers/members";
+import {scopeOfCollection} from "../registers/scope";
+import {listParts} from "../records/member_value";
+import {client} from "../state/session";
+
+export type Entry = {
+  number: string;
+  collection: string;
+  form: string;
+  received: number;
+  expires: number;
+  values: Record<string, unknown>;
+  /** Their column was removed, or its new type cannot read them. */
+  unplaced: Record<string, unknown>;
+  /** Its record is not final yet. */
+  claimed: boolean;
+  mark?: string;
+};
+/** `numbers` has those of all pages. */
+export type Matches = {entries: Entry[]; numbers: string[]};
+export const PAGE_SIZE = 50;
+
+export const searchEntries = (
+  body: {collection: string; search: string; offset: number},
+  signal: AbortSignal,
+): Promise<Matches> => client.request("/v1/inbox/search", {body, signal});
+
+export const readEntry = (number: string, signal?: AbortSignal): Promise<Entry | null> =>
+  client
+    .request(apiPath("inbox", "entries", number), {signal})
+    .catch((error: unknown) => (hasStatus(error, 404) ? null : Promise.reject(error)));
+
+/** Returns the columns that have one of the values, in the order of the table. */
+export const listFilled = ({collection, values}: Pick<Entry, "collection" | "values">): Member[] =>
+  listParts(
+    {members: listMembers(collection), scope: scopeOfCollection(collection), path: []},
+    values,
+  );

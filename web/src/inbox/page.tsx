@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+// The inbox.  Its addresses are #inbox, #inbox/TABLE and #inbox/TABLE/NUMBER.
+import {sleep} from "jotchain/time";
+import type {VNode} from "preact";
+import {useEffect, useState} from "preact/hooks";
+import {showValue} from "../registers/titles";
+import {notify} from "../state/events";
+import {countEntries, waitingForms} from "../state/inbox";
+import {useQuery} from "../state/query";
+import {type PageProps, linkTo} from "../state/router";
+import {t} from "../texts";
+import "../texts/en_inbox";
+import {
+  formatDay,
+  formatNumber,
+  formatTime,
+  labelOf,
+  labelOfView,
+  showDirections,
+} from "../texts/format";
+import {Button, Empty, Heading, Note} from "../ui/basics";
+import {type Column, Pager, SearchField, Table} from "../ui/table";
+import {Loaded} from "../widgets/loaded";
+import {showDialog} from "../widgets/sheet";
+import {useClaimEnd} from "./claim_end";
+import {type Entry, type Matches, PAGE_SIZE, listFilled, searchEntries} from "./entries";
+import {EntryPage} from "./entry_page";
+import {RejectSheet} from "./reject_sheet";
+
+const TYPING_PAUSE_SECONDS = 0.2;
+const SUMMARY_VALUES = 3;
+const SUMMARY_CHARACTERS = 100;
+
+function summarise(entry: Entry): string {
+  const texts = listFilled(entry)
+    .slice(0, SUMMARY_VALUES)
+    .map((member) => showValue(member, entry.values[member.name]));
+  return showDirections([...texts.join(" · ")].slice(0, SUMMARY_CHARACTERS).join(""));
+}
+
+const listColumns = (): Column<Entry>[] => [
+  {
+    title: t.inbox.number,
+    cell: ({key, value}) => <a href={linkTo("inbox", value.collection, key)}>{key}</a>,
+  },
+  {
+    title: t.inbox.answers,
+    cell: ({value}) => (value.claimed ? t.inbox.claimed : <bdi>{summarise(value)}</bdi>),
+  },
+  {title: t.inbox.form, class: "wide", cell: ({value}) => labelOfView(value.form)},
+  {title: t.inbox.received, class: "wide", cell: ({value}) => formatTime(value.received)},
+  {title: t.inbox.expires, class: "wide", cell: ({value}) => formatDay(value.expires)},
+];
+
+function EntryTable({entries, numbers}: Matches): VNode {
+  const [chosen, setChosen] = useState<string[]>([]);
+  // A new search must not leave an entry ticked that it hides.
+  const matching = new Set(numbers);
+  const ticked = chosen.filter((number) => matching.has(number));
+  const clear = (): void => setChosen([]);
+  useClaimEnd(entries);
+  return (
+    <>
+      <Table
+        rows={entries.map((value) => ({key: value.number, value, height: 0}))}
+        columns={listColumns()}
+        selection={{keys: ticked, onChange: setChosen}}
+      />
+      {ticked.length > 0 && (
+        <div class="bulk">
+          <Button onClick={() => showDialog(<RejectSheet numbers={ticked} onDone={clear} />)}>
+            {t.inbox.rejectTitle(ticked.length, formatNumber(ticked.length))}…
+          </Button>
+          {ticked.length < numbers.length && (
+            <Button onClick={() => setChosen(numbers)}>
+              {t.inbox.tickAll(formatNumber(numbers.length))}
+            </Button>
+          )}
+          <Button class="quiet" icon="close" label={t.table.selectNone} onClick={clear} />
+        </div>
+      )}
+    </>
+  );
+}
+
+function EntryList({collection}: {collection: string}): VNode {
+  const [{search, offset}, setPlace] = useState({search: "", offset: 0});
+  const query = useQuery(
+    [":inbox"],
+    async (signal) => {
+      if (search) await sleep(TYPING_PAUSE_SECONDS, signal);
+      const matches = await searchEntries({collection, search: search.trim(), offset}, signal);
+      if (offset > 0 && matches.entries.length === 0) setPlace({search, offset: 0});
+      return matches;
+    },
+    [search, offset, countEntries()],
+  );
+  useEffect(() => notify([":inbox-count"]), []);
+  return (
+    <>
+      <Heading
+        title={t.navigation.inbox + (collection && `: ${labelOf(collection)}`)}
+        under={t.inbox.purpose}
+        back={collection ? ["#inbox", t.inbox.allTables] : undefined}
+      />
+      {waitingForms.value
+        .filter(({full}) => full)
+        .map(({form}) => (
+          <Note key={form} kind="bad" title={`${labelOfView(form)}:`}>
+            {t.home.inboxFull} {t.inbox.makeSpace}
+          </Note>
+        ))}
+      <div class="tools">
+        <SearchField
+          label={t.inbox.search}
+          value={search}
+          onInput={(text) => setPlace({search: text, offset: 0})}
+        />
+      </div>
+      <Loaded query={query}>
+        {(matches) =>
+          matches.numbers.length === 0 ? (
+            <Empty icon="import" title={search ? t.inbox.noMatch : t.inbox.empty}>
+              {t.inbox.whoSees}
+            </Empty>
+          ) : (
+            <>
+              <EntryTable {...matches} />
+              <Pager
+                offset={offset}
+                total={matches.numbers.length}
+                size={PAGE_SIZE}
+                onMove={(next) => setPlace({search, offset: next})}
+              />
+            </>
+          )
+        }
+      </Loaded>
+    </>
+  );
+}
+
+export const InboxPage = ({args: [collection = "", number]}: PageProps): VNode => (
+  <div class="register">
+    {number ? (
+      <EntryPage key={number} number={number} />
+    ) : (
+      <EntryList key={collection} collection={collection} />
+    )}
+  </div>
+);

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Says which values of a new record others will see.
+import type {VNode} from "preact";
+import {listInputs} from "../registers/derived";
+import type {Member} from "../registers/members";
+import {listPathSteps} from "../registers/paths";
+import {type PublishedView, usePublished} from "../sharing/published";
+import {t} from "../texts";
+import {formatList, labelOfView} from "../texts/format";
+import {Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
+
+/** A view can also show a column through a reference or a formula. */
+const shows = ({collection, columns}: PublishedView, member: Member): boolean =>
+  columns
+    .flatMap((column) => listPathSteps(collection, column).slice(-1))
+    .flatMap((shown) => [shown, ...listInputs(shown)])
+    .some(({name, scope}) => name === member.name && scope.name === member.scope.name);
+
+const nameAll = (members: Member[]): string => formatList(members.map(({label}) => label));
+
+/** A view that is off counts too, because another node can show it. */
+export function Publicity({filled}: {filled: Member[]}): VNode {
+  const published = usePublished();
+  const open = filled.filter(({isPrivate}) => !isPrivate);
+  function warnOf(view: PublishedView): VNode | false {
+    const shown = filled.filter((member) => shows(view, member));
+    const explain = view.state === "on" ? t.inbox.viewIsOn : t.inbox.viewIsOff;
+    return (
+      shown.length > 0 && (
+        <Note key={view.path} kind="warn" title={t.inbox.published(nameAll(shown))}>
+          {explain(labelOfView(view.view))}
+        </Note>
+      )
+    );
+  }
+  return (
+    <>
+      {open.length > 0 && (
+        <Note kind="warn" title={t.inbox.public(nameAll(open))}>
+          {t.inbox.publicEffect}
+        </Note>
+      )}
+      <Loaded query={published}>{({views}) => views.map(warnOf)}</Loaded>
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// English texts for the inbox.
+import en from "./en";
+
+const texts = {
+  inbox: {
+    purpose:
+      "People outside have sent these entries through a form. Nothing is in the register until you accept it.",
+    allTables: "All entries",
+    search: "Search the inbox",
+    empty: "No entry waits for you",
+    noMatch: "No entry matches",
+    whoSees: "You see an entry if you may add its record and read all of its columns.",
+    makeSpace: "Accept or reject entries.",
+    number: "Number",
+    answers: "Answers",
+    form: "Form",
+    received: "Received",
+    expires: "Expires",
+    period: (received: string, expires: string): string =>
+      `It was received on ${received}, and expires on ${expires}. Nobody has checked who sent it.`,
+    tickAll: (count: string): string => `Select all ${count}`,
+    accept: "Accept",
+    acceptTitle: (number: string): string => `Accept entry ${number}`,
+    reject: "Reject",
+    rejectTitle: (count: number, shown: string): string =>
+      `Reject ${shown} ${count === 1 ? "entry" : "entries"}`,
+    rejectEffect: "A rejected entry is deleted permanently. Its sender gets no message.",
+    notRejected: (count: string): string =>
+      `Not rejected, because somebody has decided first: ${count}.`,
+    claimed: "This entry is accepted, and its record is being saved.",
+    gone: "This entry is not in your inbox.",
+    whyGone: "It was accepted or rejected, it has expired, or you may not see it.",
+    cannotAdd: "You cannot add records to this table, so you can only reject the entry.",
+    notInTerminal:
+      "A terminal cannot accept an entry. Sign in with a wallet file, a passkey or single sign-on.",
+    unplaced:
+      "The table has changed, and these answers no longer fit. They are saved only if you enter them yourself.",
+    lookAlikes: "Similar records",
+    noLookAlikes: "None was found among the records that you may read.",
+    similarIn: (columns: string): string => `matches ${columns}`,
+    public: (columns: string): string => `Becomes public: ${columns}.`,
+    publicEffect: "All participants can read that, and nobody can erase it.",
+    published: (columns: string): string => `Can be published: ${columns}.`,
+    viewIsOn: (view: string): string =>
+      `Anybody can read that once it appears in the view “${view}”.`,
+    viewIsOff: (view: string): string =>
+      `The view “${view}” shows that to anybody when a manager switches it on.`,
+  },
+};
+Object.assign(en, texts);
+
+export type InboxTexts = typeof texts;
