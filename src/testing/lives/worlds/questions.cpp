@@ -349,9 +349,9 @@ Questions ask_published(const Subject& subject, const Endpoint& endpoint) {
 Questions send_guesses(const Subject& subject, const Endpoint& endpoint) {
     const auto& model = subject.world.model;
     const auto key = model.declared.is_numbered ? "" : "id=" + model.histories.rbegin()->first;
-    const auto& [first, second] = subject.hidden.at("person").back();
+    const auto& person = subject.hidden.at("person").back();
     auto questions = ask_plainly(subject, endpoint);
-    for (const auto& guess : Strings{first, second, std::string(999, 'x')})
+    for (const auto& guess : Strings{person.first, person.second, std::string(999, 'x')})
         questions.push_back(
             {"/published/items/apply",
              fmt::format("{}&{}={}", key, model.declared.column("person").name, guess)});
