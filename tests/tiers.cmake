@@ -29,7 +29,7 @@ set(share_3
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_sign_on office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again
     own_organisation page_verify private_columns rights_page sharing sign_on_registrar three_organisations
-    inbox linked_certificates linked_search trial_training who_has_read writing_rights
+    inbox linked_certificates linked_search table_certificate trial_training who_has_read writing_rights
     # Single sign-on
     client_js_sign_on own_record sign_on_providers sign_on_records sign_on_students sign_on_tokens
     # Commands and queries

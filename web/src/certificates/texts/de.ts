@@ -125,7 +125,8 @@ const texts: CertifiedTexts = {
       changeable: "Sie können diese Angaben später ändern und einzelne Zertifikate zurückziehen.",
       title: "Titel",
       columns: "Was es zeigt",
-      columnsHint: "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl.",
+      columnsHint:
+        "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl. Abgeleitete Spalten kann es nicht zeigen.",
       privateColumn: (label) => `${label} (privat)`,
       validity: "Wann es gilt",
       signOff:

@@ -116,7 +116,8 @@ const texts = {
       changeable: "You can change these settings later, and withdraw single certificates.",
       title: "Title",
       columns: "What it shows",
-      columnsHint: "Anyone who has its QR code sees these columns, in the order of your ticks.",
+      columnsHint:
+        "Anyone who has its QR code sees these columns, in the order of your ticks. It cannot show derived columns.",
       privateColumn: (label: string) => `${label} (private)`,
       validity: "When it is valid",
       signOff:

@@ -30,7 +30,7 @@ function SiteNeed({table}: {table: string}): JSX.Element | null {
   const {url, published} = data?.value ?? {};
   if (published)
     return (
-      <Note kind="good" title={`${texts.site}: ${url}`}>
+      <Note kind="good" title={`${texts.site}: ${url}.`}>
         {texts.publishedAt(formatTime(published.time))}
       </Note>
     );

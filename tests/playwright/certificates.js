@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+// The steps from a table to its issued certificates.
+import {expect} from "@playwright/test";
+import {openTable, takePicture} from "./grid.js";
+
+const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
+
+async function closeDialog(page) {
+  await click(page.locator("dialog footer"), "Close");
+  await expect(page.getByRole("dialog")).toBeHidden();
+}
+
+/** `verb` is "Add a" or "Change the". */
+export async function openCertificateDialog(page, table, verb = "Add a") {
+  await openTable(page, table);
+  await click(page.locator("main"), "More");
+  await page.locator(":popover-open").getByRole("link", {name: "Change the register"}).click();
+  await click(page, `${verb} certificate: ${table}`);
+  return page.getByRole("dialog");
+}
+
+/** An admin does this.  `columns` are labels as the dialog has them: "Holder → Name (private)". */
+export async function addCertificate(page, table, title, columns) {
+  const dialog = await openCertificateDialog(page, table);
+  await dialog.getByLabel("Title", {exact: true}).fill(title);
+  for (const name of columns) await dialog.getByRole("checkbox", {name, exact: true}).check();
+  await expect(dialog.locator(".sentences[aria-live]")).toContainText("is new");
+  await expect(dialog.getByRole("button", {name: "Apply the change"})).toBeEnabled();
+  await takePicture(page, "certificate_dialog");
+  await click(dialog, "Apply the change");
+  await expect(dialog.locator("[role=status] .note[data-kind=good]").first()).toBeVisible();
+  await closeDialog(page);
+}
+
+/** An admin does this once.  `collection` is the name of the table in addresses. */
+export async function setCertificateSite(page, collection, url = "https://town.example/check") {
+  await page.goto(new URL(`#certified/${collection}`, page.url()).href);
+  await click(page, "Set the address");
+  await page.getByLabel("Address", {exact: true}).fill(url);
+  await click(page.getByRole("dialog"), "Save");
+  await expect(page.locator("main")).toContainText(url);
+}
+
+/** Issues certificates for the ticked rows of the open table, of which `count` need one. */
+export async function issueTicked(page, count) {
+  const dialog = page.getByRole("dialog");
+  await click(page.locator(".bulk"), "More actions");
+  await click(page, "Issue certificates");
+  await expect(dialog.locator("dd").first()).toHaveText(String(count));
+  await takePicture(page, "certificates_ticked");
+  await click(dialog, "Issue");
+  await expect(dialog).toContainText(`Certificates issued: ${count}`);
+  await closeDialog(page);
+}
