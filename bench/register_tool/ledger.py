@@ -23,6 +23,12 @@ IDLE_SECONDS = 10
 SWEPT_PER_SECOND = 2_000
 
 
+def request_page(client: Any, town: str) -> bool:
+    """Returns whether the page is full."""
+    page = client.list("members", private=True, where={"town": town}, sort="name", limit=PAGE_ROWS)
+    return len(page["records"]) == PAGE_ROWS
+
+
 class Ledger:
     def __init__(self, program: str, folder: pathlib.Path, file: pathlib.Path) -> None:
         harness.JOTCHAIN = program
@@ -84,8 +90,7 @@ class Ledger:
         return self.time_request(lambda client: "height" in client.submit_and_follow(action))
 
     def list_page(self, town: str) -> Cost:
-        return self.time_request(lambda client: PAGE_ROWS == len(
-            client.list("members", private=True, where={"town": town}, sort="name", limit=PAGE_ROWS)["records"]))
+        return self.time_request(lambda client: request_page(client, town))
 
     def add_up(self, town: str) -> Cost:
         return self.time_request(lambda client: len(TARIFFS) == len(
