@@ -78,6 +78,8 @@ std::optional<std::string_view> find_asking_obstacle(const Json& entry, const st
     if (column == kRevisionMember || (column == kOwnerMember && entry.find("owned") != nullptr) ||
         is_in("computed") || is_in("initial") || (is_in("key") && entry.find("number") != nullptr))
         return "the contract sets it";
+    if (!loose::part_or_null(entry, {"rights", "states", column}).is_null())
+        return "only its steps change it";
     if (is_in("replaced")) return "it is being replaced";
     if (is_in("readers")) return "it decides who reads the record";
     return find_type_obstacle(contract::plain_schema(schema).value_or(schema));

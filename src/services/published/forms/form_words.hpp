@@ -28,11 +28,12 @@ inline constexpr FormWords kEnglishForm{
                  "accept it, your answers become a record in their register.",
     .received = "Your entry was received.",
     .keep_number = "Keep this number, and give it if you ask about your entry.",
-    .not_sent = "Your entry was not saved.",
+    .not_sent = "No new entry was saved.",
     .has_mistakes = "Correct these answers, and send the form again.",
     .outdated = "The page was out of date. If you have no number for this entry yet, check your "
                 "answers and send the form again.",
-    .absent = "No form is open at this address. Copy your answers, or try again later.",
+    .absent = "No form is open at this address. If you have no number for this entry yet, copy "
+              "your answers, or try again later.",
     .unavailable = "This form takes no entries at present. Try again later.",
     .full = "Too many entries are waiting for the staff. Try again later.",
     .too_many = "Too many entries have come from your network. Try again in a few minutes.",
@@ -63,12 +64,12 @@ inline constexpr FormWords kGermanForm{
                  "gelöscht. Wird sie angenommen, kommen Ihre Angaben in das Register.",
     .received = "Ihre Einsendung ist eingegangen.",
     .keep_number = "Bewahren Sie diese Nummer auf und nennen Sie sie bei Rückfragen.",
-    .not_sent = "Ihre Einsendung wurde nicht gespeichert.",
+    .not_sent = "Es wurde keine neue Einsendung gespeichert.",
     .has_mistakes = "Korrigieren Sie diese Angaben und senden Sie das Formular noch einmal ab.",
     .outdated = "Die Seite war veraltet. Wenn Sie für diese Einsendung noch keine Nummer haben, "
                 "prüfen Sie Ihre Angaben und senden Sie das Formular noch einmal ab.",
-    .absent = "Unter dieser Adresse ist kein Formular geöffnet. Kopieren Sie Ihre Angaben oder "
-              "versuchen Sie es später noch einmal.",
+    .absent = "Unter dieser Adresse ist kein Formular geöffnet. Wenn Sie noch keine Nummer haben, "
+              "kopieren Sie Ihre Angaben oder versuchen Sie es später noch einmal.",
     .unavailable = "Dieses Formular nimmt zurzeit nichts an. Versuchen Sie es später noch einmal.",
     .full =
         "Zu viele Einsendungen warten auf die Bearbeitung. Versuchen Sie es später noch einmal.",

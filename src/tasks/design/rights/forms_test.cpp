@@ -30,6 +30,8 @@ collection stalls owned {
     introduction?: string(1..9);
     twice = ask * 2;
     state: string("new", "open") initial "new";
+    stage: string("a", "b");
+    step stage from "a" to "b" by clerk;
     scan?: private file;
     who?: wallet;
     market?: ref markets;

@@ -12,11 +12,13 @@ namespace lives {
 void check_forms(const World& world) {
     const Dice dice{world.story.size()};
     std::map<std::string, std::string> bodies;
-    for (const auto& column : world.model.declared.list_columns())
-        for (const auto& form : column.forms)
-            bodies[form] += fmt::format(
-                "{}={}&", column.name,
-                base::percent_encode(draw_value(dice.about(column.id), column, world.model.today)));
+    for (auto column : world.model.declared.list_columns()) {
+        std::erase(column.choices, "passed");  // the admin may have retired it
+        for (const auto& form : column.forms) {
+            const auto value = draw_value(dice.about(column.id), column, world.model.today);
+            bodies[form] += fmt::format("{}={}&", column.name, base::percent_encode(value));
+        }
+    }
     if (!bodies.empty()) world.product.publish_views("forms");
     for (const auto& [form, body] : bodies) {
         api::Request request{"POST", "/published/items/" + form, "", body, "", "localhost"};
