@@ -37,7 +37,7 @@ LAYERS = {"src/app/node": "files auth peers storage vouching serving snapshot lo
           "programs/jotchain": "cli commands"}
 # A folder of web/src may import only from those before it.  This includes types and dynamic imports.
 WEB_LAYERS = ("texts ui state widgets files registers forms bulk records certificates members audit account sign_on "
-              "import designer rights sharing inbox table notary network guide home university shell "
+              "import designer rights sharing inbox table documents notary network guide home university shell "
               "setup verify").split()
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
@@ -68,9 +68,9 @@ TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim
 GENERAL_NAMES = set(
     "account after amount average began block by candidates certificate changed_by changes checked choice closed "
     "count credential day description due email ended file foreign from height held id issue joined key kid kind left "
-    "left_out location manufacturer member members metadata missing name new_id no number owner parts pins position "
-    "proposal proposals proven published quorum reason record remarks replaces result results root serial sha256 "
-    "since size start state subject time to unit url vote voters votes wallet whole withdraw year yes".split())
+    "left_out location manufacturer member members metadata missing name new_id no number office owner parts pins "
+    "position proposal proposals proven published quorum reason record remarks replaces result results root serial "
+    "sha256 since size start state subject time to unit url vote voters votes wallet whole withdraw wording year yes".split())
 MODULE = re.compile(r"^jot_module\(([^)]*)\)", re.M)
 KEYWORDS = {"PURE", "HOT", "TESTING", "USES", "LINKS", "TESTS_USE", "TESTS_LINK"}
 

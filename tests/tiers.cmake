@@ -24,7 +24,7 @@ set(share_2
     plain_tools)
 set(share_3
     # The web application
-    correct_register faculty_term node_troubles outside_form
+    correct_register documents faculty_term node_troubles outside_form
     bulk_work column_menus daily_work grid_editing grid_entries office_closed office_corrections office_designer
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_sign_on office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again

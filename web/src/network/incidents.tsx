@@ -3,7 +3,7 @@
 import type {VNode} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {describeError} from "../state/errors";
-import {attention, findFunction, hasRole} from "../state/network";
+import {findFunction, hasRole, isContractProposed} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_incidents";
 import {Button, Note} from "../ui/basics";
@@ -15,17 +15,8 @@ const ACTION = "create_ledger_incident";
 /** The admin cannot change the members in `given`. */
 type Props = {label: string; given: Record<string, string>};
 
-async function registerTemplate(): Promise<void> {
-  const [{compileTemplate}, {register}] = await Promise.all([
-    import("../designer/requests"),
-    import("../designer/registration"),
-  ]);
-  const compiled = await compileTemplate("incidents");
-  if (!compiled.draft) throw new Error(t.incidents.needsProtocol);
-  const conflict = [...compiled.draft.coded_obstacles, ...compiled.draft.coded_takeovers].at(0);
-  if (conflict) throw new Error(conflict.text);
-  await register(compiled, [], t.incidents.addContract);
-}
+const addContract = async (): Promise<void> =>
+  (await import("../designer/templates")).registerTemplate("incidents", t.incidents);
 
 async function openForm({label, given}: Props): Promise<void> {
   const {CallSheet} = await import("../forms/call");
@@ -38,9 +29,7 @@ export function IncidentButton(props: Props): VNode {
   const [isWanted, setWanted] = useState(false);
   const [problem, setProblem] = useState("");
   const isRegistered = !!findFunction(ACTION);
-  const isProposed = attention.value.changes.some(({contracts}) =>
-    contracts?.some(({name}) => name === CONTRACT),
-  );
+  const isProposed = isContractProposed(CONTRACT);
   function fail(error: unknown): void {
     setWanted(false);
     setProblem(describeError(error));
@@ -48,7 +37,7 @@ export function IncidentButton(props: Props): VNode {
   function begin(): void {
     setProblem("");
     setWanted(true);
-    if (!isRegistered) registerTemplate().catch(fail);
+    if (!isRegistered) addContract().catch(fail);
   }
   useEffect(() => {
     if (!isWanted || !(isRegistered || isProposed)) return;

@@ -14,6 +14,7 @@ import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {findChange} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
+import {hasDocuments} from "../state/documents";
 import {maySeeReads, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecord} from "../state/records";
@@ -215,6 +216,11 @@ function Record(props: Props & Found): VNode {
         <AsOfButton collection={collection} id={id} />
         {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
         {exists && !owner && <CertifyButton collection={collection} id={id} />}
+        {exists && hasDocuments(collection) && (
+          <Button icon="print" href={linkTo("documents", collection, "print", id)}>
+            {t.navigation.documents}
+          </Button>
+        )}
         {exists && !owner && <InviteButton {...{collection, id, stored}} />}
         {added.buttons}
         {usable

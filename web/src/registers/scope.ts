@@ -64,7 +64,7 @@ const findDerived = (collection: string, name: string): unknown =>
   );
 
 /** Returns COLLECTION.COLUMN of the stored column that a lookup such as `meter.tariff` repeats. */
-function findLookedUp(collection: string, formula: string, depth = 0): string {
+export function findLookedUp(collection: string, formula: string, depth = 0): string {
   const [first, ...rest] = formula.split(".");
   const {schema} = describeCollection(collection);
   if (rest.length > 0)

@@ -20,7 +20,7 @@ import {t} from "../texts";
 import {Sheet} from "../widgets/sheet";
 import {PeopleWarnings} from "./warnings";
 
-const WALLET_ROLES_MAX = 16;
+export const WALLET_ROLES_MAX = 16;
 
 export const listPeople = (): Member[] => sortedMembers.value.filter(({revoked}) => !revoked);
 

@@ -36,5 +36,6 @@ export const PAGES = new Map<string, Page>([
   ["published", {load: async () => (await import("../sharing")).PublishedPage}],
   ["notarise", {load: async () => (await import("../notary/page")).loadNotaryPage()}],
   ["certified", {load: async () => (await import("../certificates/page")).loadCertifiedPage()}],
+  ["documents", {load: async () => (await import("../documents/page")).loadDocumentsPage()}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

@@ -3,6 +3,7 @@ import {labelOf, labelOfView} from "../texts/format";
 import {
   certificateKinds, contracts, isDeclared, isOfCertificate, savedViews, titleOfKind,
 } from "./descriptions";
+import {isOfDocuments} from "./documents";
 import {collections} from "./network";
 import {concealedViews} from "./rights";
 import {addressOfList} from "./router";
@@ -13,6 +14,7 @@ export function listCollections() {
   const own = template.value.collections;
   const iconOf = (name: string) => traitsOf(name).icon;
   return [...new Set([...own.keys(), ...collections.value])]
+    .filter((name) => !isOfDocuments(name))
     .filter((name) => isDeclared(name) || (own.has(name) ? iconOf(name) : !isOfCertificate(name)))
     .map((name) =>
       ({name, label: labelOf(name), icon: iconOf(name) ?? "table", to: addressOfList(name)}));

@@ -7,6 +7,7 @@ import {
   contracts, describeAction, hasDeclaredRights, hasDividedUpdate, isHiddenCollection,
   isOfCertificate,
 } from "./descriptions";
+import {isOfDocuments} from "./documents";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import {sortTables} from "./registers";
 import {listReadRules, loadRights, rights} from "./rights";
@@ -107,7 +108,9 @@ export const listUnanswered = (id?: string) =>
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
 /** Programs call these functions as a part of other work. */
 export const isInternal = (name: string) =>
-  template.value.functions.get(name) === "internal" || isOfCertificate(name);
+  template.value.functions.get(name) === "internal" || isOfCertificate(name) || isOfDocuments(name);
+export const isContractProposed = (contract: string) =>
+  attention.value.changes.some((change) => change.contracts?.some(({name}) => name === contract));
 
 /** Someone who may only take steps is not offered the `update` that they use. */
 export function mayCall(name: string) {

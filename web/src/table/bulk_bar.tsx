@@ -7,6 +7,7 @@ import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
 import {type Offer, listOffers, listStepOffers} from "../records/offers";
 import {isDeclared} from "../state/descriptions";
+import {hasDocuments, openDocuments} from "../state/documents";
 import {me} from "../state/network";
 import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
@@ -97,6 +98,11 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
       {added.bulk?.(keys)}
       {listStepOffers(sheet.collection, listTicked(sheet)).map(show)}
       {offers.filter((offer) => !isDangerous(offer)).map(show)}
+      {hasDocuments(sheet.collection) && (
+        <Button icon="print" onClick={() => openDocuments(sheet.collection, keys)}>
+          {t.navigation.documents}
+        </Button>
+      )}
       <Menu label={t.grid.moreActions} icon="dots">
         <ListOutput list={{...sheet.list, options: {key: keys, sort: sheet.list.options.sort}}} />
         <IssueTickedButton table={sheet.collection} keys={keys} />

@@ -13,6 +13,7 @@ import {StatementButton} from "../records/statement";
 import {stepsOf} from "../records/steps";
 import type {Direction} from "../records/undo_stacks";
 import {describeCollection, hasDividedUpdate} from "../state/descriptions";
+import {hasDocuments} from "../state/documents";
 import {offlineSince} from "../state/events";
 import {hasRole, mayCall} from "../state/network";
 import type {OwnView} from "../state/own_views";
@@ -77,6 +78,11 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
           </Button>
         )}
         <ListOutput list={list} />
+        {hasDocuments(collection) && (
+          <Button icon="paper" href={linkTo("documents", collection)}>
+            {t.navigation.documents}
+          </Button>
+        )}
         <hr />
         <AsOfButton collection={collection} />
         <Button icon="book" href={linkTo("change-log", collection)}>

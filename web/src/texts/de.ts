@@ -116,6 +116,7 @@ const texts: Texts = {
     approvals: "Freigaben",
     network: "Netzwerk",
     design: "Neues Register",
+    documents: "Dokumente",
     notarise: "Dateien nachweisen",
     "change-log": "Änderungsprotokoll",
     reads: "Leseprotokoll",

@@ -65,6 +65,7 @@ const texts = {
     approvals: "Approvals",
     network: "Network",
     design: "New register",
+    documents: "Documents",
     notarise: "Notarise",
     "change-log": "Change log",
     reads: "Log of reads",

@@ -17,9 +17,10 @@ export const formatList = (items: string[], type: "conjunction" | "disjunction" 
   new Intl.ListFormat(t.locale, {type}).format(items);
 
 export const escapeCharacter = (one: string) => `\\u{${one.codePointAt(0)!.toString(16)}}`;
+const DIRECTIONS = /[\u202a-\u202e\u2066-\u2069]/g;
 /** Writes out the characters that change the order of the others. */
-export const showDirections = (text: string) =>
-  text.replace(/[\u202a-\u202e\u2066-\u2069]/g, escapeCharacter);
+export const showDirections = (text: string) => text.replace(DIRECTIONS, escapeCharacter);
+export const withoutDirections = (text: string) => text.replace(DIRECTIONS, "");
 
 const capitalise = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
 /** The labels of the contracts and the template, in the chosen language. */

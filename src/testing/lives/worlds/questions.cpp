@@ -110,6 +110,23 @@ std::size_t choose_sample_step(const Endpoint& endpoint) {
     return endpoint.path.starts_with("/v1/keys") ? 5 : 1;
 }
 
+/// The requests of web/src/documents/reading.ts: records by key, and the rows that refer to them.
+Strings list_document_reads(const Subject& subject, const std::string& collection,
+                            bool is_private) {
+    std::string keys = "key=T1&key=T2";
+    for (const auto& [key, versions] : subject.world.model.histories) keys += "&key=" + key;
+    const auto start =
+        fmt::format("today={}&emptied=true&limit=1000&", write_day(subject.world.model.today));
+    Strings queries{start + "linked=true&" + keys};
+    if (is_private) return queries;
+    queries.insert(queries.end(), {start + keys, start + "outdated=true&" + keys});
+    if (collection == "items")
+        queries.push_back(fmt::format("{}sort=key&with_undecided=true&in.{}={}", start,
+                                      subject.world.model.declared.column("tool").name,
+                                      base::percent_encode(R"(["T1","T2"])")));
+    return queries;
+}
+
 Questions ask_list(const Subject& subject, const Endpoint& endpoint) {
     const auto phase = subject.changes.size();  // gives each life another sample
     Questions questions;
@@ -117,6 +134,16 @@ Questions ask_list(const Subject& subject, const Endpoint& endpoint) {
     for (const auto& path : subject.fill_path(endpoint.path)) {
         if (path.contains("wallets")) continue;
         const std::string collection = path.contains("items") ? "items" : "tools";
+        const auto ask = [&](const std::string& query) {
+            if (endpoint.method == "GET")
+                questions.push_back({fmt::format("{}?{}", path, query)});
+            else
+                questions.push_back({path, base::write_json(Json::object({{"query", query}}))});
+        };
+        const bool is_private = path.starts_with("/v1/private");
+        if (is_private || path.starts_with("/v1/records"))
+            for (const auto& query : list_document_reads(subject, collection, is_private))
+                ask(query);
         auto queries = list_selections(subject, collection);
         if (!path.starts_with("/v1/keys"))
             for (const auto& query :
@@ -124,11 +151,7 @@ Questions ask_list(const Subject& subject, const Endpoint& endpoint) {
                 queries.push_back(query);
         for (std::size_t index = 0; index < queries.size(); ++index) {
             if (index > 1 && (index + phase) % choose_sample_step(endpoint) != 0) continue;
-            const auto query = fmt::format("linked=true&today={}&{}", today, queries[index]);
-            if (endpoint.method == "GET")
-                questions.push_back({fmt::format("{}?{}", path, query)});
-            else
-                questions.push_back({path, base::write_json(Json::object({{"query", query}}))});
+            ask(fmt::format("linked=true&today={}&{}", today, queries[index]));
         }
     }
     return questions;

@@ -2,6 +2,7 @@
 // Whether the tables become a new register, or join one that exists.
 import type {JSX} from "preact";
 import {contracts, isDeclared} from "../../state/descriptions";
+import {isOfDocuments} from "../../state/documents";
 import {nameRegister} from "../../state/registers";
 import {t} from "../../texts";
 import {labelOf} from "../../texts/format";
@@ -14,6 +15,7 @@ const listExtensible = (): string[] => [
   ...new Map(
     contracts.value
       .filter(({retired, collections}) => !retired && Object.keys(collections).some(isDeclared))
+      .filter(({name}) => !isOfDocuments(name))
       .map(({name}) => [nameRegister(name), name]),
   ).values(),
 ];

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+// A cell of a record in the language of a document, or the node's cause for its absence.
+import {findDigests} from "jotchain/disclosures";
+import type {Row} from "jotchain/types";
+import {withoutNumber} from "../registers/columns";
+import {findHolder, findMark} from "../registers/derived_values";
+import type {Member} from "../registers/members";
+import {findLabel, inWords} from "../registers/places";
+import {findLookedUp} from "../registers/scope";
+import {showKey, showValue} from "../registers/titles";
+import {contracts, describeCollection, memberOf, textOf} from "../state/descriptions";
+import {missingValues} from "../state/records";
+import {t} from "../texts";
+import "../texts/en_columns";
+import {withoutDirections} from "../texts/format";
+import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
+import {LOCALES} from "./locales";
+
+/** `reason` is in the language of the user. */
+export type Gap = {kind: "gap"; reason: string; isEmpty?: boolean};
+export type Cell = {kind: "text"; text: string} | Gap;
+
+/** `cause` is one of the node's, or a key of `t.documents.causes`. */
+export function makeGap(cause: string): Gap {
+  const {marks} = t.formula;
+  const reason = textOf(memberOf(t.documents.causes, cause) ?? memberOf(marks, cause));
+  return {kind: "gap", reason: reason || marks.invalid, isEmpty: cause === "empty"};
+}
+
+/** Keys and the digits after a decimal mark have Latin digits, so all numbers get them. */
+const withLatinDigits = (locale: string): string => `${locale}-u-nu-latn`;
+
+export const writeDate = (locale: string, date: string): string =>
+  formatDateIn(withLatinDigits(locale), date);
+
+function findLabelIn(locale: string, table: string, key: string): string | undefined {
+  const contract = contracts.value.find(({name}) => name === describeCollection(table).contract);
+  return findLabel(contract, locale.slice(0, 2), key);
+}
+
+export const writeHeading = (locale: string, {scope, name}: Member): string =>
+  findLabelIn(locale, scope.name, `${scope.name}.${name}`) ??
+  inWords(withoutNumber(scope.name, name));
+
+function writeValue(locale: string, member: Member, value: unknown): string {
+  const {scope, name, schema, target, isOwner} = member;
+  if (typeof value === "boolean") return LOCALES.get(locale)![value ? "yes" : "no"];
+  if (typeof value !== "string") return showValue(member, value);
+  if (target) return showKey(target, value);
+  const [format] = String(schema.format).split(":");
+  if (format === "date") return writeDate(locale, value);
+  if (format === "instant") return formatInstantIn(withLatinDigits(locale), value);
+  if (format === "decimal") return formatDecimalIn(withLatinDigits(locale), value);
+  if (isOwner || member.type.show) return showValue(member, value);
+  return findLabelIn(locale, scope.name, `${findLookedUp(scope.name, name)}=${value}`) ?? value;
+}
+
+export const valueIn = (row: Row<unknown>, member: Member): unknown =>
+  memberOf(findHolder(member, row), member.name);
+
+function findCause(row: Row<unknown>, member: Member): string | undefined {
+  const value = valueIn(row, member);
+  if (member.isDerived) return findMark(value);
+  const state = textOf(memberOf(row.missing, member.name));
+  const [digest] = findDigests(value);
+  if (state || !digest) return state;
+  const causes = {not_for_you: "withheld", not_delivered: "not_delivered", deleted: "erased"};
+  return causes[missingValues.get(digest)?.missing ?? "not_for_you"];
+}
+
+export function readCell(locale: string, row: Row<unknown>, member: Member): Cell {
+  const cause = findCause(row, member);
+  if (cause) return makeGap(cause);
+  const items = [valueIn(row, member)].flat().map((item) => writeValue(locale, member, item));
+  const text = withoutDirections(items.join(", ")).trim();
+  return text ? {kind: "text", text} : makeGap("empty");
+}

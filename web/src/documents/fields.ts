@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+// The columns that a document can show, and what the fields of a wording mean in today's register.
+import {columnOf} from "../registers/columns";
+import {withDerived} from "../registers/derived";
+import {type Member, isRevision, listMembers} from "../registers/members";
+import {listWithPaths} from "../registers/paths";
+import {describeCollection, isDeclared} from "../state/descriptions";
+import {LOGOS} from "../state/documents";
+import type {Topic} from "../state/events";
+import {collections} from "../state/network";
+import {t} from "../texts";
+import {inWords, labelOf} from "../texts/format";
+import type {Field, RowsField} from "./wording";
+
+const listPrintable = (table: string): Member[] =>
+  withDerived(table, listMembers(table)).filter(
+    (one) =>
+      ["string", "integer", "boolean"].includes(one.schema.type ?? "") &&
+      !isRevision(one) &&
+      !describeCollection(table).replaced.has(one.name),
+  );
+
+/** The name of each one is its path. */
+export const listOffered = (table: string): Member[] => listWithPaths(table, listPrintable);
+
+/** Returns the columns of all tables that refer to this one. */
+export const listLinks = (table: string): Member[] =>
+  collections.value
+    .filter(isDeclared)
+    .flatMap(listPrintable)
+    .filter(({target, isList, isDerived}) => target === table && !isList && !isDerived);
+
+/** Returns the present column of each step, or none at all if one of them was removed. */
+export function resolvePath(table: string, path: string): Member[] {
+  const steps: Member[] = [];
+  for (const stored of path.split(".")) {
+    const last = steps.at(-1);
+    const from = last ? (!last.isList && last.target) || "" : table;
+    const column = columnOf(from, stored);
+    const member = listPrintable(from).find(({name}) => name === column);
+    if (!member) return [];
+    steps.push(member);
+  }
+  return steps;
+}
+
+export const resolveLink = (table: string, field: RowsField): Member | undefined =>
+  listLinks(table).find(
+    ({scope, name}) =>
+      scope.name === field.table && name === columnOf(field.table, field.reference),
+  );
+
+export function labelPath(table: string, path: string): string {
+  const labels = resolvePath(table, path).map(({label}) => label);
+  return (labels.length > 0 ? labels : path.split(".").map(inWords)).join(" → ");
+}
+
+export function labelField(table: string, field: Field): string {
+  if (field.kind === "column") return labelPath(table, field.path);
+  if (field.kind !== "rows") return t.documents.specials[field.kind];
+  const columns = field.paths.map((path) => labelPath(field.table, path));
+  return `${labelOf(field.table)}: ${columns.join(", ")}`;
+}
+
+/** Returns the events after which a document can differ.  References stay within a contract. */
+export function listTopics(table: string): Topic[] {
+  const {contract} = describeCollection(table);
+  const tables = collections.value.filter((one) => describeCollection(one).contract === contract);
+  return [LOGOS, ":day", ...tables];
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+// Lets an admin register the template `documents`.
+import type {Action} from "jotchain/types";
+import type {VNode} from "preact";
+import {useState} from "preact/hooks";
+import {registerTemplate} from "../designer/templates";
+import {TerminalNote, mayAdminister} from "../members/common";
+import {WALLET_ROLES_MAX} from "../rights/people_sheet";
+import {WORDINGS} from "../state/documents";
+import {describeError} from "../state/errors";
+import {findOrganisation, hasRole, isContractProposed, me} from "../state/network";
+import {t} from "../texts";
+import {Button, Empty, Note} from "../ui/basics";
+import {EDITOR_ROLE} from "./store";
+
+/** The admin gets the role.  If the admin is staff, the organisation does, and a manager gives it. */
+function listGrants(): Action[] {
+  const {id: wallet, organisation, listedRoles} = me.value!;
+  const roles = findOrganisation(organisation)?.roles ?? listedRoles;
+  if (roles.includes(EDITOR_ROLE) || roles.length >= WALLET_ROLES_MAX) return [];
+  const change = {give: [EDITOR_ROLE], take: []};
+  return organisation
+    ? [{action: "organisation.grant", organisation, ...change}]
+    : [{action: "set_roles", wallet, ...change}];
+}
+
+export function FirstUse(): VNode {
+  const words = t.documents;
+  const [isBusy, setBusy] = useState(false);
+  const [refusal, setRefusal] = useState("");
+  function setUp(): void {
+    setBusy(true);
+    setRefusal("");
+    registerTemplate("documents", words, listGrants())
+      .catch((error) => setRefusal(describeError(error)))
+      .finally(() => setBusy(false));
+  }
+  if (isContractProposed(WORDINGS)) return <Note kind="lock" title={words.needsApproval} />;
+  if (hasRole("admin") && !mayAdminister()) return <TerminalNote />;
+  const button = (
+    <Button class="main" disabled={isBusy} onClick={setUp}>
+      {words.addContract}
+    </Button>
+  );
+  return (
+    <>
+      {refusal && <Note kind="bad" title={refusal} />}
+      <Empty icon="paper" title={words.notSetUp} buttons={hasRole("admin") && button}>
+        {words.setUpAdvice}
+      </Empty>
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+import type {DocumentTexts} from "./texts_en";
+
+const texts: DocumentTexts = {
+  documents: {
+    purpose:
+      "Briefe, Bescheide und Rechnungen. Zum Drucken öffnen Sie einen Eintrag oder markieren Zeilen und wählen „Dokumente“.",
+    notSetUp: "Dokumente sind noch nicht eingerichtet",
+    setUpAdvice: "Ein Admin tut das einmal für das Netzwerk. Kein Register ändert sich dadurch.",
+    addContract: "Dokumente einrichten",
+    needsProtocol:
+      "Dokumente brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
+    needsApproval: "Dokumente sind eingerichtet, sobald die anderen Admins zugestimmt haben.",
+    needsRole: (role) =>
+      `Um Vorlagen zu schreiben, brauchen Sie die Rolle ${role}. Ein Admin oder Ihre Leitung vergibt sie auf dieser Seite.`,
+    editors: "Wer schreiben darf",
+    wording: "Vorlage",
+    wordings: "Vorlagen",
+    none: "Diese Tabelle hat noch keine Vorlagen",
+    add: "Neue Vorlage",
+    edit: "Bearbeiten",
+    adopt: "Für meine Organisation kopieren",
+    history: "Verlauf",
+    isPublic: "Alle Teilnehmenden können eine Vorlage lesen, und ihr Verlauf bleibt dauerhaft.",
+    isPublicAdvice:
+      "Tippen Sie keine persönlichen Daten. Fügen Sie ein Feld ein; sein Wert wird hier nicht gespeichert.",
+    name: "Name der Vorlage",
+    locale: "Sprache des Dokuments",
+    parts: {letterhead: "Briefkopf", addressee: "Anschrift", wording: "Text"},
+    field: "Feld",
+    optionalField: "Optionales Feld",
+    ifAny: (label) => `${label} (falls vorhanden)`,
+    specials: {today: "Heutiges Datum", logo: "Logo", qr: "QR-Code der Bescheinigung"},
+    bold: "Fett",
+    heading: "Überschrift",
+    table: "Tabelle",
+    linkedRows: "Verknüpfte Zeilen",
+    columns: (max) => `Bis zu ${max} Spalten, in der Reihenfolge Ihrer Auswahl`,
+    tableMayBeEmpty: "Die Tabelle darf leere Zellen oder keine Zeilen haben",
+    insert: "Einfügen",
+    sample: "Anderen Eintrag zeigen",
+    missingHere: "Bei diesem Eintrag fehlt:",
+    setLogo: "Logo ändern",
+    logo: "Logo",
+    logoHint: "Ein Bild bis 5 MB, das alle Teilnehmenden sehen können. Das Feld „Logo“ zeigt es.",
+    badLogo: "Wählen Sie eine PNG-, JPEG- oder SVG-Datei mit höchstens 5 MB.",
+    removeLogo: "Logo entfernen",
+    needsName: (max) => `Geben Sie einen Namen mit bis zu ${max} Zeichen ein.`,
+    nameTaken: "Eine Vorlage mit diesem Namen gibt es schon. Geben Sie einen anderen ein.",
+    needsText: "Geben Sie einen Text ein.",
+    leave: "Diese Vorlage ist nicht gespeichert. Seite verlassen?",
+    saveCopy: "Als Kopie speichern",
+    conflict: "Jemand hat diese Vorlage inzwischen geändert.",
+    conflictAdvice:
+      "Speichern Sie Ihre Fassung unter neuem Namen als Kopie, oder ersetzen Sie die andere. Sie bleibt im Verlauf.",
+    replace: "Durch meine ersetzen",
+    faults: {
+      unreadable:
+        "Diese Vorlage ist ungültig. Stellen Sie im Verlauf eine frühere Fassung wieder her.",
+      tooLong:
+        "Diese Vorlage ist zu lang. Der Text kann 300 Zeilen und etwa 10.000 lateinische Buchstaben haben, Briefkopf und Anschrift je 1.000.",
+      tooManyFields:
+        "Eine Vorlage kann bis zu 100 Felder und 4 Tabellen haben. Entfernen Sie einige.",
+      misplacedTable:
+        "Eine Tabelle kann nur im Text stehen. Entfernen Sie sie aus Briefkopf oder Anschrift.",
+    },
+    incomplete: (count) =>
+      count === 1 ? "Bei 1 Eintrag fehlt ein Wert." : `Bei ${count} Einträgen fehlen Werte.`,
+    printIncomplete: "Auch diese drucken, mit einer Linie für jeden fehlenden Wert",
+    print: (count) => (count === 1 ? "1 Dokument drucken" : `${count} Dokumente drucken`),
+    printAdvice:
+      "Für eine Datei wählen Sie „Als PDF speichern“. Behalten Sie A4, Maßstab und Ränder bei.",
+    changesWait:
+      "Einige Ihrer Änderungen sind noch nicht gespeichert und fehlen in den Dokumenten.",
+    tooMany: (max) =>
+      `Sie können bis zu ${max} Dokumente auf einmal drucken. Markieren Sie weniger Zeilen.`,
+    tooManyRows: (max) =>
+      `Diese Einträge haben mehr als ${max} verknüpfte Zeilen. Markieren Sie weniger.`,
+    causes: {
+      empty: "leer",
+      withheld: "für Sie verborgen",
+      erased: "gelöscht",
+      not_delivered: "noch nicht auf diesem Knoten",
+      removed: "die Spalte wurde entfernt",
+      deleted: "der Eintrag wurde gelöscht",
+      no_logo: "noch kein Bild gewählt",
+      overflow: "zu lang für das Fenster eines Umschlags",
+    },
+  },
+};
+
+export default texts;
