@@ -17,7 +17,7 @@ view "North" = holders where district == "North" publish id, name;
 async function switchFormOn(node) {
   const file = `${node.folder}/licensing.jot`;
   writeFileSync(file, readFileSync(file, "utf8").replace("version 2", "version 3") + ADDITIONS);
-  await node.cli("contract", "register", file, "--yes");
+  await node.cli("contract", "register", file);
   const response = await fetch(`${node.url}/v1/published`, {
     method: "POST",
     headers: {Authorization: `Bearer ${node.apiKey}`, "Content-Type": "application/json"},
@@ -47,8 +47,9 @@ test("two clerks work through the inbox", async ({office, browser, usualRegister
   await acceptEntry(office, number, {"Holder ID": "H600", Name: "Quentin Zabriskie Jr."});
   await late.getByRole("button", {name: "Accept"}).click();
   await expect(late).toContainText("This entry is not in your inbox.");
-  const {records} = await node.get("/v1/private/holders?key=H600&key=H601");
-  expect(records).toMatchObject([{value: {name: "Quentin Zabriskie Jr.", born: "1984-05-17"}}]);
+  const {records} = await node.get("/v1/private/holders?q=Zabriskie&where.born=1984-05-17");
+  expect(records).toMatchObject([{key: "H600"}]);
+  expect((await node.get("/v1/private/holders?q=Jr")).records).toMatchObject([{key: "H600"}]);
 
   await openInbox(office);
   const search = office.getByLabel("Search the inbox");

@@ -89,6 +89,7 @@ def check_daily_mail(node, mail):
 
 def test_an_entry_lasts_until_it_has_one_record(usual_register, place):
     node, restored, mail = usual_register, Node("restored"), MailServer(tls=None)
+    (node.home / "mail.txt").unlink()  # it says that the mail of this day was sent
     pathlib.Path("desk.jot").write_text(SOURCE)
     node.cli("contract", "register", "desk.jot")
     ask(node, "/v1/published", {"collection": "hints", "view": "Tell", "version": 1, "on": True})

@@ -53,13 +53,15 @@ function WaitingEntry({entry}: {entry: Entry}): VNode {
       </Heading>
       {obstacle && <Note kind="lock" title={obstacle} />}
       <Unplaced collection={collection} values={entry.unplaced} />
-      <Facts
-        class="members"
-        rows={listFilled(entry).map((member) => [
-          member.label,
-          <MemberValue member={member} value={values[member.name]} isPlain />,
-        ])}
-      />
+      <section>
+        <Facts
+          class="members"
+          rows={listFilled(entry).map((member) => [
+            member.label,
+            <MemberValue member={member} value={values[member.name]} isPlain />,
+          ])}
+        />
+      </section>
       {action && <LookAlikes entry={entry} />}
     </>
   );
