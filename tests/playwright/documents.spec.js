@@ -127,8 +127,8 @@ const STEPS = {
   },
 
   async "a trainee gets only what she may read, and that is logged"({node, openAs}) {
-    const page = await openAs("Ines Duarte");
-    await goTo(page, "documents/licences/print/L002");
+    // She does not pass Home, which reads the names in the latest changes.
+    const page = await openAs("Ines Duarte", "documents/licences/print/L002");
     for (const column of ["Holder → Street", "Issued", "Fees: Amount", "Total"])
       await expect(findGaps(page)).toContainText(`${column} (hidden from you)`);
     await expect(findDocuments(page)).toHaveCount(0);
@@ -222,9 +222,9 @@ const STEPS = {
 
 test("an office prints its invoices", async ({office, browser, usualRegister: node}) => {
   test.slow();
-  async function openAs(name) {
+  async function openAs(name, address) {
     const page = await browser.newPage();
-    await signIn(page, {...node, walletFile: `${node.folder}/${name}.jwe`});
+    await signIn(page, {...node, walletFile: `${node.folder}/${name}.jwe`}, address);
     return page;
   }
   for (const [title, step] of Object.entries(STEPS))

@@ -6,8 +6,9 @@ import {createInterface} from "node:readline";
 import {fileURLToPath} from "node:url";
 import {test as base, expect} from "@playwright/test";
 
-export async function signIn(page, usualRegister) {
-  await page.goto(`${usualRegister.url}/#sign-in`);
+/** In a closed network, any address asks a visitor to sign in, and then shows its page. */
+export async function signIn(page, usualRegister, address = "sign-in") {
+  await page.goto(`${usualRegister.url}/#${address}`);
   await page.locator("input[name=file]").setInputFiles(usualRegister.walletFile);
   await page.locator("input[name=passphrase]").fill(usualRegister.passphrase);
   await page.keyboard.press("Enter");
