@@ -2,16 +2,15 @@
 // What the user should do next.
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
-import {waitingForms} from "../state/inbox";
 import {
   attention, isForMe, isManager, listUnanswered, listWaiting, me, organisations, status,
 } from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
 import {type Counts, type Task, template} from "../state/template";
-import {showWaiting, waitingViews} from "../state/waiting";
+import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
-import {asSentence, formatList, formatNumber, labelOfView} from "../texts/format";
+import {asSentence, formatList, labelOfView} from "../texts/format";
 import {Button, Icon} from "../ui/basics";
 
 const STATUS_MS = 10_000;
@@ -47,11 +46,6 @@ const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
   text: asSentence(t.home.waiting(view.count, showWaiting([view]))),
 }));
 
-const listInboxTasks = (): Task[] => waitingForms.value.map(({collection, count, form, full}) => ({
-  icon: full ? "warn" : "import", link: linkTo("inbox", collection), title: labelOfView(form),
-  text: `${t.home.entries(formatNumber(count))} ${full ? t.home.inboxFull : ""}`,
-}));
-
 /** A template adds hooks, so this component needs another key while there is one. */
 export function Attention({counts}: {counts: Counts}) {
   // No event says that a miner has gone.
@@ -60,7 +54,7 @@ export function Attention({counts}: {counts: Counts}) {
     const timer = setInterval(() => document.hidden || notify([":status"]), STATUS_MS);
     return () => clearInterval(timer);
   }, []);
-  const tasks = [...listInboxTasks(), ...listViewTasks(), ...listNetworkTasks(),
+  const tasks = [...inbox.value?.listTasks() ?? [], ...listViewTasks(), ...listNetworkTasks(),
     ...template.value.useTasks?.(counts) ?? []];
   return <section>
     <h2>{t.home.attention}</h2>

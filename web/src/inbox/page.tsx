@@ -107,7 +107,7 @@ function EntryList({collection}: {collection: string}): VNode {
         .filter(({full}) => full)
         .map(({form}) => (
           <Note key={form} kind="bad" title={`${labelOfView(form)}:`}>
-            {t.home.inboxFull} {t.inbox.makeSpace}
+            {t.inbox.full} {t.inbox.makeSpace}
           </Note>
         ))}
       <div class="tools">

@@ -5,14 +5,13 @@ import {handlesCertificates, isOwnView, listOwnTables} from "../registers/own_ta
 import {type ChangeState, changes} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {describeAction, hasDeclaredRights} from "../state/descriptions";
-import {countEntries, hasInbox} from "../state/inbox";
 import {
   attention, functions, hasRole, isForMe, isManager, listUnanswered, looksAfterNode, mayCall,
   maySeeReads, me, network, organisations, readableCollections,
 } from "../state/network";
 import {listBrowserViews, listOwnLinks} from "../state/own_views";
 import {linkTo, route} from "../state/router";
-import {showWaiting, waitingViews} from "../state/waiting";
+import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import {Avatar, Icon} from "../ui/basics";
 import {Brand} from "../widgets/brand";
@@ -90,7 +89,7 @@ function listToolEntries(): Entry[] {
   const callable = functions.value.filter(({name}) => mayCall(name))
     .map(({name}) => describeAction(name));
   return [
-    hasInbox() && pageLink("inbox", "import", countEntries()),
+    inbox.value?.hasInbox() && pageLink("inbox", "import", inbox.value.countEntries()),
     (!hasDeclaredRights() || callable.length > 0) &&
       {...pageLink("import", "import"), isOwn: callable.some((one) => !one || one.verb === "create")},
     hasNotary() && {...pageLink("notarise", "check"), isOwn: true},

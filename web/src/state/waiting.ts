@@ -7,6 +7,7 @@ import {t} from "../texts";
 import {formatNumber, writeToday} from "../texts/format";
 import {contracts, memberOf, savedViews} from "./descriptions";
 import {keepRunning, notify} from "./events";
+import type * as Inbox from "./inbox";
 import {readableCollections} from "./network";
 import {client, walletId} from "./session";
 
@@ -16,6 +17,9 @@ const CHECK_MS = 60_000;
 
 /** The views that call for attention and have records. */
 export const waitingViews = signal<WaitingView[]>([]);
+
+/** This module loads at the first sign-in, which keeps the first page small. */
+export const inbox = signal<typeof Inbox | undefined>(undefined);
 
 /** Returns the number of their records in words, or "" if there are none. */
 export function showWaiting(views = waitingViews.value): string {
@@ -52,7 +56,10 @@ function followCounts(collections: string[]): () => void {
   };
 }
 
-walletId.subscribe(() => (waitingViews.value = []));
+walletId.subscribe(async (wallet) => {
+  waitingViews.value = [];
+  if (wallet) inbox.value = await import("./inbox").catch(() => undefined);
+});
 effect(() => {
   void readableCollections.value; // A view can have a condition for a private member.
   // A derived column can read each collection of its contract.

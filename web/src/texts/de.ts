@@ -216,8 +216,6 @@ const texts: Texts = {
     attention: "Zu erledigen",
     waiting: (count, written) =>
       `${written} ${count === 1 ? "Datensatz wartet" : "Datensätze warten"}.`,
-    entries: (count) => `${count} im Posteingang.`,
-    inboxFull: "Der Posteingang ist voll, daher nimmt das Formular nichts mehr an.",
     nothingToDo: "Nichts wartet auf Sie.",
     look: "Ansehen",
     refused: (count: number) =>

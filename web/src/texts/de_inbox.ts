@@ -11,6 +11,8 @@ const texts: InboxTexts = {
     noMatch: "Keine Einsendung passt",
     whoSees:
       "Sie sehen eine Einsendung, wenn Sie ihren Datensatz anlegen und alle ihre Spalten lesen dürfen.",
+    waiting: (count) => `${count} im Posteingang.`,
+    full: "Der Posteingang ist voll, daher nimmt das Formular nichts mehr an.",
     makeSpace: "Nehmen Sie Einsendungen an, oder lehnen Sie sie ab.",
     number: "Nummer",
     answers: "Angaben",

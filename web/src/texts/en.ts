@@ -160,8 +160,6 @@ const texts = {
     visitorAdvice: "You can read what is public.",
     tables: "Tables",
     attention: "Needs attention",
-    entries: (count: string) => `${count} in the inbox.`,
-    inboxFull: "The inbox is full, so the form refuses new entries.",
     nothingToDo: "Nothing needs your attention.",
     waiting: (count: number, written: string) =>
       `${written} ${count === 1 ? "record is" : "records are"} waiting.`,

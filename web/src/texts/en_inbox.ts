@@ -11,6 +11,8 @@ const texts = {
     empty: "No entry waits for you",
     noMatch: "No entry matches",
     whoSees: "You see an entry if you may add its record and read all of its columns.",
+    waiting: (count: string): string => `${count} in the inbox.`,
+    full: "The inbox is full, so the form refuses new entries.",
     makeSpace: "Accept or reject entries.",
     number: "Number",
     answers: "Answers",
