@@ -11,11 +11,12 @@
 #include "api/records/private_values.hpp"
 #include "api/records/record_filters.hpp"
 #include "lang/utc_offset.hpp"
+#include "published/published_table.hpp"
 #include "read_model/filters.hpp"
 #include "read_model/sqlite.hpp"
 #include "read_model/terms.hpp"
+#include "registers/cell.hpp"
 #include "registers/labels.hpp"
-#include "registers/row.hpp"
 #include "registers/table.hpp"
 
 namespace published {
@@ -30,17 +31,16 @@ constexpr std::int64_t kRecordsPerQuery = 1'000;
 class ExtractMaker {
   public:
     ExtractMaker(const Publication& publication, api::Queries& queries, const engine::View& node,
-                 std::shared_ptr<api::ReadNotes> reads)
+                 const std::shared_ptr<api::ReadNotes>& reads)
         : view_{publication.view},
           queries_{queries},
           today_{lang::read_utc_offset(*publication.contract).day_of(node.now)},
-          listed_{registers::Table::find_listed(queries.block().state, view_.collection)},
-          reader_{node, view_, queries, std::move(reads)} {
-        const auto prefix = view_.collection + '.';
-        for (const auto& label : registers::list_labels(*publication.contract, prefix))
-            if (label.subject.contains('='))
-                read_model::append_words(label.text,
-                                         choice_words_[label.subject.substr(prefix.size())]);
+          table_{view_, queries, node, reads},
+          listed_{table_.listed()},
+          reader_{table_.reader()} {
+        extract_.columns.is_declared = true;
+        extract_.columns.members = view_.columns;
+        for (const auto& column : view_.columns) describe_column(*publication.contract, column);
     }
 
     ExtractOrError run() && {
@@ -50,10 +50,6 @@ class ExtractMaker {
         for (const auto& filter : derived->filters)
             derived_filters_.push_back(
                 read_model::make_plain_filter(filter, listed_.type_of(filter.member).kind));
-        extract_.columns.is_declared = true;
-        extract_.columns.members = view_.columns;
-        for (const auto& column : view_.columns)
-            extract_.columns.types[column].kind = listed_.type_of(column).kind;
         auto query = make_query();
         do {
             const auto page = queries_.list_records(query);
@@ -66,6 +62,18 @@ class ExtractMaker {
     }
 
   private:
+    void describe_column(const Json& contract, const std::string& column) {
+        const auto end = view_.list_steps(column).back();
+        const auto entry = registers::find_collection_entry(contract, end.collection);
+        extract_.columns.types[column].kind =
+            registers::Table::parse_listed(entry).type_of(end.name).kind;
+        const auto subject = end.collection + '.' + end.name;
+        for (const auto& label : registers::list_labels(contract, end.collection + '.'))
+            if (label.subject.starts_with(subject + '='))
+                read_model::append_words(
+                    label.text, choice_words_[column + label.subject.substr(subject.size())]);
+    }
+
     /// The filters only save work.  The reader decides about each record.
     [[nodiscard]] api::RecordQuery make_query() const {
         api::RecordQuery query{.collection = view_.collection, .limit = kRecordsPerQuery};
@@ -96,36 +104,22 @@ class ExtractMaker {
         for (const auto& record : page.rows) {
             const ledger::RecordKey key{view_.collection, record.key};
             if (passes_derived(record.derived) && reader_.publishes(key))
-                add_row(read_cells(key, record));
+                add_row(table_.read_values(record));
             if (bytes_ > kExtractBytesMax)
                 return "The view has more than 16 MiB. Publish fewer columns, or add a condition.";
         }
         return std::nullopt;
     }
 
-    /// Opens only the published columns.
-    registers::Row read_cells(const ledger::RecordKey& key, const api::RecordPage::Row& row) {
-        const auto record =
-            read_model::parse_members(row.text, reader_.rights().columns().description);
-        auto part = Json::object();
-        for (const auto& column : view_.columns)
-            if (const Json* stored = record.find(column)) part.set(column, *stored);
-        const auto states = registers::CellStates::of_record(listed_, part, row.erased);
-        auto cells = view_.private_columns.empty()
-                         ? registers::Row{part, states}
-                         : reader_.read_row(key, part, states, queries_.block(), queries_.height());
-        cells.add_derived(row.derived);
-        return cells;
-    }
-
     /// A stranger does not learn why a value is missing.
-    void add_row(const registers::Row& cells) {
+    void add_row(PublishedTable::Values values) {
         Row row;
         for (const auto& column : view_.columns) {
-            Json& value = row.values.emplace_back(cells.value(column));
+            Json& value = row.values.emplace_back(values[column]);
             // Only a description that no compiler has made can publish a list or an object.
             if (value.array() != nullptr || value.members() != nullptr) value = Json{};
-            row.sort_keys.push_back(read_model::sort_key_of(&value, listed_.type_of(column).kind));
+            row.sort_keys.push_back(
+                read_model::sort_key_of(&value, extract_.columns.type_of(column).kind));
             read_model::append_words(value, row.words);
             row.words += find_choice_words(column, value);
             bytes_ += column.size() + std::size(R"("":)") + base::write_json(value).size();
@@ -144,8 +138,9 @@ class ExtractMaker {
     const registers::PublishedView& view_;
     api::Queries& queries_;
     std::int64_t today_;
-    registers::Table listed_;  // with the derived columns
-    api::PrivateReader reader_;
+    PublishedTable table_;
+    const registers::Table& listed_;
+    const api::PrivateReader& reader_;
     std::vector<read_model::Filter> derived_filters_;
     std::map<std::string, std::string> choice_words_;  // of the labels, by COLUMN=CHOICE
     Extract extract_;
@@ -155,8 +150,9 @@ class ExtractMaker {
 }  // namespace
 
 ExtractOrError make_extract(const Publication& publication, api::Queries& queries,
-                            const engine::View& node, std::shared_ptr<api::ReadNotes> reads) try {
-    return ExtractMaker{publication, queries, node, std::move(reads)}.run();
+                            const engine::View& node,
+                            const std::shared_ptr<api::ReadNotes>& reads) try {
+    return ExtractMaker{publication, queries, node, reads}.run();
 } catch (const read_model::TimeExceeded&) {
     return std::unexpected{
         "The node needs too much time to read this view. Add a condition on a public column."};

@@ -41,6 +41,6 @@ using ExtractOrError = std::expected<Extract, std::string>;
 
 /// Requires: the publication has no obstacle.  `reads` may be null.
 ExtractOrError make_extract(const Publication& publication, api::Queries& queries,
-                            const engine::View& node, std::shared_ptr<api::ReadNotes> reads);
+                            const engine::View& node, const std::shared_ptr<api::ReadNotes>& reads);
 
 }  // namespace published

@@ -13,20 +13,40 @@ namespace published {
 
 using base::Json;
 
+namespace {
+
+using Labels = std::map<std::string, std::string>;  // by MEMBER and by MEMBER=CHOICE
+
+void add_step_labels(const std::string& member, const Labels& labels, Listing::Column& column) {
+    if (!column.label.empty()) column.label += ": ";
+    column.label += labels.contains(member) ? labels.at(member) : registers::write_in_words(member);
+    for (const auto& [subject, text] : labels)
+        if (subject.starts_with(member + '='))
+            column.choices[subject.substr(member.size() + 1)] = text;
+}
+
+}  // namespace
+
 Listing::Listing(const Publication& publication, const Extract& extract, const Selection& selection,
                  const Matches& matches)
     : selection_{selection},
       matches_{matches},
-      labels_{registers::choose_labels(*publication.contract, publication.view.collection + '.',
-                                       selection.language)},
+
       title_{publication.view.name} {
     const auto titles =
         registers::choose_labels(*publication.contract, "view:", selection.language);
     if (titles.contains(title_)) title_ = titles.at(title_);
-    for (const auto& name : extract.columns.members)
-        columns_.push_back(
-            {name, labels_.contains(name) ? labels_.at(name) : registers::write_in_words(name),
-             extract.columns.type_of(name).kind});
+    std::map<std::string, Labels> labels;  // by collection
+    for (const auto& name : extract.columns.members) {
+        Column column{.name = name, .kind = extract.columns.type_of(name).kind};
+        for (const auto& step : publication.view.list_steps(name)) {
+            if (!labels.contains(step.collection))
+                labels[step.collection] = registers::choose_labels(
+                    *publication.contract, step.collection + '.', selection.language);
+            add_step_labels(step.name, labels.at(step.collection), column);
+        }
+        columns_.push_back(std::move(column));
+    }
 }
 
 std::string Listing::write_cell(const Column& column, const Json& value) const {
@@ -34,8 +54,8 @@ std::string Listing::write_cell(const Column& column, const Json& value) const {
     if (const auto* flag = value.boolean()) return std::string{*flag ? words.yes : words.no};
     if (const auto* number = value.integer()) return std::to_string(*number);
     if (value.string() == nullptr) return {};
-    const auto choice = labels_.find(column.name + '=' + *value.string());
-    return choice == labels_.end() ? *value.string() : choice->second;
+    const auto choice = column.choices.find(*value.string());
+    return choice == column.choices.end() ? *value.string() : choice->second;
 }
 
 std::vector<std::string> Listing::write_cells(const Row& row) const {

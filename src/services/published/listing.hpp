@@ -14,8 +14,9 @@ class Listing {
   public:
     struct Column {
         std::string name;
-        std::string label;
+        std::string label = {};
         const registers::ValueType* kind = nullptr;
+        std::map<std::string, std::string> choices = {};  // their labels
     };
 
     Listing(const Publication& publication, const Extract& extract, const Selection& selection,
@@ -40,7 +41,6 @@ class Listing {
 
     const Selection& selection_;
     const Matches& matches_;
-    std::map<std::string, std::string> labels_;  // by COLUMN and by COLUMN=CHOICE
     std::string title_;
     std::vector<Column> columns_;
 };

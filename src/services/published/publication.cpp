@@ -14,6 +14,21 @@ namespace published {
 namespace loose = base::loose;
 using base::Json;
 
+namespace {
+
+/// Says why the node cannot read the private values of the view, or those behind its references.
+std::optional<std::string> find_closed_table(const registers::PublishedView& view,
+                                             const api::Caller& itself, const engine::View& node) {
+    if (view.reads_private())
+        if (const auto refusal = api::PrivateReader{node, itself, view.collection}.refuse())
+            return loose::text_or_empty(base::parse_json(refusal->body).value(), "detail");
+    for (const auto& linked : view.linked)
+        if (auto obstacle = find_closed_table(linked, itself, node)) return obstacle;
+    return std::nullopt;
+}
+
+}  // namespace
+
 std::vector<Publication> Publication::list(const ledger::State& state) {
     std::vector<Publication> all;
     for (Json& record : registers::read_contract_records(state)) {
@@ -43,12 +58,9 @@ std::optional<std::string> Publication::find_obstacle(const engine::View& node) 
         return "The records of " + view.collection +
                " belong to organisations, and this node belongs to none. Each organisation can "
                "publish its records on its own node.";
-    if (view.private_columns.empty() && !view.has_private_condition) return std::nullopt;
     api::Caller itself;
     itself.wallet = own->id;
-    const auto refusal = api::PrivateReader{node, itself, view.collection}.refuse();
-    if (!refusal) return std::nullopt;
-    return loose::text_or_empty(base::parse_json(refusal->body).value(), "detail");
+    return find_closed_table(view, itself, node);
 }
 
 Json Publication::describe(const engine::View& node) const {

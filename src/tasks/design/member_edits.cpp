@@ -24,16 +24,17 @@ void remove_from_view_columns(EditedCollection& edited, const std::string& name)
     auto& text = edited.text();
     for (const auto view : text.list_declarations()) {
         const auto collection = find_view_collection(text, view);
-        if (collection == 0 || !text.is(collection, edited.collection().name)) continue;
-        for (const auto index : list_view_members(text, view)) {
-            if (!text.is(index, name)) continue;
-            if (text.is(index + 1, ","))
-                text.replace({index, index + 2}, text.at(index + 2).text);
-            else if (text.is(index - 1, ",") || text.is(index - 1, "show") ||
-                     text.is(index - 1, "publish"))
-                text.replace({index - 2, index}, text.spell({index - 2, index - 2}));
-            else if (text.is(index - 1, "ask"))
+        if (collection == 0) continue;
+        const auto is_lost = [&](const std::string& path) {
+            return passes_member(text, text.at(collection).text, path, edited.collection().name,
+                                 name);
+        };
+        for (auto& clause : list_column_clauses(text, view)) {
+            if (std::erase_if(clause.columns, is_lost) == 0) continue;
+            if (clause.columns.empty() && text.is(view.first, "form"))
                 delete_form(edited, text.at(view.first + 1).text);
+            else
+                rewrite_clause(text, clause);
         }
     }
 }

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/member_uses.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 
 #include "base/json.hpp"
 #include "lang/builtins.hpp"
+#include "lang/rights/paths.hpp"
 
 namespace design {
 
@@ -14,6 +17,23 @@ namespace {
 /// Whether this is the bracket of `exists(loans by …)` or `exists(loans where …)` in a view.
 bool begins_row_search(const SourceText& text, std::size_t index) {
     return text.is(index, "(") && (text.is(index + 2, "by") || text.is(index + 2, "where"));
+}
+
+/// Returns the collection to which a member refers, or an empty text.
+std::string find_reference_target(const SourceText& text, const std::string& collection,
+                                  const std::string& member) {
+    for (const auto declaration : text.list_declarations()) {
+        if (!text.is(declaration.first, "collection") ||
+            !text.is(declaration.first + 1, collection))
+            continue;
+        for (const auto item : text.list_items(declaration))
+            if (text.is(find_member_name(text, item), member)) {
+                const auto next = text.find(item, "ref") + 1;
+                if (next == 1) return {};
+                return text.at(text.is(next, "(") ? text.find_partner(next) + 1 : next).text;
+            }
+    }
+    return {};
 }
 
 class UseRenamer {
@@ -110,7 +130,7 @@ class UseRenamer {
             if (!is_first && reached == renaming_.collection && name == renaming_.from)
                 text_.replace(index, renaming_.to);
             if (!text_.is(index + 1, ".")) continue;
-            reached = find_target(is_first ? collection : reached, name);
+            reached = find_reference_target(text_, is_first ? collection : reached, name);
             // In a search, the name of the view's collection means the listed record.
             if (is_first && reached.empty() && name == collection) reached = collection;
         }
@@ -134,26 +154,10 @@ class UseRenamer {
                 rename_in_condition({first + (has_rows ? 3 : 1), last});
             for (auto index = first + 3; index < last; ++index)
                 if (text_.is(index, renaming_.from) && text_.is(index - 1, ".") &&
-                    find_target(source, text_.at(index - 2).text) == renaming_.collection)
+                    find_reference_target(text_, source, text_.at(index - 2).text) ==
+                        renaming_.collection)
                     text_.replace(index, renaming_.to);
         }
-    }
-
-    /// Returns the collection to which a member refers, or an empty text.
-    [[nodiscard]] std::string find_target(const std::string& collection,
-                                          const std::string& member) const {
-        for (const auto declaration : text_.list_declarations()) {
-            if (!text_.is(declaration.first, "collection") ||
-                !text_.is(declaration.first + 1, collection))
-                continue;
-            for (const auto item : text_.list_items(declaration))
-                if (text_.is(find_member_name(text_, item), member)) {
-                    const auto next = text_.find(item, "ref") + 1;
-                    if (next == 1) return {};
-                    return text_.at(text_.is(next, "(") ? text_.find_partner(next) + 1 : next).text;
-                }
-        }
-        return {};
     }
 
     void rename_in_condition(TokenRange range, bool may_mean_caller = false) {
@@ -269,7 +273,8 @@ std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange vi
             index = text.find_partner(index);
             is_due = false;
         } else if (!is_due) {
-            is_due = std::ranges::any_of(kBeforeMember,
+            is_due = !text.is(index - 1, ".") &&
+                     std::ranges::any_of(kBeforeMember,
                                          [&](const char* word) { return text.is(index, word); });
         } else if (text.at(index).kind == lang::Token::Kind::name && !text.is(index + 1, "(")) {
             members.push_back(index);
@@ -285,6 +290,36 @@ bool is_used_by_certificate(SourceText text, const std::string& collection,
     const Renaming renaming{collection, {}, member, member + '_'};
     UseRenamer{renamed, renaming}.rename_in_certificates();
     return renamed.finish() != text.finish();
+}
+
+std::vector<ColumnClause> list_column_clauses(const SourceText& text, TokenRange view) {
+    std::vector<ColumnClause> clauses;
+    for (auto index : list_view_members(text, view)) {
+        const auto word = index - 1;
+        if (text.is(word, "show") || text.is(word, "publish") || text.is(word, "ask"))
+            clauses.push_back({{word, word}});
+        else if (clauses.empty() || !text.is(word, ","))
+            continue;
+        auto& path = clauses.back().columns.emplace_back(text.at(index).text);
+        for (; text.is(index + 1, "."); index += 2) path += '.' + text.at(index + 2).text;
+        clauses.back().tokens.last = index;
+    }
+    return clauses;
+}
+
+void rewrite_clause(SourceText& text, const ColumnClause& clause) {
+    const auto [word, last] = clause.tokens;
+    if (clause.columns.empty()) return text.remove_with_space(clause.tokens);
+    text.replace({word + 1, last}, fmt::format("{}", fmt::join(clause.columns, ", ")));
+}
+
+bool passes_member(const SourceText& text, std::string collection, const std::string& path,
+                   const std::string& owner, const std::string& member) {
+    for (const auto& step : lang::split_path(path)) {
+        if (collection == owner && step == member) return true;
+        collection = find_reference_target(text, collection, step);
+    }
+    return false;
 }
 
 void rename_uses(SourceText& text, const Renaming& renaming) { UseRenamer{text, renaming}.run(); }

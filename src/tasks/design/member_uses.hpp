@@ -33,6 +33,18 @@ std::vector<std::size_t> list_view_members(const SourceText& text, TokenRange vi
 bool is_used_by_certificate(SourceText text, const std::string& collection,
                             const std::string& member);
 
+/// `show`, `publish` or `ask` with its columns, which can be paths.
+struct ColumnClause {
+    TokenRange tokens;  // from that word on
+    std::vector<std::string> columns = {};
+};
+std::vector<ColumnClause> list_column_clauses(const SourceText& text, TokenRange view);
+/// Gives the clause other columns.  Without any, it is removed.
+void rewrite_clause(SourceText& text, const ColumnClause& clause);
+/// Whether a path that begins in this collection leads through the member of `owner`, or to it.
+bool passes_member(const SourceText& text, std::string collection, const std::string& path,
+                   const std::string& owner, const std::string& member);
+
 /// Renames a member in checks, rights, formulas, views, certificates, actions, functions and tests.
 /// Derived columns need `rename_derived_input`.
 void rename_uses(SourceText& text, const Renaming& renaming);

@@ -227,16 +227,9 @@ void set_published_columns(EditedCollection& edited, const Edit& edit) {
     const auto view = find_view_declaration(text, edit.value);
     if (!text.is(find_view_collection(text, view), edit.collection))
         refuse("no_view", "The source has no such view.");
-    // It has the token before the clause, and the old clause if there is one.
-    TokenRange replaced{view.last - 1, view.last - 1};
-    for (const auto index : list_view_members(text, view)) {
-        if (!text.is(index - 1, "publish")) continue;
-        replaced = {index - 2, index};
-        while (text.is(replaced.last + 1, ",")) replaced.last += 2;
-    }
-    text.replace(replaced,
-                 fmt::format("{}{}", text.spell({replaced.first, replaced.first}),
-                             write_column_clause(edited, " publish ", edit.view.published)));
+    for (const auto& clause : list_column_clauses(text, view))
+        if (text.is(clause.tokens.first, "publish")) text.remove_with_space(clause.tokens);
+    text.insert_before(view.last, write_column_clause(edited, " publish ", edit.view.published));
 }
 
 void delete_view(EditedCollection& edited, const std::string& name) {

@@ -84,6 +84,11 @@ void SourceText::replace(TokenRange range, std::string text) {
         {begin_of(range.first), begin_of(range.last) + at(range.last).size, std::move(text)});
 }
 
+void SourceText::remove_with_space(TokenRange range) {
+    const auto end_of = [this](std::size_t index) { return begin_of(index) + at(index).size; };
+    splices_.push_back({end_of(range.first - 1), end_of(range.last), ""});
+}
+
 void SourceText::insert_before(std::size_t index, std::string text) {
     splices_.push_back({begin_of(index), begin_of(index), std::move(text)});
 }

@@ -44,6 +44,8 @@ class SourceText {
     void add_after(TokenRange item, const std::string& statement);
     /// If the statement has its own lines, this also removes them and the comment above them.
     void remove(TokenRange item);
+    /// Removes a part of a statement, from the end of the token before it.
+    void remove_with_space(TokenRange range);
     [[nodiscard]] std::string finish();
 
   private:

@@ -228,6 +228,8 @@ bool run_add_view(const Step& step) {
     story.push_back(
         fmt::format("the admin adds a view where {} is {}", column->name, condition.relation));
     design::ViewChoices view{.needs_attention = true, .published = {"id"}};
+    if (model.declared.has_tools)
+        view.published.push_back(model.declared.column("tool").name + ".serial");
     for (const auto& other : model.declared.list_columns()) {
         if (!step.dice.chance("publishes " + other.id, 60)) continue;
         view.published.push_back(other.name);

@@ -11,6 +11,7 @@ import {isCompleteEdit} from "../designer/edit_forms";
 import {type ViewProposal, convertView} from "../designer/propose_view";
 import type {Edit} from "../designer/requests";
 import {readsOtherRecords} from "../registers/derived";
+import {listWithPaths} from "../registers/paths";
 import {Ticks} from "../rights/ticks";
 import {type SavedView, describeCollection, savedViews} from "../state/descriptions";
 import {navigate} from "../state/router";
@@ -37,6 +38,12 @@ const listPublishable = (table: string): TypedColumn[] =>
       !describeCollection(table).replaced.has(name),
   );
 
+/** Behind a reference, only stored columns can be published. */
+const listWithReferenced = (table: string): TypedColumn[] =>
+  listWithPaths(table, listPublishable).filter(
+    ({name, isDerived}) => !isDerived || !name.includes("."),
+  );
+
 /** A private column is published only if the user ticks it. */
 function proposeColumns({collection, columns}: Start, view?: SavedView): string[] {
   if (view?.published.length) return view.published;
@@ -49,7 +56,7 @@ type ColumnsProps = {table: string; value: string[]; onChange: (value: string[])
 
 function ColumnsField({table, ...ticks}: ColumnsProps): JSX.Element {
   const words = t.publishing;
-  const options = listPublishable(table).map(({name, label, isPrivate}): Option => [
+  const options = listWithReferenced(table).map(({name, label, isPrivate}): Option => [
     name,
     isPrivate ? words.privateColumn(label) : label,
   ]);

@@ -119,7 +119,7 @@ const texts: SharingTexts = {
     conditionsHint: "Ein Eintrag ist veröffentlicht, solange alle Bedingungen gelten.",
     columns: "Spalten",
     columnsHint:
-      "Wählen Sie mindestens eine. Ein Verweis zeigt nur seinen Schlüssel. Dateien, Listen, Personen und Formeln mit anderen Einträgen lassen sich nicht veröffentlichen.",
+      "Wählen Sie mindestens eine. Ein Verweis zeigt nur seinen Schlüssel, und die Spalten mit Pfeil gehören zu dem Eintrag, den er nennt. Dateien, Listen, Personen und Formeln mit anderen Einträgen lassen sich nicht veröffentlichen.",
     privateColumn: (label) => `${label} (privat)`,
     changeColumns: "Spalten ändern",
     withdraw: "Zurückziehen",

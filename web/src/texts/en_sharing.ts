@@ -114,7 +114,7 @@ const texts = {
     conditionsHint: "A record is published while all conditions hold.",
     columns: "Columns",
     columnsHint:
-      "Tick at least one. A reference shows only its key. Files, lists, people and formulas that use other records cannot be published.",
+      "Tick at least one. A reference shows only its key, and the columns with an arrow are those of the record that it names. Files, lists, people and formulas that use other records cannot be published.",
     privateColumn: (label: string): string => `${label} (private)`,
     changeColumns: "Change the columns",
     withdraw: "Withdraw",

@@ -58,6 +58,10 @@ class PrivateReader {
     [[nodiscard]] bool publishes(const ledger::RecordKey& key) const {
         return partial_.value().publishes(key);
     }
+    /// See ReadRights.  Requires: it publishes the record.
+    [[nodiscard]] bool is_chosen_by_insiders(const ledger::RecordKey& key) const {
+        return partial_.value().is_chosen_by_insiders(key);
+    }
 
     /// Adds the values of a record as it is after the block at this height of the chain of `tip`.
     void add(const ledger::Record& record, const chain::ValidBlock& tip, base::Height height);

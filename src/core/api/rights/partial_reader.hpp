@@ -24,6 +24,10 @@ class PartialReader {
     bool may_show(const ledger::RecordKey& key, const ledger::PrivateValue& value);
     /// Requires: the rights are those of a published view.
     bool publishes(const ledger::RecordKey& key);
+    /// Requires: it publishes the record.
+    bool is_chosen_by_insiders(const ledger::RecordKey& key) {
+        return rights_.is_chosen_by_insiders(find_tested(key).origins);
+    }
 
   private:
     using RecordTest = std::function<bool(const base::Json&)>;

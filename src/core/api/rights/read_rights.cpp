@@ -231,12 +231,15 @@ bool ReadRights::role_opens(const ledger::PrivateValue& value) const {
            (value.organisations.empty() || reads_own());
 }
 
+bool ReadRights::is_insider(const std::string& wallet) const {
+    const auto [known, is_new] = insiders_.try_emplace(wallet);
+    if (is_new) known->second = find_colleague(view_, wallet).has_value();
+    return known->second;
+}
+
 bool ReadRights::is_set_by_insider(const RecordFacts& record, std::size_t column) const {
     const auto change = record.changed_by.find(column);
-    if (change == record.changed_by.end()) return true;
-    const auto [known, is_new] = insiders_.try_emplace(change->second);
-    if (is_new) known->second = find_colleague(view_, change->second).has_value();
-    return known->second;
+    return change == record.changed_by.end() || is_insider(change->second);
 }
 
 bool ReadRights::reaches(const ReadRule& rule, const RecordFacts& record, CellFacts values) const {
@@ -282,6 +285,13 @@ bool ReadRights::publishes(const RecordOrigins& record, RuleSet passed) const {
     if (!columns().description.is_owned) return true;
     return node_ && node_->staff &&
            loose::text_or_empty(record.present(), "owner") == node_->organisation();
+}
+
+bool ReadRights::is_chosen_by_insiders(const RecordOrigins& record) const {
+    const auto& changes = record.facts().changed_by;
+    return std::ranges::all_of(rules_.at(0).tested, [&](std::size_t column) {
+        return is_insider(changes.contains(column) ? changes.at(column) : record.creator());
+    });
 }
 
 }  // namespace api

@@ -117,6 +117,9 @@ class ReadRights {
                              CellFacts values) const;
     /// Whether a published view has this record.  It never has those of other organisations.
     [[nodiscard]] bool publishes(const RecordOrigins& record, RuleSet passed) const;
+    /// Whether staff of the node's organisation have written all that a published view tests or
+    /// follows in this record.  Otherwise an outsider could choose whose values it shows.
+    [[nodiscard]] bool is_chosen_by_insiders(const RecordOrigins& record) const;
 
   private:
     /// The kinds of values that something opens.
@@ -134,6 +137,7 @@ class ReadRights {
     [[nodiscard]] std::optional<ReadObstacle> find_staff_obstacle() const;
     [[nodiscard]] bool reaches(const ReadRule& rule, const RecordFacts& record,
                                CellFacts values) const;
+    [[nodiscard]] bool is_insider(const std::string& wallet) const;
     [[nodiscard]] bool is_set_by_insider(const RecordFacts& record, std::size_t column) const;
 
     const engine::View& view_;

@@ -81,6 +81,7 @@ RecordOrigins::RecordOrigins(const TableRights& columns, const RecordEntries& wr
     for (const auto& entry : cut_to_latest_creation(writes, description.singular)) {
         stored = base::parse_json(entry.version.text.value()).value_or(Json::object());
         add_origins(columns, stored, entry.version.transaction);
+        if (present_.is_null()) creator_ = entry.version.wallet;
         const auto before =
             std::exchange(present_, description.current_form(description.join(stored)));
         for (const auto column : columns.in_conditions)

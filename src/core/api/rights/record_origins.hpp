@@ -59,6 +59,8 @@ class RecordOrigins {
 
     /// The current form of the record, or null if it does not exist.
     [[nodiscard]] const base::Json& present() const { return present_; }
+    /// The wallet of the latest creation.
+    [[nodiscard]] const std::string& creator() const { return creator_; }
     /// Returns the column for which a value was submitted, or nullopt if it is misplaced.
     [[nodiscard]] std::optional<std::size_t> find_column(const ledger::PrivateValue& value) const;
     /// Notes a private value of the present record.  Null means that the node does not have it.
@@ -75,6 +77,7 @@ class RecordOrigins {
                      const std::string& transaction);
 
     base::Json present_;
+    std::string creator_;
     std::map<std::string, Origin> origins_;  // by digest
     RecordFacts facts_;
 };

@@ -341,7 +341,8 @@ bool parse_view_clause(Cursor& cursor, View& view) {
     } else if (view.columns.empty() && cursor.accept("show")) {
         view.columns = parse_view_columns(cursor);
     } else if (view.published.empty() && cursor.accept("publish")) {
-        view.published = parse_view_columns(cursor);
+        do view.published.push_back(parse_path(cursor));
+        while (cursor.accept(","));
     } else {
         return false;
     }

@@ -27,7 +27,9 @@ void parse_labels(Cursor& cursor, File& file);
 Condition parse_condition(Cursor& cursor);
 /// Parses the condition of a view.
 std::vector<MemberFilter> parse_filters(Cursor& cursor);
-/// Parses what follows the `where` of a view.  Both are in rights/parse_filters.cpp.
+/// Returns a member, or a path such as `holder.name`, as one token.
+Token parse_path(Cursor& cursor);
+/// Parses what follows the `where` of a view.  All three are in rights/parse_filters.cpp.
 void parse_view_condition(Cursor& cursor, View& view);
 
 }  // namespace lang

@@ -13,6 +13,7 @@
 #include "lang/registers/generated_actions.hpp"
 #include "lang/registers/literals.hpp"
 #include "lang/registers/reasons.hpp"
+#include "lang/rights/paths.hpp"
 #include "lang/rights/published_columns.hpp"
 #include "lang/rights/view_conditions.hpp"
 
@@ -126,9 +127,12 @@ OrDiagnostic<Json> describe_view(const View& view, const File& file) {
     if (!columns) return std::unexpected{columns.error()};
     if (!columns->empty()) entry.set("columns", *columns);
     if (!view.published.empty()) {
-        const auto published = describe_columns(view.published, shown);
+        const auto reached = add_path_fields(shown, view.published, *collection, file);
+        if (!reached) return std::unexpected{reached.error()};
+        const auto published = describe_columns(view.published, *reached);
         if (!published) return std::unexpected{published.error()};
-        if (auto error = find_publishing_error(view, *collection)) return std::unexpected{*error};
+        if (auto error = find_publishing_error(view, *collection, *reached))
+            return std::unexpected{*error};
         entry.set("published", *published);
     }
     if (view.group) {

@@ -32,8 +32,7 @@ MemberFilter parse_filter(Cursor& cursor) {
     const bool is_negated = cursor.accept("!");
     const bool tests_presence =
         cursor.peek_is("(", 1) && cursor.accept("exists") && cursor.accept("(");
-    Token member = cursor.expect_member_name();
-    while (cursor.accept(".")) member.text += '.' + cursor.expect_member_name().text;
+    Token member = parse_path(cursor);
     if (tests_presence) {
         cursor.expect(")", cursor.peek_is("by") || cursor.peek_is("where")
                                ? "only a view can search the records of another collection"
@@ -74,6 +73,12 @@ RowSearch parse_row_search(Cursor& cursor) {
 }
 
 }  // namespace
+
+Token parse_path(Cursor& cursor) {
+    Token path = cursor.expect_member_name();
+    while (cursor.accept(".")) path.text += '.' + cursor.expect_member_name().text;
+    return path;
+}
 
 std::vector<MemberFilter> parse_filters(Cursor& cursor) {
     std::vector<MemberFilter> filters;

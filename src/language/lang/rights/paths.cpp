@@ -18,7 +18,7 @@ namespace {
 std::unexpected<Diagnostic> refuse_path(const Token& path, const std::string& why,
                                         std::string hint) {
     return std::unexpected{Diagnostic{
-        path.position, "a condition cannot use " + quoted(path.text) + ", because " + why,
+        path.position, "a view or a right cannot use " + quoted(path.text) + ", because " + why,
         std::move(hint)}};
 }
 
@@ -35,7 +35,7 @@ std::expected<PathStep, Diagnostic> find_path_step(const Token& path, const std:
         return std::unexpected{type.error()};
     if (const auto* rules = find_rules(collection, name); rules && !rules->successor.empty())
         return refuse_path(path, quoted(name) + " is being replaced",
-                           "let the condition name " + quoted(rules->successor));
+                           "let the path name " + quoted(rules->successor));
     return PathStep{&collection, find_field(collection.type, name)};
 }
 
@@ -82,12 +82,19 @@ std::expected<MemberPath, Diagnostic> resolve_path(const Token& path, const Coll
 std::expected<Type, Diagnostic> add_path_fields(const Type& record,
                                                 const std::vector<MemberFilter>& filters,
                                                 const Collection& collection, const File& file) {
+    std::vector<Token> paths(filters.size());
+    std::ranges::transform(filters, paths.begin(), &MemberFilter::member);
+    return add_path_fields(record, paths, collection, file);
+}
+
+std::expected<Type, Diagnostic> add_path_fields(const Type& record, const std::vector<Token>& paths,
+                                                const Collection& collection, const File& file) {
     std::vector<Field> fields;
-    for (const auto& filter : filters) {
-        if (!filter.member.text.contains('.')) continue;
-        const auto steps = resolve_path(filter.member, collection, file);
+    for (const Token& path : paths) {
+        if (!path.text.contains('.')) continue;
+        const auto steps = resolve_path(path, collection, file);
         if (!steps) return std::unexpected{steps.error()};
-        fields.push_back({filter.member.text, steps->back().field->type, true});
+        fields.push_back({path.text, steps->back().field->type, true});
     }
     if (fields.empty()) return record;
     fields.insert(fields.end(), record.fields->begin(), record.fields->end());

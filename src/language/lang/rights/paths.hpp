@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A *path* in a condition leads through references to a column of another record, as in
+// A *path* leads through references to a column of another record, as in
 // `licence.holder.district`.  A member of the record itself is a path of one step.
 //
 // A description has the whole path in `member`.  No collection has such a member, so a node that
@@ -27,11 +27,14 @@ struct PathStep {
 };
 using MemberPath = std::vector<PathStep>;
 
-/// The error says why no condition can use the path.
+/// The error says why the path cannot be used.
 std::expected<MemberPath, Diagnostic> resolve_path(const Token& path, const Collection& collection,
                                                    const File& file);
 
-/// Returns `record` with a further field for each path of the filters that follows a reference.
+/// Returns `record` with a further field for each path that follows a reference.
+std::expected<Type, Diagnostic> add_path_fields(const Type& record, const std::vector<Token>& paths,
+                                                const Collection& collection, const File& file);
+/// The same for the paths of filters.
 std::expected<Type, Diagnostic> add_path_fields(const Type& record,
                                                 const std::vector<MemberFilter>& filters,
                                                 const Collection& collection, const File& file);

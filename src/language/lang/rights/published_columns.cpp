@@ -4,7 +4,6 @@
 #include <string>
 
 #include "lang/cursor.hpp"
-#include "lang/derived/derived_columns.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/presentation.hpp"
 
@@ -15,7 +14,8 @@ namespace {
 Diagnostic refuse_other_records(const Token& name) {
     return {name.position,
             "a published view cannot use " + quoted(name.text) + ", because it reads other records",
-            "its result would tell about records that are not published; use a stored column"};
+            "its result would tell about records that are not published; use a stored column, or "
+            "publish one of a referenced record, such as `holder.name`"};
 }
 
 /// A node decides about one record at a time, by the values that it has under their present names.
@@ -41,7 +41,8 @@ std::optional<Diagnostic> refuse_published_type(const Type& type, const Token& m
 
 }  // namespace
 
-std::optional<Diagnostic> find_publishing_error(const View& view, const Collection& collection) {
+std::optional<Diagnostic> find_publishing_error(const View& view, const Collection& collection,
+                                                const Type& reached) {
     if (!collection.declared || collection.is_foreign)
         return Diagnostic{view.collection.position,
                           "a view can publish only a collection that this contract declares",
@@ -65,7 +66,7 @@ std::optional<Diagnostic> find_publishing_error(const View& view, const Collecti
     }
     for (const Token& member : view.published) {
         if (auto error = refuse_published_use(collection, member)) return error;
-        const auto type = find_member_type(make_shown_type(collection), member);
+        const auto type = find_member_type(reached, member);
         if (auto error = refuse_published_type(type.value(), member)) return error;
     }
     return std::nullopt;

@@ -11,8 +11,9 @@ namespace lang {
 inline constexpr std::size_t kPublishedColumnsMax = 32;
 inline constexpr std::size_t kPublishedConditionsMax = 64;
 
-/// Says why the view cannot be published.  Requires: it has the clause, and names only members and
-/// derived columns of the collection.
-std::optional<Diagnostic> find_publishing_error(const View& view, const Collection& collection);
+/// Says why the view cannot be published.  Requires: it has the clause, and `reached` has a field
+/// for each of its columns and paths.
+std::optional<Diagnostic> find_publishing_error(const View& view, const Collection& collection,
+                                                const Type& reached);
 
 }  // namespace lang

@@ -7,11 +7,12 @@
 #include <cstdlib>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/loose_json.hpp"
+#include "registers/differences/column_renames.hpp"
 #include "registers/published_view.hpp"
-#include "registers/table.hpp"
 
 namespace registers {
 
@@ -58,60 +59,19 @@ void announce_published_view(const PublishedView& view, ContractDifference& resu
     result.new_readers.push_back(result.sentences.back());
 }
 
-/// Returns true if the column `to` reads the stored values of the column `from`, and no others.
-bool is_plain_rename(const Table& before, const Table& after, const std::string& from,
-                     const std::string& to) {
-    const bool was_used = std::ranges::count(before.members, to) > 0 ||
-                          std::ranges::count(before.removed, to) > 0 ||
-                          before.current_name(to) != to;
-    auto names = before.stored_names(from);
-    names.push_back(to);
-    return !was_used && std::ranges::is_permutation(names, after.stored_names(to));
-}
-
-void rename_published_column(PublishedView& view, const std::string& from, const std::string& to) {
-    std::ranges::replace(view.columns, from, to);
-    std::ranges::replace(view.private_columns, from, to);
-    if (view.shown_inputs.erase(from) > 0) view.shown_inputs.insert(to);
-    if (view.tested_inputs.erase(from) > 0) view.tested_inputs.insert(to);
-    for (Json& condition : view.where)
-        if (condition.find("member") != nullptr &&
-            loose::text_or_empty(condition, "member") == from)
-            condition.set("member", to);
-    if (view.sort == from) view.sort = to;
-    if (view.sort == '-' + from) view.sort = '-' + to;
-}
-
-/// Returns the views of `before`, with the names that their columns have in `after`.
-std::vector<PublishedView> list_renamed_views(const Json& before, const Json& after) {
-    auto views = list_published_views(before);
-    for (auto& view : views) {
-        const auto old = Table::parse(find_collection_entry(before, view.collection));
-        const auto now = Table::parse(find_collection_entry(after, view.collection));
-        for (const auto& from : old.members)
-            if (const auto to = now.current_name(from); is_plain_rename(old, now, from, to))
-                rename_published_column(view, from, to);
-    }
-    return views;
-}
-
 }  // namespace
 
 void describe_published_views(const Json& before, const Json& after, ContractDifference& result) {
-    const auto old = list_renamed_views(before, after);
+    auto old = list_published_views(before);
+    const ColumnRenames names{before, after};
+    for (auto& view : old) view = names.rename(std::move(view));
     const auto views = list_published_views(after);
     for (const auto& view : views)
         if (std::ranges::count(old, view) == 0) announce_published_view(view, result);
-    for (const auto& view : old) {
+    for (const auto& view : old)
         if (std::ranges::count(views, view.name, &PublishedView::name) == 0)
             result.say({"view.unpublished", "The view {} can no longer be published."},
                        base::quote_json(view.name));
-        else if (!result.sentences.empty())  // otherwise the caller says that nothing differs
-            result.say({"view.switched_off",
-                        "This version switches the published view {} off, until a manager "
-                        "switches it on again."},
-                       base::quote_json(view.name));
-    }
 }
 
 }  // namespace registers

@@ -70,6 +70,19 @@ TEST(PublishedColumns, follow_the_edits_of_the_designer) {
     EXPECT_ANY_THROW(publish_permits(source, R"("no;")"));
 }
 
+TEST(PublishedColumns, behind_a_reference_follow_the_edits_too) {
+    const auto first = publish_permits(kPermitSource, R"("parent.name","parent.publish","name")");
+    auto source = edit_permits(first, R"("verb":"rename","member":"name","label":"Holder")");
+    source = edit_permits(source, R"("verb":"rename","member":"parent","label":"Main")");
+    EXPECT_THAT(source, HasSubstr("publish main.holder, main.publish, holder;"));
+    EXPECT_THAT(compare_permits(kPermitSource, first),
+                testing::ElementsAre(HasSubstr("private columns name, parent.name")));
+    EXPECT_THAT(compare_permits(first, source), testing::IsEmpty());
+    EXPECT_THAT(edit_permits(source, R"("verb":"remove","member":"holder")"),
+                HasSubstr("sort day publish main.publish;"));
+    EXPECT_THAT(publish_permits(source, R"("no")"), HasSubstr("sort day publish no;"));
+}
+
 TEST(PublishedColumns, that_cannot_be_published_are_errors_that_say_why) {
     const std::vector<std::pair<std::string, std::string>> cases{
         {"publish scan", "not a single value"},
@@ -78,6 +91,10 @@ TEST(PublishedColumns, that_cannot_be_published_are_errors_that_say_why) {
         {"publish later", "reads other records"},
         {"where later > today publish no", "reads other records"},
         {"where who == caller publish no", "cannot compare with `caller`"},
+        {"publish parent.who", "names a wallet"},
+        {"publish parent.later", "is derived"},
+        {"publish day.no", "not a reference"},
+        {"publish parent.parent.parent.no", "at most two references"},
         {"publish no, no", "twice"},
         {"publish nam", "no member"}};
     for (const auto& [clauses, words] : cases) {
@@ -98,7 +115,7 @@ TEST(PublishedColumns, are_named_to_the_approvers) {
                             "publishes the private columns name of permits."));
     EXPECT_THAT(compare_permits(source, source), ElementsAre());
     EXPECT_THAT(compare_permits(source, publish_permits(source, R"("no")")),
-                ElementsAre(HasSubstr("read no in"), HasSubstr("switches the published view")));
+                ElementsAre(HasSubstr("read no in")));
     EXPECT_THAT(compare_permits(source, kPermitSource), ElementsAre(HasSubstr("no longer")));
 }
 

@@ -26,6 +26,13 @@ void check_published_row(const Model& model, const Column& viewed, const Version
                        fmt::format("{}.{}", record.key, column.name));
         row.texts.erase(column.name);
     }
+    if (model.declared.has_tools) {
+        const auto path = model.declared.column("tool").name + ".serial";
+        if (find_text(row.texts, path) != model.show(record).at("tool.serial"))
+            throw BrokenPromise{"a published view has a wrong value of a referenced record",
+                                record.key};
+        row.texts.erase(path);
+    }
     row.texts.erase("id");
     if (!row.texts.empty())
         throw BrokenPromise{"a published view has a further column", row.texts.begin()->first};

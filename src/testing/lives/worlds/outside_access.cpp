@@ -24,7 +24,12 @@ void declare_published_views(const World& world) {
     auto declared = shown;
     declared.value = "declared";
     declared.conditions.front().relation = "ne";
-    world.product.edit_together({shown, declared});
+    // T1 refers to T2, whose private values differ between the worlds.
+    auto linked = shown;
+    linked.value = "linked";
+    linked.conditions = {{name("tool"), "eq", {"T1"}}};
+    linked.view.published = {"id", name("tool") + ".maker", name("tool") + ".kit.serial"};
+    world.product.edit_together({shown, declared, linked});
 }
 
 void offer_form(const World& world) {
@@ -45,6 +50,14 @@ void require_published_value(const World& world) {
             !person.empty() && page.body.contains(person))
             return;
     throw BrokenPromise{"the published view has no private value", page.body};
+}
+
+void require_referenced_value(const World& world) {
+    const auto page = world.product.node().send({"GET", "/published/items/linked", "", "", "", ""});
+    for (const auto& record : world.model.list_records(world.model.today))
+        if (record.owner == "alpha" && record.cell("tool").text == "T1" &&
+            !page.body.contains("51234"))
+            throw BrokenPromise{"the published view lacks a referenced value", page.body};
 }
 
 void create_own_organisation(const test_node::User& admin) {
@@ -68,11 +81,14 @@ void publish_views(const World& world) {
     offer_form(world);
     const auto& node = world.product.admin().node;
     const auto version = client::number_of(node.get("/v1/contracts/life"), "version");
-    const auto body = base::write_json(Json::object(
-        {{"collection", "items"}, {"on", true}, {"version", version}, {"view", "shown"}}));
-    const auto reply = node.send("POST", "/v1/published", {"application/json", body});
-    if (reply.status != 200) throw BrokenPromise{"a view cannot be published", reply.body};
+    for (const char* view : {"shown", "linked"}) {
+        const auto body = base::write_json(Json::object(
+            {{"collection", "items"}, {"on", true}, {"version", version}, {"view", view}}));
+        const auto reply = node.send("POST", "/v1/published", {"application/json", body});
+        if (reply.status != 200) throw BrokenPromise{"a view cannot be published", reply.body};
+    }
     require_published_value(world);
+    require_referenced_value(world);
 }
 
 AccountKeys add_accounts(const World& world) {

@@ -365,6 +365,8 @@ Questions ask_published(const Subject& subject, const Endpoint& endpoint) {
     auto questions = ask_with(subject, endpoint, formats);
     questions.push_back({"/published/items/apply"});
     add_flat_lists(subject, subject.fill_path(endpoint.path).front(), formats, 1, questions);
+    for (const auto& word : subject.words)
+        questions.push_back({"/published/items/linked?q=" + base::percent_encode(word)});
     return questions;
 }
 

@@ -42,26 +42,27 @@ Subject::Subject(const World& asked, const HiddenValues& values)
     for (const auto& [id, all] : hidden)
         for (const auto& word : {all.back().first, all.back().second})
             if (std::ranges::count(words, word) == 0) words.push_back(word);
-    path_values = {{"{account}", {wallet}},
-                   {"{account}/keys/{key_id}", {wallet + "/keys/none"}},
-                   {"{action}", {"update_item"}},
-                   {"{block}", {std::to_string(client::number_of(changes.front(), "height"))}},
-                   {"{code}", {"forbidden"}},
-                   {"{collection}", {"items", "tools", "wallets"}},
-                   {"{collection}/{key}", {"tools/T1", "tools/T2"}},
-                   {"{contract}", {"life"}},
-                   {"{document}", {"API.md"}},
-                   {"{file}", {std::string(64, 'a')}},
-                   {"{function}", {"update_item"}},
-                   {"{organisation}", {"alpha"}},
-                   {"{request}", {"none"}},
-                   {"{script}", {"main.js"}},
-                   {"{table}", {"items", "tools"}},
-                   {"{table}/{view}", {"items/shown", "items/declared", "items/watched"}},
-                   {"{transaction}",
-                    {client::text_of(changes.front(), "transaction"),
-                     client::text_of(changes.back(), "transaction")}},
-                   {"{wallet}", {wallet}}};
+    path_values = {
+        {"{account}", {wallet}},
+        {"{account}/keys/{key_id}", {wallet + "/keys/none"}},
+        {"{action}", {"update_item"}},
+        {"{block}", {std::to_string(client::number_of(changes.front(), "height"))}},
+        {"{code}", {"forbidden"}},
+        {"{collection}", {"items", "tools", "wallets"}},
+        {"{collection}/{key}", {"tools/T1", "tools/T2"}},
+        {"{contract}", {"life"}},
+        {"{document}", {"API.md"}},
+        {"{file}", {std::string(64, 'a')}},
+        {"{function}", {"update_item"}},
+        {"{organisation}", {"alpha"}},
+        {"{request}", {"none"}},
+        {"{script}", {"main.js"}},
+        {"{table}", {"items", "tools"}},
+        {"{table}/{view}", {"items/shown", "items/declared", "items/linked", "items/watched"}},
+        {"{transaction}",
+         {client::text_of(changes.front(), "transaction"),
+          client::text_of(changes.back(), "transaction")}},
+        {"{wallet}", {wallet}}};
     for (const auto& [key, versions] : world.model.histories)
         path_values["{collection}/{key}"].push_back("items/" + key);
     path_values["{table}/{key}"] = path_values.at("{collection}/{key}");
