@@ -15,6 +15,9 @@ struct Acceptance {
     std::string token;    // the id of the contract token, which no other version has
     std::string manager;  // the id of a wallet
     bool is_accepted = false;
+    bool is_renewable = false;  // of a view or a form: it can pass to an unrelated version
+
+    bool operator==(const Acceptance&) const = default;
 };
 
 /// The latest decision about each contract and published view.  Any thread may call the functions.
@@ -25,6 +28,9 @@ class Acceptances {
     /// Waits for the disk.  Returns false, and changes nothing, if the disk fails.  If it only
     /// lacks space, throws std::system_error instead.
     [[nodiscard]] virtual bool save(const std::string& contract, const Acceptance& acceptance) = 0;
+    /// The same, but it also returns false if the decision is no longer `expected`.
+    [[nodiscard]] virtual bool replace(const std::string& contract, const Acceptance& expected,
+                                       const Acceptance& acceptance) = 0;
 };
 
 }  // namespace private_data

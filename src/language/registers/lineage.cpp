@@ -9,7 +9,7 @@
 #include "lang/compiler.hpp"
 #include "lang/description.hpp"
 #include "lang/parser.hpp"
-#include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/registration.hpp"
 
 namespace registers {
 
@@ -42,7 +42,7 @@ lang::Lineage derive_lineage(const Json& contract, const std::vector<std::string
 
 lang::Lineage find_lineage(const Json& contract, const ledger::State& state) {
     std::vector<std::string> sources;
-    const ledger::RecordKey first{ledger::kContractsCollection, "source."};
+    const auto first = ledger::source_key("");
     if (needs_earlier_sources(contract))
         state.for_each_from(first, [&](auto collection, auto key, auto text) {
             if (collection != first.collection || !key.starts_with(first.key)) return false;

@@ -24,10 +24,6 @@ namespace {
 /// The names of these decisions begin with it, and that of no contract does.
 constexpr const char* kDecisionPrefix = "published:";
 
-std::string name_decision(const ViewName& name) {
-    return kDecisionPrefix + base::hex(base::sha256(name.path()));
-}
-
 /// Returns the decision that has switched the view on.  That of an admin ends when the node joins
 /// another organisation than the admin's.
 std::optional<private_data::Acceptance> find_decision(const engine::View& node,
@@ -56,6 +52,10 @@ std::string ViewName::path() const {
     return "/published/" + base::percent_encode(collection) + '/' + base::percent_encode(view);
 }
 
+std::string name_decision(const ViewName& name) {
+    return kDecisionPrefix + base::hex(base::sha256(name.path()));
+}
+
 std::string Offer::token() const { return loose::text_or_empty(*contract, "token"); }
 
 std::int64_t Offer::version() const { return registers::read_version(*contract); }
@@ -78,7 +78,7 @@ Json Offer::describe_switch(const engine::View& node) const {
 
 bool Offer::save_switch(const engine::View& node, const std::string& wallet, bool is_on) const {
     return node.acceptances != nullptr &&
-           node.acceptances->save(name_decision(name), {token(), wallet, is_on});
+           node.acceptances->save(name_decision(name), {token(), wallet, is_on, is_on});
 }
 
 bool may_be_on(const engine::View& node, const ViewName& name) {
@@ -95,6 +95,7 @@ void suspend_views(const std::string& home) {
         if (!name.starts_with(kDecisionPrefix) || item.members() == nullptr) continue;
         auto suspended = item;
         suspended.set("token", "restored");  // no version of a contract has it
+        suspended.erase("renewable");
         decisions.set(name, std::move(suspended));
     }
     if (decisions != saved) store::write_small_file(path, base::write_json(decisions));

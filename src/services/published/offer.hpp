@@ -18,7 +18,10 @@ struct ViewName {
     [[nodiscard]] std::string path() const;
 };
 
-/// `outdated` is off, because the view was switched on for another version or before a restore.
+/// Returns the name of its switch in private_data::Acceptances.
+std::string name_decision(const ViewName& name);
+
+/// `outdated` is off, because the offer was switched on before a related change or a restore.
 enum class State : std::uint8_t { off, outdated, on };
 
 struct Offer {

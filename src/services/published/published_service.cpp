@@ -12,6 +12,7 @@
 #include "published/extract_cache.hpp"
 #include "published/forms/reception.hpp"
 #include "published/management.hpp"
+#include "published/renewals.hpp"
 
 namespace published {
 
@@ -59,10 +60,12 @@ PublishedService::PublishedService(read_model::ReadModel* lists, inbox::Inbox* e
       view_{view},
       log_{log},
       extracts_{std::make_shared<ExtractCache>()},
-      availability_{std::make_shared<Availability>()} {
+      availability_{std::make_shared<Availability>()},
+      renewals_{std::make_shared<Renewals>(log)} {
     if (lists == nullptr) return;
     const auto follow = [this](const std::stop_token&) {
         if (const auto node = view_.get()) {
+            if (renewals_->is_due(*node)) renew_switches("renewal", [] {});
             extracts_->drop_outdated(*node);
             availability_->update(*node, *lists_);
         }
@@ -73,6 +76,22 @@ PublishedService::PublishedService(read_model::ReadModel* lists, inbox::Inbox* e
 
 void PublishedService::answer(api::PublishedRequest what, const api::Request& request,
                               const Respond& respond) {
+    if (lists_ == nullptr || !renewals_->is_due(*view_.get()))
+        return dispatch(what, request, respond);
+    renew_switches(request.client, [=, this] { dispatch(what, request, respond); });
+}
+
+void PublishedService::renew_switches(const std::string& client,
+                                      const std::function<void()>& next) {
+    const auto renew = [renewals = renewals_](api::Queries& queries, const engine::View& node) {
+        renewals->renew(queries, node);
+        return api::Response{};
+    };
+    lists_->ask_published(client, false, {renew}, [next](const api::Response&) { next(); });
+}
+
+void PublishedService::dispatch(api::PublishedRequest what, const api::Request& request,
+                                const Respond& respond) {
     switch (what) {
         case api::PublishedRequest::show: return show(request, respond);
         case api::PublishedRequest::preview: return preview(request, respond);

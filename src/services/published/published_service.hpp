@@ -22,6 +22,7 @@ class FormCatalog;
 class Reception;
 class Availability;
 class ExtractCache;
+class Renewals;
 
 /// Its thread drops old extracts and finds unavailable views, even if nobody asks for one.  Any
 /// thread may call it.
@@ -41,6 +42,9 @@ class PublishedService {
     void stop() { worker_.stop(); }
 
   private:
+    /// Calls `next` when the switches have followed the new versions of contracts.
+    void renew_switches(const std::string& client, const std::function<void()>& next);
+    void dispatch(api::PublishedRequest what, const api::Request& request, const Respond& respond);
     void show(const api::Request& request, const Respond& respond);
     void preview(const api::Request& request, const Respond& respond);
     void submit(const api::Request& request, const Respond& respond);
@@ -53,6 +57,7 @@ class PublishedService {
     const logging::Logger& log_;
     std::shared_ptr<ExtractCache> extracts_;
     std::shared_ptr<Availability> availability_;
+    std::shared_ptr<Renewals> renewals_;
     os::Worker worker_;
 };
 

@@ -9,9 +9,13 @@
 #include <utility>
 
 #include "api/request.hpp"
+#include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
+#include "client/contracts/contract_registration.hpp"
 #include "client/sign_in.hpp"
 #include "contract/formats.hpp"
+#include "lang/compiler.hpp"
+#include "registers/differences/offline_registry.hpp"
 #include "test_node/test_node.hpp"
 
 namespace published {
@@ -109,7 +113,7 @@ struct PublishedViews : PublishingNode {
 };
 
 // Threat: majority-publishes
-TEST_F(PublishedViews, are_on_only_for_the_version_that_was_switched_on) {
+TEST_F(PublishedViews, are_on_only_as_the_manager_has_seen_them) {
     const auto expect_unknown = [&](const std::string& view) {
         for (const char* query : {"", "format=json", "format=csv&sort=town", "page=0"}) {
             const auto unknown = visit(query, "nothing/None");
@@ -220,6 +224,116 @@ TEST_F(PublishedViews, keep_text_as_text) {
     EXPECT_THAT(visit("lang=de&limit=1&page=2").body,
                 testing::AllOf(HasSubstr("<title>Lizenzen<"), HasSubstr(">Inhaber<"),
                                HasSubstr(R"("?lang=de&amp;limit=1&amp;page=3">Weiter)")));
+}
+
+constexpr const char* kHolderSource = R"(contract office version 1;
+collection towns {
+    key id: string(1..20);
+    size: string("s", "l");
+    create by clerk;
+}
+collection holders owned {
+    key id: string(1..20);
+    partner: organisation;
+    town?: ref towns;
+    name?: private(owner, partner) string(1..100);
+    phone?: private(owner) string(1..20);
+    create, update, erase by clerk;
+}
+collection people {
+    key id: string(1..20);
+    holder?: ref(any) holders;
+    create, update by clerk;
+}
+view "Licences" = people publish id, holder.name, holder.town.size;
+labels { towns.size."l": "City"; }
+)";
+
+struct LinkedPublishedViews : PublishingNode {
+    LinkedPublishedViews()
+        : PublishingNode{{kHolderSource,
+                          {{"alice", {"clerk"}}, {"bob", {"clerk"}}},
+                          {{"alpha", {"founder", "alice"}}, {"beta", {"bob"}}}}} {
+        set_roles(R"("give":["reads_holders"],"take":[])");
+        submit(R"({"action":"create_town","record":{"id":"Kiel","size":"l"}})");
+        add_holder(R"("id":"H1","partner":"beta","name":"Zoe","phone":"5551")", "alice");
+        add_holder(R"("id":"H2","partner":"beta","name":"Tom")", "alice");
+        create(R"("id":"K1","holder":"H1")");
+        set(true);
+    }
+    void set_roles(const std::string& lists) const {
+        submit(fmt::format(R"({{"action":"staff.set_roles",{},"wallet":"{}"}})", lists,
+                           node.user("founder").wallet()),
+               "founder");
+    }
+    void add_holder(const std::string& members, const std::string& user) const {
+        submit(R"({"action":"create_holder","record":{"town":"Kiel",)" + members + "}}", user);
+    }
+    [[nodiscard]] std::string list_names(const std::string& query = "") const {
+        return list(query, "holder.name");
+    }
+};
+
+// Threat: unpublished-value
+TEST_F(LinkedPublishedViews, show_only_the_chosen_columns_of_referenced_records) {
+    create(R"("id":"K2")");
+    EXPECT_EQ(list_names("sort=-holder.name"), "- Zoe");
+    EXPECT_EQ(list_names("where.holder.name=Zoe&q=city"), "Zoe");
+    EXPECT_THAT(visit("format=csv").body,
+                HasSubstr("ID,Holder: Name,Holder: Town: Size\r\nK1,Zoe,City"));
+    for (const char* query : {"q=tom", "q=5551", "q=h1", "q=kiel"})
+        EXPECT_EQ(list_names(query), "");
+    EXPECT_EQ(list_names("where.holder.phone=5551"), "400");
+    (void)get("/v1/published/people/Licences");
+    EXPECT_THAT(base::write_json(get("/v1/reads")), HasSubstr("holders"));
+    submit(R"({"action":"erase_holder","id":"H1","erased":["name"]})");
+    EXPECT_EQ(list_names(), "- -");
+    set_roles(R"("give":[],"take":["reads_holders"])");
+    EXPECT_EQ(list_names(), "503");
+}
+
+// Threat: majority-publishes
+TEST_F(LinkedPublishedViews, show_nothing_of_another_organisation_or_by_its_choice) {
+    add_holder(R"("id":"H3","partner":"alpha","name":"Max")", "bob");
+    EXPECT_THAT(base::write_json(get("/v1/private/holders")), HasSubstr("Max"));
+    create(R"("id":"K2","holder":"H3")");
+    create(R"("id":"K3","holder":"H2")", "bob");
+    EXPECT_EQ(list_names(), "Zoe - -");
+    EXPECT_EQ(list("", "holder.town.size"), "l - l");
+    submit(R"({"action":"update_people","record":{"id":"K1","holder":"H2"},"revision":1})", "bob");
+    EXPECT_EQ(list_names(), "- - -");
+}
+
+// Threat: majority-publishes
+TEST_F(LinkedPublishedViews, stay_on_until_any_version_is_related) {
+    edit({.verb = Verb::add, .member = {.label = "Desk", .is_optional = true}});
+    EXPECT_EQ(list_names(), "Zoe");
+    edit({.verb = Verb::give_right, .right = {"update", {"cashier"}, {"desk"}}});
+    edit({.verb = Verb::rename, .member = {.name = "desk", .label = "Room"}});
+    EXPECT_EQ(state(), "on");
+
+    const auto seen = client::text_of(get("/v1/contracts/office"), "source");
+    edit({.verb = Verb::give_right, .right = {"update", {"cashier"}, {"holder"}}});
+    node.user("founder").register_source(lang::with_version(seen, 6));
+    EXPECT_EQ(list_names(), "404");
+    EXPECT_EQ(state(), "outdated");
+    set(true, 6);
+    set(false, 6);
+    node.user("founder").register_source(lang::with_version(seen, 7));
+    EXPECT_EQ(state(), "off");
+}
+
+// Threat: majority-publishes
+TEST_F(LinkedPublishedViews, end_with_a_version_whose_code_is_not_that_of_its_source) {
+    const auto& admin = node.user("founder");
+    const auto text = lang::with_version(kHolderSource, 2);
+    client::Source source{"office.jot", text, lang::compile(text).value()};
+    for (auto& action : source.contract.actions) action.roles.clear();
+    client::ComparedContract compared{admin.node, source};
+    compared.draft = registers::make_contract_draft(source.contract, text);
+    admin.submit(
+        base::write_json(client::upload_contract(admin.node, admin.key, source, compared)));
+    EXPECT_EQ(state(), "outdated");
 }
 
 constexpr const char* kOwnedLicenceSource = R"(contract office version 1;

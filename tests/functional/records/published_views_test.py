@@ -3,6 +3,7 @@ import base64
 import csv
 import hashlib
 import io
+import json
 import pathlib
 import re
 import signal
@@ -70,6 +71,39 @@ def test_a_stranger_gets_what_the_preview_has_shown(usual_register: Node, tmp_pa
     assert restored.get("/v1/published")["views"][0]["state"] == "outdated"
     assert call(restored, "/v1/published", restored.api_key(), SWITCH)[0] == 200
     assert read_rows(restored).keys() == rows.keys()
+
+
+def test_a_view_outlasts_an_unrelated_version_but_an_upgrade_switches_none_on(
+        usual_register: Node, tmp_path: pathlib.Path) -> None:
+    node = usual_register
+
+    def write_version(version: int, more: str) -> pathlib.Path:
+        source = pathlib.Path("club_2.jot").read_text().replace("version 2;", f"version {version};")
+        (tmp_path / "club.jot").write_text(source + VIEW + more)
+        return tmp_path / "club.jot"
+
+    def upgrade_with(decisions: dict[str, dict[str, object]]) -> None:
+        """Release 0.5.0 has written the same file without `renewable`."""
+        for decision in decisions.values():
+            decision.pop("renewable", None)
+        file.write_text(json.dumps(decisions))
+        restart(node, "members")
+
+    file = pathlib.Path(node.home) / "acceptances.json"
+    node.cli("contract", "register", write_version(3, ""))
+    assert call(node, "/v1/published", node.api_key(), SWITCH)[0] == 200
+    for_version_3 = json.loads(file.read_text())
+    upgrade_with(for_version_3)
+    rows = read_rows(node)
+
+    assert "switches the published" in node.cli("contract", "diff", write_version(4, 'labels "fr" { members.city: "X"; }'))
+    unrelated = write_version(4, "collection dues { key no: number; member: ref members; create by cashier; }")
+    assert "switches the published" not in node.cli("contract", "diff", unrelated)
+    node.cli("contract", "register", unrelated)
+    assert read_rows(node) == rows
+
+    upgrade_with(for_version_3)
+    assert fetch(node.api + PATH)[0] == 404
 
 
 def test_the_list_and_the_status_name_a_view_beyond_its_limit(usual_register: Node) -> None:

@@ -262,6 +262,8 @@ const texts: NodeSentences = {
   "view.some_records": "den Einträgen von $1 mit `$2`",
   "view.published_private": "Das veröffentlicht die privaten Spalten $1 von $2.",
   "view.unpublished": "Die Ansicht $1 kann nicht mehr veröffentlicht werden.",
+  "form.switched_off":
+    "Diese Version schaltet das Formular $1 aus, bis die Leitung es wieder einschaltet.",
   "view.switched_off":
     "Diese Version schaltet die veröffentlichte Ansicht $1 aus, bis die Leitung sie wieder einschaltet.",
   "view.order": "Die Reihenfolge der Ansichten ändert sich.",

@@ -25,10 +25,10 @@ const Json& AcceptanceFile::load() const {
     if (!decisions_.is_null()) return decisions_;
     decisions_ = Json::object();
     try {
-        auto read = base::parse_json(
+        auto saved = base::parse_json(
             os::read_file(path_, private_data::kAcceptanceBytesMax).value_or("{}"));
-        if (read && read->members() != nullptr)
-            decisions_ = std::move(*read);
+        if (saved && saved->members() != nullptr)
+            decisions_ = std::move(*saved);
         else
             warn("it is damaged. A manager must decide about the reading rights again, and switch "
                  "published views on.");
@@ -40,19 +40,37 @@ const Json& AcceptanceFile::load() const {
 
 std::optional<private_data::Acceptance> AcceptanceFile::find(const std::string& contract) const {
     const std::scoped_lock lock{mutex_};
-    const Json* item = load().find(contract);
-    if (item == nullptr) return std::nullopt;
-    return private_data::Acceptance{base::loose::text_or_empty(*item, "token"),
-                                    base::loose::text_or_empty(*item, "manager"),
-                                    base::loose::member_or_null(*item, "accepted") == Json{true}};
+    return read(contract);
 }
 
 bool AcceptanceFile::save(const std::string& contract, const private_data::Acceptance& acceptance) {
     const std::scoped_lock lock{mutex_};
+    return write(contract, acceptance);
+}
+
+bool AcceptanceFile::replace(const std::string& contract, const private_data::Acceptance& expected,
+                             const private_data::Acceptance& acceptance) {
+    const std::scoped_lock lock{mutex_};
+    return read(contract) == expected && write(contract, acceptance);
+}
+
+std::optional<private_data::Acceptance> AcceptanceFile::read(const std::string& contract) const {
+    const Json* item = load().find(contract);
+    if (item == nullptr) return std::nullopt;
+    return private_data::Acceptance{base::loose::text_or_empty(*item, "token"),
+                                    base::loose::text_or_empty(*item, "manager"),
+                                    base::loose::member_or_null(*item, "accepted") == Json{true},
+                                    base::loose::member_or_null(*item, "renewable") == Json{true}};
+}
+
+bool AcceptanceFile::write(const std::string& contract,
+                           const private_data::Acceptance& acceptance) {
+    auto item = Json::object({{"accepted", acceptance.is_accepted},
+                              {"manager", acceptance.manager},
+                              {"token", acceptance.token}});
+    if (acceptance.is_renewable) item.set("renewable", true);
     auto decisions = load();
-    decisions.set(contract, Json::object({{"accepted", acceptance.is_accepted},
-                                          {"manager", acceptance.manager},
-                                          {"token", acceptance.token}}));
+    decisions.set(contract, std::move(item));
     try {
         store::write_small_file(path_, base::write_json(decisions));
     } catch (const std::system_error& error) {

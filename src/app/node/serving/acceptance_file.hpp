@@ -22,9 +22,16 @@ class AcceptanceFile final : public private_data::Acceptances {
         const std::string& contract) const override;
     [[nodiscard]] bool save(const std::string& contract,
                             const private_data::Acceptance& acceptance) override;
+    [[nodiscard]] bool replace(const std::string& contract,
+                               const private_data::Acceptance& expected,
+                               const private_data::Acceptance& acceptance) override;
 
   private:
+    // These three need the lock.
     const base::Json& load() const;
+    std::optional<private_data::Acceptance> read(const std::string& contract) const;
+    bool write(const std::string& contract, const private_data::Acceptance& acceptance);
+
     void warn(const std::string& problem) const;
 
     const std::string path_;

@@ -203,8 +203,8 @@ void ContractReviews::complete(Review& review, const Json& payload,
                            "withdraw this change, and register the contract again."},
                           name),
             true));
-    if (!review.mismatch)
-        review.mismatch = find_contract_mismatch(draft, *source.find("source")->string());
+    draft.source = loose::text_or_empty(source, "source");
+    if (!review.mismatch) review.mismatch = find_contract_mismatch(draft, draft.source);
     review.item.set("verified", review.mismatch->empty());
     const auto difference = registers::compare_contract(draft, state_, functions_, sources_);
     std::vector sentences{registers::announce_contract(payload, state_)};
@@ -217,8 +217,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
     else
         review.warnings.push_back(warn_of_source(name, *review.mismatch));
     registers::set_sentences(review.item, "sentences", sentences);
-    if (auto faults = describe_rights_faults(payload, *source.find("source")->string());
-        !faults.empty())
+    if (auto faults = describe_rights_faults(payload, draft.source); !faults.empty())
         review.warnings.push_back(make_warning("contract_faults", faults));
     review.roles = registers::list_roles_for_any_owner(draft);
     if (!difference.hazards.empty())

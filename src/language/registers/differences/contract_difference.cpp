@@ -17,6 +17,7 @@
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/description_difference.hpp"
 #include "registers/differences/form_difference.hpp"
+#include "registers/differences/offers.hpp"
 #include "registers/differences/published_difference.hpp"
 #include "registers/differences/rights_difference.hpp"
 #include "registers/role_guards.hpp"
@@ -38,6 +39,10 @@ Sentence name_callers(const Json& function) {
 /// What the description of a contract says about one of its actions.
 const Json& find_action_entry(const Json& contract, const std::string& name) {
     return member_or_null(member_or_null(member_or_null(contract, "description"), "actions"), name);
+}
+
+std::string read_stored_source(const Json& record, const contract::RecordView& state) {
+    return ledger::find_contract_source(state, text_or_empty(record, "source")).value_or("");
 }
 
 /// The newest version of a function.
@@ -95,7 +100,9 @@ class ContractComparison {
         describe_views_and_labels(member_or_null(earlier_, "description"),
                                   member_or_null(payload_, "description"), result_);
         describe_published_views(earlier_, payload_, result_);
-        describe_rights_changes(make_earlier_draft(), draft_, result_);
+        const auto earlier = make_earlier_draft();
+        describe_rights_changes(earlier, draft_, result_);
+        describe_ended_offers(earlier, draft_, result_);
         return std::move(result_);
     }
 
@@ -105,8 +112,8 @@ class ContractComparison {
         earlier.payload = earlier_;
         for (const auto& [name, function] : registered_)
             if (function.contract == name_ && !function.is_retired)
-                earlier.functions.push_back(Json::object(
-                    {{"name", name}, {"roles", member_or_null(function.record, "roles")}}));
+                earlier.functions.emplace_back(function.record).set("name", name);
+        if (!list_offers(earlier_).empty()) earlier.source = read_stored_source(earlier_, state_);
         return earlier;
     }
 
@@ -284,6 +291,14 @@ ContractDifference compare_contract(const ContractDraft& draft, const contract::
     auto difference = ContractComparison{draft, state, functions, sources}.run();
     difference.guards = make_role_guards(draft, state);
     return difference;
+}
+
+ContractDraft read_registered_version(const Json& record, const contract::RecordView& state) {
+    ContractDraft version{record, {}, read_stored_source(record, state)};
+    for (const auto& name : loose::list_texts(record, "functions"))
+        version.functions.push_back(
+            read_record(state, {"functions", fmt::format("{}@{}", name, read_version(record))}));
+    return version;
 }
 
 Sentence name_every_wallet() { return make_sentence({"callers.all", "every wallet"}); }

@@ -13,11 +13,15 @@
 
 namespace registers {
 
-/// A version of a contract that is not registered.  It has passed the checks of its tokens.
+/// A version of a contract.  It has passed the checks of its tokens.
 struct ContractDraft {
     base::Json payload;           // of the contract token
     base::Json::Array functions;  // the payloads of the function tokens
+    std::string source = {};
 };
+
+/// Adds its functions and its source to the record of a present or an earlier version.
+ContractDraft read_registered_version(const base::Json& record, const contract::RecordView& state);
 
 struct ContractDifference {
     /// All differences.  It is empty if only the version and the source differ.

@@ -14,7 +14,7 @@ namespace loose = base::loose;
 using base::Json;
 
 ContractDraft make_contract_draft(const lang::Contract& contract, const std::string& source) {
-    ContractDraft draft{lang::contract_payload(contract, source, {}), {}};
+    ContractDraft draft{lang::contract_payload(contract, source, {}), {}, source};
     for (const auto& action : contract.actions)
         draft.functions.push_back(lang::payload(action, {}));
     return draft;
@@ -23,7 +23,10 @@ ContractDraft make_contract_draft(const lang::Contract& contract, const std::str
 void OfflineRegistry::add(const lang::Contract& contract, const std::string& source) {
     const auto& name = contract.file.name;
     if (!name.empty()) {
-        records_.put(ledger::contract_key(name), lang::contract_payload(contract, source, {}));
+        const auto payload = lang::contract_payload(contract, source, {});
+        records_.put(ledger::contract_key(name), payload);
+        records_.put(ledger::source_key(loose::text_or_empty(payload, "source")),
+                     Json::object({{"source", source}}));
         for (const auto& [collection, entry] : loose::members_or_none(contract.collections))
             ledger::put_collection_owner(
                 records_, collection,

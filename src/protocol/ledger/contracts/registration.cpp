@@ -21,10 +21,6 @@ using base::Refusal;
 
 namespace {
 
-RecordKey source_key(std::string_view id) {
-    return {kContractsCollection, "source." + std::string{id}};
-}
-
 bool is_hex_id(const Json& id) { return id.string() && base::hash_from_hex(*id.string()); }
 
 bool is_collection_entry(const base::JsonMember& entry) {
@@ -87,6 +83,10 @@ void retire_functions(const Json& earlier, const std::vector<std::string>& kept,
 }
 
 }  // namespace
+
+RecordKey source_key(std::string_view id) {
+    return {kContractsCollection, "source." + std::string{id}};
+}
 
 RecordKey contract_key(std::string_view name) {
     return {kContractsCollection, "contract." + std::string{name}};

@@ -19,6 +19,7 @@ inline constexpr int kDescriptionDepthMax = 24;
 
 /// The record epochs/contract.NAME.  It has `retired` if the contract was retired.
 RecordKey contract_key(std::string_view name);
+RecordKey source_key(std::string_view id);
 std::optional<base::Json> find_contract(const contract::RecordView& state, std::string_view name);
 /// Returns the source of any registered version of a contract.  `id` is its hash in hex.
 std::optional<std::string> find_contract_source(const contract::RecordView& state,

@@ -68,7 +68,8 @@ std::string find_contract_proposal(const Node& node, const ComparedContract& con
 
 Json::Array upload_contract(const Node& node, jose::Signer& signer, const Source& source,
                             const ComparedContract& contract) {
-    const auto& [payload, functions] = contract.draft;
+    const auto& payload = contract.draft.payload;
+    const auto& functions = contract.draft.functions;
     if (functions.size() > ledger::kContractFunctionsMax)
         throw RefusedError{"A contract has at most 64 actions. Split it."};
     const auto& key = signer.key();
