@@ -37,16 +37,13 @@ std::vector<std::string> Availability::list_unavailable() const {
     return unavailable_;
 }
 
-void Availability::update(const engine::View& node, read_model::ReadModel& lists) {
-    if (auto tip = node.tip->id().hex(); tip != tip_) {
-        declared_ = Publication::list(node.tip->state);
-        tip_ = std::move(tip);
-    }
+void Availability::update(const std::vector<Publication>& declared, const engine::View& node,
+                          read_model::ReadModel& lists) {
     // That obstacle ends by itself after each start.
     const bool is_catching_up = node.private_values && !node.private_values->is_current;
     std::vector<std::string> unavailable;
     std::vector<const Publication*> readable;
-    for (const auto& publication : declared_) {
+    for (const auto& publication : declared) {
         if (publication.find_state(node) != State::on) continue;
         const bool has_obstacle = publication.find_obstacle(node).has_value();
         if (!has_obstacle) readable.push_back(&publication);

@@ -32,7 +32,8 @@ class Availability : public std::enable_shared_from_this<Availability> {
     /// Returns the paths of the views that had a failure or an obstacle at the last `update`.
     [[nodiscard]] std::vector<std::string> list_unavailable() const;
     /// Also begins a trial if one is due, and does not wait for it.
-    void update(const engine::View& node, read_model::ReadModel& lists);
+    void update(const std::vector<Publication>& declared, const engine::View& node,
+                read_model::ReadModel& lists);
 
   private:
     using Clock = std::chrono::steady_clock;
@@ -48,9 +49,6 @@ class Availability : public std::enable_shared_from_this<Availability> {
     std::optional<ViewName> choose_trial(const std::vector<const Publication*>& views,
                                          const engine::View& node);
     void begin_trial(const ViewName& name, read_model::ReadModel& lists);
-
-    std::string tip_;                    // only `update` uses these two
-    std::vector<Publication> declared_;  // after that block
 
     mutable std::mutex mutex_;
     std::map<std::string, Result> results_;  // by the path of the view

@@ -73,15 +73,15 @@ std::optional<api::Response> refuse_non_manager(const api::Caller& caller,
 }
 
 api::Response answer_list(const api::Caller& caller, const engine::View& node,
-                          const Availability& availability, FormCatalog& forms) {
+                          const Availability& availability, const Offers& offers) {
     Json::Array views;
-    for (const auto& publication : Publication::list(node.tip->state)) {
+    for (const auto& publication : offers.views) {
         auto& item = views.emplace_back(publication.describe(node));
         const auto failure = availability.find_failure(publication, node);
         if (failure && item.find("obstacle") == nullptr) item.set("obstacle", *failure);
     }
     Json::Array offered;
-    for (const auto& form : forms.list(node)) offered.push_back(form->describe(node));
+    for (const auto& form : offers.forms) offered.push_back(form->describe(node));
     return api::json_response(Json::object({{"askable", describe_askable_columns(node.tip->state)},
                                             {"forms", std::move(offered)},
                                             {"may_switch", !refuse_non_manager(caller, node)},
@@ -102,7 +102,7 @@ api::Response answer_preview(const api::Caller& caller, const ViewName& name,
 }
 
 api::Response answer_switch(const api::Request& request, const engine::View& node,
-                            FormCatalog& forms, const logging::Logger& log) {
+                            const Offers& offers, const logging::Logger& log) {
     const auto wanted = parse_switch(request.body);
     if (!wanted)
         return api::bad_request(
@@ -124,7 +124,7 @@ api::Response answer_switch(const api::Request& request, const engine::View& nod
                               api::describe_client(request, caller.wallet, node.tip->state)));
         return api::json_response(offer.describe(node));
     };
-    if (const auto form = forms.find(node, wanted->name)) return save(*form, "form");
+    if (const auto form = offers.find_form(wanted->name)) return save(*form, "form");
     const auto publication = Publication::find(node.tip->state, wanted->name);
     return publication ? save(*publication, "view") : refuse_undeclared();
 }

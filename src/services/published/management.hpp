@@ -6,7 +6,7 @@
 #include "api/records/queries.hpp"
 #include "log/logger.hpp"
 #include "published/availability.hpp"
-#include "published/forms/offered_form.hpp"
+#include "published/catalog.hpp"
 #include "published/publication.hpp"
 #include "published/selection.hpp"
 
@@ -17,13 +17,13 @@ std::optional<api::Response> refuse_non_manager(const api::Caller& caller,
                                                 const engine::View& node);
 
 api::Response answer_list(const api::Caller& caller, const engine::View& node,
-                          const Availability& availability, FormCatalog& forms);
+                          const Availability& availability, const Offers& offers);
 /// What the node reads for it goes into the log of reads.
 api::Response answer_preview(const api::Caller& caller, const ViewName& name,
                              const Selection& selection, api::Queries& queries,
                              const engine::View& node);
 /// Waits for the disk.
 api::Response answer_switch(const api::Request& request, const engine::View& node,
-                            FormCatalog& forms, const logging::Logger& log);
+                            const Offers& offers, const logging::Logger& log);
 
 }  // namespace published

@@ -29,18 +29,6 @@ std::optional<std::string> find_closed_table(const registers::PublishedView& vie
 
 }  // namespace
 
-std::vector<Publication> Publication::list(const ledger::State& state) {
-    std::vector<Publication> all;
-    for (Json& record : registers::read_contract_records(state)) {
-        const auto shared = std::make_shared<const Json>(std::move(record));
-        for (const auto& declared : registers::list_published_views(*shared))
-            if (const auto owner = ledger::find_collection_owner(state, declared.collection);
-                owner && owner->contract == loose::text_or_empty(*shared, "name"))
-                all.push_back({{shared, {declared.collection, declared.name}}, declared});
-    }
-    return all;
-}
-
 std::optional<Publication> Publication::find(const ledger::State& state, const ViewName& wanted) {
     const auto record =
         std::make_shared<const Json>(registers::find_owning_contract(state, wanted.collection));

@@ -2,7 +2,6 @@
 #pragma once
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "base/json.hpp"
 #include "engine/view.hpp"
@@ -15,7 +14,6 @@ namespace published {
 struct Publication : Offer {
     registers::PublishedView view;
 
-    static std::vector<Publication> list(const ledger::State& state);
     static std::optional<Publication> find(const ledger::State& state, const ViewName& wanted);
 
     /// Says why this node cannot show the view.  The sentence is not for strangers.

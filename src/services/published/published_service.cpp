@@ -55,19 +55,19 @@ PublishedService::PublishedService(read_model::ReadModel* lists, inbox::Inbox* e
                                    std::int64_t rate, const base::Latest<engine::View>& view,
                                    const logging::Logger& log)
     : lists_{lists},
-      forms_{std::make_shared<FormCatalog>()},
+      catalog_{std::make_shared<Catalog>()},
       reception_{std::make_shared<Reception>(entries, rate)},
       view_{view},
       log_{log},
       extracts_{std::make_shared<ExtractCache>()},
-      availability_{std::make_shared<Availability>()},
-      renewals_{std::make_shared<Renewals>(log)} {
+      availability_{std::make_shared<Availability>()} {
     if (lists == nullptr) return;
     const auto follow = [this](const std::stop_token&) {
         if (const auto node = view_.get()) {
-            if (renewals_->is_due(*node)) renew_switches("renewal", [] {});
+            const auto offers = catalog_->read(*node);
+            if (is_renewal_due(*offers, *node)) begin_renewal("renewal", [] {});
             extracts_->drop_outdated(*node);
-            availability_->update(*node, *lists_);
+            availability_->update(offers->views, *node, *lists_);
         }
         return os::Worker::Pause{kRoundPause};
     };
@@ -76,15 +76,15 @@ PublishedService::PublishedService(read_model::ReadModel* lists, inbox::Inbox* e
 
 void PublishedService::answer(api::PublishedRequest what, const api::Request& request,
                               const Respond& respond) {
-    if (lists_ == nullptr || !renewals_->is_due(*view_.get()))
+    const auto now = view_.get();
+    if (lists_ == nullptr || !is_renewal_due(*catalog_->read(*now), *now))
         return dispatch(what, request, respond);
-    renew_switches(request.client, [=, this] { dispatch(what, request, respond); });
+    begin_renewal(request.client, [=, this] { dispatch(what, request, respond); });
 }
 
-void PublishedService::renew_switches(const std::string& client,
-                                      const std::function<void()>& next) {
-    const auto renew = [renewals = renewals_](api::Queries& queries, const engine::View& node) {
-        renewals->renew(queries, node);
+void PublishedService::begin_renewal(const std::string& client, const std::function<void()>& next) {
+    const auto renew = [this](api::Queries& queries, const engine::View& node) {
+        renew_switches(*catalog_->read(node), queries, node, log_);
         return api::Response{};
     };
     lists_->ask_published(client, false, {renew}, [next](const api::Response&) { next(); });
@@ -96,7 +96,8 @@ void PublishedService::dispatch(api::PublishedRequest what, const api::Request& 
         case api::PublishedRequest::show: return show(request, respond);
         case api::PublishedRequest::preview: return preview(request, respond);
         case api::PublishedRequest::list:
-            return respond(answer_list(request.caller, *view_.get(), *availability_, *forms_));
+            return respond(answer_list(request.caller, *view_.get(), *availability_,
+                                       *catalog_->read(*view_.get())));
         case api::PublishedRequest::change: return change(request, respond);
         case api::PublishedRequest::submit: return submit(request, respond);
     }
@@ -113,7 +114,7 @@ void PublishedService::show(const api::Request& request, const Respond& respond)
     if (!visit->selection.format) visit->selection.format = Format::html;
     if (lists_ == nullptr || !may_be_on(*now, visit->name))
         return respond(answer_not_published(visit->selection));
-    if (const auto form = forms_->find(*now, visit->name))
+    if (const auto form = catalog_->read(*now)->find_form(visit->name))
         return respond(form->find_state(*now) == State::on
                            ? reception_->show(*form, request, *now)
                            : answer_not_published(visit->selection));
@@ -132,7 +133,7 @@ void PublishedService::preview(const api::Request& request, const Respond& respo
     if (auto refusal = refuse_non_manager(request.caller, *view_.get()))
         return respond(std::move(*refusal));
     if (lists_ == nullptr) return respond(refuse_without_lists());
-    if (const auto form = forms_->find(*view_.get(), read_view_name(request)))
+    if (const auto form = catalog_->read(*view_.get())->find_form(read_view_name(request)))
         return respond(Reception::preview(*form, request));
     api::Query query{std::bind_front(answer_preview, request.caller, read_view_name(request),
                                      Selection::parse(request.query))};
@@ -142,15 +143,16 @@ void PublishedService::preview(const api::Request& request, const Respond& respo
 void PublishedService::submit(const api::Request& request, const Respond& respond) {
     const auto now = view_.get();
     const auto name = read_view_name(request);
-    auto form = lists_ != nullptr && may_be_on(*now, name) ? forms_->find(*now, name) : nullptr;
+    auto form = lists_ != nullptr && may_be_on(*now, name) ? catalog_->read(*now)->find_form(name)
+                                                           : nullptr;
     if (form && form->find_state(*now) != State::on) form.reset();
     reception_->receive(form, request, *now, respond);
 }
 
 void PublishedService::change(const api::Request& request, const Respond& respond) {
     if (lists_ == nullptr) return respond(refuse_without_lists());
-    const auto save = [request, forms = forms_, &log = log_](const engine::View& node) {
-        return answer_switch(request, node, *forms, log);
+    const auto save = [request, catalog = catalog_, &log = log_](const engine::View& node) {
+        return answer_switch(request, node, *catalog->read(node), log);
     };
     lists_->ask(request, api::make_decision_query(save), respond);
 }

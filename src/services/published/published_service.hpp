@@ -18,11 +18,10 @@
 
 namespace published {
 
-class FormCatalog;
-class Reception;
 class Availability;
+class Catalog;
 class ExtractCache;
-class Renewals;
+class Reception;
 
 /// Its thread drops old extracts and finds unavailable views, even if nobody asks for one.  Any
 /// thread may call it.
@@ -43,7 +42,7 @@ class PublishedService {
 
   private:
     /// Calls `next` when the switches have followed the new versions of contracts.
-    void renew_switches(const std::string& client, const std::function<void()>& next);
+    void begin_renewal(const std::string& client, const std::function<void()>& next);
     void dispatch(api::PublishedRequest what, const api::Request& request, const Respond& respond);
     void show(const api::Request& request, const Respond& respond);
     void preview(const api::Request& request, const Respond& respond);
@@ -51,13 +50,12 @@ class PublishedService {
     void change(const api::Request& request, const Respond& respond);
 
     read_model::ReadModel* lists_;
-    std::shared_ptr<FormCatalog> forms_;
+    std::shared_ptr<Catalog> catalog_;
     std::shared_ptr<Reception> reception_;
     const base::Latest<engine::View>& view_;
     const logging::Logger& log_;
     std::shared_ptr<ExtractCache> extracts_;
     std::shared_ptr<Availability> availability_;
-    std::shared_ptr<Renewals> renewals_;
     os::Worker worker_;
 };
 

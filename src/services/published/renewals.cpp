@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <utility>
 
@@ -13,7 +12,7 @@
 #include "base/loose_json.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "private_data/acceptances.hpp"
-#include "registers/table.hpp"
+#include "registers/differences/offers.hpp"
 
 namespace published {
 
@@ -29,6 +28,7 @@ constexpr std::int64_t kMissedVersionsMax = 32;
 /// nothing on.
 std::optional<private_data::Acceptance> find_due_decision(const Offer& offer,
                                                           const engine::View& node) {
+    if (node.acceptances == nullptr) return std::nullopt;
     auto decision = node.acceptances->find(name_decision(offer.name));
     if (!decision || !decision->is_accepted) return std::nullopt;
     const bool is_on = decision->token == offer.token();
@@ -57,48 +57,35 @@ bool is_kept_since(const std::string& token, const Offer& offer, const registers
     return false;
 }
 
+void renew_switch(const Offer& offer, bool is_form, api::Queries& queries, const engine::View& node,
+                  const logging::Logger& log) {
+    const auto decision = find_due_decision(offer, node);
+    const bool is_behind = queries.height().value < loose::number_or(*offer.contract, "height", 0);
+    if (!decision || is_behind) return;
+    auto next = *decision;
+    next.is_renewable = is_kept_since(decision->token, offer,
+                                      {offer.name.collection, offer.name.view, is_form}, queries);
+    if (next.is_renewable) next.token = offer.token();
+    if (!node.acceptances->replace(name_decision(offer.name), *decision, next) ||
+        !decision->is_renewable)
+        return;
+    const char* state = next.is_renewable ? "stays on" : "is off until a manager switches it on";
+    log.write("access", fmt::format("With version {} of its contract, {} {}.", offer.version(),
+                                    offer.name.path(), state));
+}
+
 }  // namespace
 
-void Renewals::read_offers(const engine::View& node) {
-    const auto& state = node.tip->state;
-    const auto texts = registers::list_contract_texts(state);
-    if (std::ranges::equal(texts, contracts_)) return;
-    contracts_ = {texts.begin(), texts.end()};
-    offers_.clear();
-    for (Json& record : registers::read_contract_records(state)) {
-        const auto contract = std::make_shared<const Json>(std::move(record));
-        for (const auto& name : registers::list_offers(*contract))
-            offers_.push_back({{contract, {name.collection, name.name}}, name});
-    }
+bool is_renewal_due(const Offers& offers, const engine::View& node) {
+    const auto is_due = [&](const Offer& one) { return find_due_decision(one, node).has_value(); };
+    return std::ranges::any_of(offers.views, is_due) ||
+           std::ranges::any_of(offers.forms, [&](const auto& form) { return is_due(*form); });
 }
 
-std::vector<Renewals::Declared> Renewals::list_due(const engine::View& node) {
-    if (node.acceptances == nullptr) return {};
-    const std::scoped_lock lock{mutex_};
-    if (const auto tip = node.tip->id().hex(); std::exchange(tip_, tip) != tip) read_offers(node);
-    std::vector<Declared> due;
-    for (const auto& declared : offers_)
-        if (find_due_decision(declared.offer, node)) due.push_back(declared);
-    return due;
-}
-
-void Renewals::renew(api::Queries& queries, const engine::View& node) {
-    for (const auto& [offer, name] : list_due(node)) {
-        const auto decision = find_due_decision(offer, node);
-        const bool is_behind =
-            queries.height().value < loose::number_or(*offer.contract, "height", 0);
-        if (!decision || is_behind) continue;
-        auto next = *decision;
-        next.is_renewable = is_kept_since(decision->token, offer, name, queries);
-        if (next.is_renewable) next.token = offer.token();
-        if (node.acceptances->replace(name_decision(offer.name), *decision, next) &&
-            decision->is_renewable)
-            log_.write("access",
-                       fmt::format("With version {} of its contract, {} {}.", offer.version(),
-                                   offer.name.path(),
-                                   next.is_renewable ? "stays on"
-                                                     : "is off until a manager switches it on"));
-    }
+void renew_switches(const Offers& offers, api::Queries& queries, const engine::View& node,
+                    const logging::Logger& log) {
+    for (const auto& view : offers.views) renew_switch(view, false, queries, node, log);
+    for (const auto& form : offers.forms) renew_switch(*form, true, queries, node, log);
 }
 
 }  // namespace published

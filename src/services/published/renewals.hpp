@@ -4,41 +4,17 @@
 // Each version since the decision counts.  Otherwise the admins could register one that writes into
 // a published column, use it, and return to the one that the manager has seen.
 #pragma once
-#include <mutex>
-#include <string>
-#include <vector>
-
 #include "api/records/queries.hpp"
 #include "engine/view.hpp"
 #include "log/logger.hpp"
-#include "published/offer.hpp"
-#include "registers/differences/offers.hpp"
+#include "published/catalog.hpp"
 
 namespace published {
 
-/// Any thread may call the functions.
-class Renewals {
-  public:
-    explicit Renewals(const logging::Logger& log) : log_{log} {}
-
-    /// Whether `renew` has work.  It parses the contracts only after one has changed.
-    [[nodiscard]] bool is_due(const engine::View& node) { return !list_due(node).empty(); }
-    /// Compiles the new versions, and waits for the disk.
-    void renew(api::Queries& queries, const engine::View& node);
-
-  private:
-    struct Declared {
-        Offer offer;
-        registers::OfferName name;
-    };
-    std::vector<Declared> list_due(const engine::View& node);
-    void read_offers(const engine::View& node);
-
-    const logging::Logger& log_;
-    std::mutex mutex_;
-    std::string tip_;
-    std::vector<std::string> contracts_;  // their records after that block
-    std::vector<Declared> offers_;
-};
+/// Whether `renew_switches` has work.  It is cheap.
+bool is_renewal_due(const Offers& offers, const engine::View& node);
+/// Compiles the new versions, and waits for the disk.
+void renew_switches(const Offers& offers, api::Queries& queries, const engine::View& node,
+                    const logging::Logger& log);
 
 }  // namespace published

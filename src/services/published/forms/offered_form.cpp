@@ -2,12 +2,10 @@
 #include "published/forms/offered_form.hpp"
 
 #include <algorithm>
-#include <utility>
 
-#include "api/rights/acceptance.hpp"
+#include "api/rights/read_rights.hpp"
 #include "base/hash.hpp"
 #include "base/loose_json.hpp"
-#include "ledger/contracts/ownership.hpp"
 #include "registers/closed_tables.hpp"
 
 namespace published {
@@ -58,39 +56,6 @@ Json OfferedForm::describe(const engine::View& node) const {
     item.set("view", form.name);
     if (const auto obstacle = find_obstacle(node)) item.set("obstacle", *obstacle);
     return item;
-}
-
-std::vector<std::shared_ptr<const OfferedForm>> FormCatalog::list(const engine::View& node) {
-    const std::scoped_lock lock{mutex_};
-    if (auto tip = node.tip->id().hex(); tip != tip_) {
-        update(node);
-        tip_ = std::move(tip);
-    }
-    return forms_;
-}
-
-std::shared_ptr<const OfferedForm> FormCatalog::find(const engine::View& node,
-                                                     const ViewName& name) {
-    for (const auto& offered : list(node))
-        if (offered->name.collection == name.collection && offered->name.view == name.view)
-            return offered;
-    return nullptr;
-}
-
-void FormCatalog::update(const engine::View& node) {
-    const auto& state = node.tip->state;
-    const auto texts = registers::list_contract_texts(state);
-    if (std::ranges::equal(texts, contracts_)) return;
-    forms_.clear();
-    for (Json& record : registers::read_contract_records(state)) {
-        const auto shared = std::make_shared<const Json>(std::move(record));
-        for (const auto& form : registers::list_forms(*shared)) {
-            const auto owner = ledger::find_collection_owner(state, form.collection);
-            if (!owner || owner->contract != loose::text_or_empty(*shared, "name")) continue;
-            forms_.push_back(std::make_shared<const OfferedForm>(shared, form));
-        }
-    }
-    contracts_.assign(texts.begin(), texts.end());
 }
 
 }  // namespace published

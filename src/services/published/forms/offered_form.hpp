@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "base/json.hpp"
 #include "engine/view.hpp"
@@ -33,23 +31,6 @@ struct OfferedForm : Offer {
     [[nodiscard]] std::optional<std::string> find_obstacle(const engine::View& node) const;
     /// Returns a PublishedView of openapi/schemas.json.
     [[nodiscard]] base::Json describe(const engine::View& node) const;
-};
-
-/// Keeps the forms until a contract changes, so that a request parses none.  Any thread may call
-/// it.
-class FormCatalog {
-  public:
-    std::vector<std::shared_ptr<const OfferedForm>> list(const engine::View& node);
-    /// Returns null if no contract declares it.
-    std::shared_ptr<const OfferedForm> find(const engine::View& node, const ViewName& name);
-
-  private:
-    void update(const engine::View& node);
-
-    std::mutex mutex_;
-    std::string tip_;
-    std::vector<std::string> contracts_;  // as they are stored after that block
-    std::vector<std::shared_ptr<const OfferedForm>> forms_;
 };
 
 }  // namespace published
