@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "inbox/inbox.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <stdexcept>
 #include <utility>
@@ -18,6 +19,7 @@ namespace {
 
 constexpr std::size_t kInboxJobsMax = 256;
 constexpr std::size_t kEntrySecretBytes = 32;
+constexpr std::chrono::days kOverdueAge{30};
 
 std::unexpected<api::Response> refuse_claim(std::string detail) {
     return std::unexpected{api::problem(409, "Conflict", std::move(detail))};
@@ -175,6 +177,9 @@ os::Worker::Pause Inbox::run_round() {
         claims_->follow(node);
         files_->save_checked(claims_->checked());
         latest.is_full = has_full_form(files_->entries());
+        latest.has_overdue = std::ranges::any_of(files_->entries(), [&](const EntryPtr& entry) {
+            return std::chrono::seconds{node.now.seconds - entry->received.seconds} > kOverdueAge;
+        });
         latest.has_unreadable = files_->count_unreadable() > 0;
     });
     info_.set(std::make_shared<api::InboxInfo>(latest));

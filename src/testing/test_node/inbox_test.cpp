@@ -197,7 +197,10 @@ TEST_F(InboxOffice, refuses_a_flooded_form_until_a_clerk_rejects_its_entries) {
 
 TEST_F(InboxOffice, deletes_an_expired_entry_although_nobody_asks) {
     const auto number = add("people", R"({"name":"Zoe"})");
+    EXPECT_FALSE(node.describe_inbox().has_overdue);
     node.clock().sleep_for(std::chrono::days{kDaysKept - 1});
+    while (!node.describe_inbox().has_overdue)
+        std::this_thread::sleep_for(std::chrono::milliseconds{50});
     EXPECT_EQ(find("alice"), std::vector{number});
     node.clock().sleep_for(std::chrono::days{2});
     while (has_file(number)) std::this_thread::sleep_for(std::chrono::milliseconds{50});

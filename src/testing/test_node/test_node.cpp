@@ -212,6 +212,8 @@ std::expected<std::string, inbox::Refusal> TestNode::add_entry(inbox::NewEntry e
     return number->get_future().get();
 }
 
+api::InboxInfo TestNode::describe_inbox() const { return parts_->server.entries().info(); }
+
 Work TestNode::count_work(const std::function<void()>& task) const {
     const auto count = [this] {
         user("founder").node.get("/v1/collections");  // each query updates the private index

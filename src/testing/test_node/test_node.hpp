@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "api/request.hpp"
+#include "api/status/node_info.hpp"
 #include "client/clock.hpp"
 #include "inbox/entry.hpp"
 #include "test_node/user.hpp"
@@ -53,6 +54,8 @@ class TestNode {
 
     /// Adds an entry to the inbox as a form does, and returns its number.
     std::expected<std::string, inbox::Refusal> add_entry(inbox::NewEntry entry) const;
+
+    [[nodiscard]] api::InboxInfo describe_inbox() const;
 
     /// Returns the work of the node during the task, and until its lists are up to date.
     Work count_work(const std::function<void()>& task) const;

@@ -374,11 +374,13 @@ std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) 
     if (info.inbox.is_full)
         add("The inbox is full, so a form refuses new entries. Its clerks must accept or reject "
             "entries on the page Inbox.");
+    if (info.inbox.has_overdue)
+        add("An entry of the inbox has waited for more than 30 days, and will expire. Check that a "
+            "clerk may add its record and read its columns, and accepts or rejects it.");
     if (info.inbox.has_unreadable)
         add("The files inbox.*.txt have entries that are damaged, or belong to another "
-            "private.jwe. "
-            "Nobody sees these entries. Restore the files from a backup before the entries "
-            "expire.");
+            "private.jwe. Nobody sees these entries. Restore the files from a backup before the "
+            "entries expire.");
     if (info.inbox.is_failing)
         add("The node cannot update its inbox. The log of the node has the cause.");
     if (info.has_unconfirmed_keys)

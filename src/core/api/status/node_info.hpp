@@ -120,7 +120,8 @@ struct ReadLogInfo {
 
 /// Anyone may read the status, so this has no count.
 struct InboxInfo {
-    bool is_full = false;  // for at least one form
+    bool is_full = false;      // for at least one form
+    bool has_overdue = false;  // perhaps nobody may see that entry
     bool has_unreadable = false;
     bool is_failing = false;
 };
