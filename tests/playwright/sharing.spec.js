@@ -211,7 +211,7 @@ test.describe("an office from setup", () => {
     await test.step("an existing view gets a calculated column", async () => {
       await openTable(office, "Public list of Licences");
       await chooseInMenu(office, "Publish");
-      await dialog.getByLabel("Holder").uncheck();
+      await dialog.getByLabel("Holder", {exact: true}).uncheck();
       await dialog.getByLabel("Expires (private)").check();
       await finishDialog(office, "Apply the change");
       await expect(preview.locator("thead th")).toHaveText(["Licence no.", "Expires"]);

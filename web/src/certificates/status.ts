@@ -17,6 +17,7 @@ import type {
   Row,
 } from "jotchain/types";
 import {mayRead, me, nameOrganisation, network} from "../state/network";
+import {divideForFilters} from "../state/filter_batches";
 import {listAllRecords} from "../state/records";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
@@ -28,9 +29,6 @@ import {type SitePlace, readSiteAt} from "./site";
 export type KindProps = {kind: CertificateKind};
 /** `content` is what its members are now.  A withdrawn certificate has none. */
 export type Certificate = IssuedRecord & Listed & {content?: CertifiedContent};
-
-/** The API takes no longer parameter. */
-const FILTER_BYTES_MAX = 1024;
 
 export const linkToCertified = ({collection}: CertificateKind, ...rest: string[]): string =>
   linkTo("certified", collection, ...rest);
@@ -100,21 +98,6 @@ export async function addStatus(
             : "issued";
     return {...row, value: {...row.value, status, content, holder: row.value.record}};
   });
-}
-
-function divideForFilters(keys: Iterable<string>): string[][] {
-  const batches: string[][] = [];
-  let free = 0;
-  for (const key of keys) {
-    const bytes = new TextEncoder().encode(`${JSON.stringify(key)},`).length;
-    if (bytes >= free) {
-      batches.push([]);
-      free = FILTER_BYTES_MAX;
-    }
-    batches.at(-1)!.push(key);
-    free -= bytes;
-  }
-  return batches;
 }
 
 /** Returns for each record the issuer's certificates that are not withdrawn, the newest first. */

@@ -6,6 +6,7 @@ import type {ListOptions, Row} from "jotchain/types";
 import {readMatches} from "../records/matches";
 import type {Member} from "../registers/members";
 import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {divideForFilters} from "../state/filter_batches";
 import {readRecords} from "../state/records";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
@@ -16,8 +17,6 @@ export type Reading = {locale: string; signal: AbortSignal};
 type FindCell = (key: string, path: Member[]) => Cell;
 
 const LINKED_ROWS_MAX = 20_000;
-const FILTER_KEYS_MAX = 64;
-const FILTER_BYTES_MAX = 1000;
 const ALL_VALUES: ListOptions = {sign_offs: undefined};
 const PUBLIC_VALUES: ListOptions = {...ALL_VALUES, private: false, linked: undefined};
 
@@ -58,21 +57,6 @@ export async function readCells(
   };
 }
 
-function splitForFilters(keys: string[]): string[][] {
-  const parts: string[][] = [];
-  let bytes = Infinity;
-  for (const key of keys) {
-    const size = new TextEncoder().encode(JSON.stringify(key)).length + 1;
-    if (bytes + size > FILTER_BYTES_MAX || parts.at(-1)!.length === FILTER_KEYS_MAX) {
-      parts.push([]);
-      bytes = 0;
-    }
-    parts.at(-1)!.push(key);
-    bytes += size;
-  }
-  return parts;
-}
-
 /**
  * Returns the keys of the rows that refer to each record.  It asks the public list, because the
  * private one leaves out the rows that the user may not read, and a part would pass for the whole.
@@ -85,7 +69,7 @@ export async function readLinkedKeys(
   const linked = new Map(keys.map((key) => [key, [] as string[]]));
   const refuse = (): string => t.documents.tooManyRows(formatNumber(LINKED_ROWS_MAX));
   let count = 0;
-  for (const part of splitForFilters(keys)) {
+  for (const part of divideForFilters(keys)) {
     const where = {[link.name]: {in: part}};
     const options = {...PUBLIC_VALUES, where, sort: "key", with_undecided: true, signal};
     const rows: Row<unknown>[] = await readMatches(

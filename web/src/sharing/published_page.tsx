@@ -3,7 +3,7 @@
 import type {JSX} from "preact";
 import {mayChangeColumns} from "../designer/column_tasks";
 import {isLocalAddress, nameMember} from "../members/common";
-import {nameColumns} from "../members/table_rights";
+import {findPathEnd} from "../registers/paths";
 import {reportFailure} from "../records/failure";
 import {describeRule} from "../records/reading_note";
 import {savedViews} from "../state/descriptions";
@@ -12,7 +12,7 @@ import {type PageProps, linkToList} from "../state/router";
 import {nodeAddress} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_sharing";
-import {labelOf, labelOfView} from "../texts/format";
+import {formatList, labelOf, labelOfView} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {NodeText} from "../texts/node_text";
 import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
@@ -97,7 +97,10 @@ function ViewFacts({
     [words.table, <a href={linkToList(collection)}>{labelOf(collection)}</a>],
   ];
   if (declared) rows.push([words.records, describeRule(collection, declared) || words.all]);
-  rows.push([words.columns, nameColumns(collection, columns)]);
+  rows.push([
+    words.columns,
+    formatList(columns.map((path) => findPathEnd(collection, path).label)),
+  ]);
   if (state === "on" && by) rows.push([words.by, nameMember(by)]);
   return <Facts rows={rows} />;
 }
