@@ -70,14 +70,7 @@ test("a table gets a certificate, which follows later changes", async ({
   });
 
   await test.step("a new value outdates certificates, and a new name does not", async () => {
-    await renameInHolders(
-      office,
-      "Trader",
-      "Full name",
-      /in Licences/,
-      /Holder: Full name/,
-      /Certify/,
-    );
+    await renameInHolders(office, "Trader", "Full name", /Holder: Full name/, /Certify/);
     await typeInto(office, "H001", "Full name", "Ada Quill");
     await expectCell(office, "H001", "Full name", "Ada Quill");
     await chooseInHeading(office, "Full name", "Remove");
@@ -103,6 +96,6 @@ test("a table gets a certificate, which follows later changes", async ({
     await dialog.getByLabel("Title", {exact: true}).fill("Permit");
     await office.setViewportSize({width: 390, height: 1800});
     await takePicture(office, "certificate_phone");
-    await applyChange(office, /in Licences/, /is called .Permit/);
+    await applyChange(office, /is called .Permit/);
   });
 });

@@ -397,13 +397,11 @@ void describe_collection_change(const std::string& name, const Json* before, con
         result.say({"collection.key", "The table {} has the key ({}). Generated actions find "
                                       "only the records that are stored under it."},
                    name, fmt::format("{}", fmt::join(loose::list_texts(after, "key"), ", ")));
-    const auto without_audit = [](Json entry) {
-        entry.erase("history");
-        entry.erase("rights");
-        entry.erase("signs");
+    const auto without_announced = [](Json entry) {
+        for (const char* part : {"certificate", "history", "rights", "signs"}) entry.erase(part);
         return entry;
     };
-    if (said == sentences.size() && without_audit(after) != without_audit(*before))
+    if (said == sentences.size() && without_announced(after) != without_announced(*before))
         result.say({"collection.description", "The description of the table {} changes."}, name);
 }
 
