@@ -21,15 +21,17 @@ set(share_1
 set(share_2
     # Packages and servers
     package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server
-    plain_tools)
+    plain_tools
+    # Forms and documents
+    applications documents inbox outside_form table_certificate)
 set(share_3
     # The web application
-    correct_register documents faculty_term node_troubles outside_form
+    correct_register faculty_term node_troubles
     bulk_work column_menus daily_work grid_editing grid_entries office_closed office_corrections office_designer
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_sign_on office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again
     own_organisation page_verify private_columns rights_page sharing sign_on_registrar three_organisations
-    inbox linked_certificates linked_search table_certificate trial_training who_has_read writing_rights
+    linked_certificates linked_search trial_training who_has_read writing_rights
     # Single sign-on
     client_js_sign_on own_record sign_on_providers sign_on_records sign_on_students sign_on_tokens
     # Commands and queries

@@ -14,7 +14,7 @@ import {
   setUpDocuments,
   writePart,
   writeWording,
-} from "../support/document_steps.mjs";
+} from "./document_steps.js";
 import {chooseInHeading} from "./columns.js";
 import {STEPS as TERM} from "./faculty_steps.js";
 import {signIn, test} from "./fixtures.js";

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The measurement of bench/documents, which needs the fixtures of this folder.  ctest does not run it.
 import {writeFileSync} from "node:fs";
-import * as steps from "../support/document_steps.mjs";
+import * as steps from "./document_steps.js";
 import {test} from "./fixtures.js";
 
 const ROUNDS = Number(process.env.JOT_BENCH_ROUNDS);

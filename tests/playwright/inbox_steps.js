@@ -25,17 +25,21 @@ export async function openEntry(page, number) {
   await expect(page.locator("h1")).toContainText(number);
 }
 
+export async function fillFields(dialog, values) {
+  for (const [label, value] of Object.entries(values)) {
+    const field = dialog
+      .getByLabel(label, {exact: true})
+      .and(dialog.page().locator("input, select, textarea"));
+    const isChoice = await field.evaluate((element) => element.type === "select-one");
+    await (isChoice ? field.selectOption({label: value}) : field.fill(value));
+  }
+}
+
 /** Opens the form of the shown entry, and enters values by their labels.  Returns the dialog. */
 export async function fillEntry(page, values = {}) {
   await page.getByRole("button", {name: "Accept…"}).click();
   const dialog = page.getByRole("dialog");
-  for (const [label, value] of Object.entries(values)) {
-    const field = dialog
-      .getByLabel(label, {exact: true})
-      .and(page.locator("input, select, textarea"));
-    const isChoice = await field.evaluate((element) => element.type === "select-one");
-    await (isChoice ? field.selectOption({label: value}) : field.fill(value));
-  }
+  await fillFields(dialog, values);
   return dialog;
 }
 
