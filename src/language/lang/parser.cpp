@@ -32,10 +32,15 @@ class Parser {
   public:
     explicit Parser(Cursor cursor) : cursor_{std::move(cursor)} {}
 
-    File run() {
+    /// `declarations` gets the tokens of each one, unless it is null.
+    File run(std::vector<std::vector<Token>>* declarations = nullptr) {
         while (!cursor_.at_end()) {
             try {
+                const auto start = cursor_.consumed();
                 parse_declaration();
+                const auto tokens = cursor_.consumed_since(start);
+                if (declarations != nullptr)
+                    declarations->emplace_back(tokens.begin(), tokens.end());
             } catch (const ParseFailure&) {
                 cursor_.recover();
                 cursor_.accept("}");
@@ -329,6 +334,13 @@ File parse(std::string_view source, std::vector<Diagnostic>& diagnostics) {
     auto file = Parser{Cursor{std::move(tokens), diagnostics, is_contract}}.run();
     if (diagnostics.empty()) resolve_formulas(file, diagnostics);
     return file;
+}
+
+std::vector<std::vector<Token>> split_declarations(std::string_view source) {
+    std::vector<Diagnostic> errors;
+    std::vector<std::vector<Token>> declarations;
+    Parser{Cursor{lex(source, errors), errors, true}}.run(&declarations);
+    return declarations;
 }
 
 std::vector<Function> parse_functions(std::vector<Token> tokens,

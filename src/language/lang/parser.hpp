@@ -15,6 +15,8 @@ inline constexpr int kNestingMax = 64;  // of expressions, statements and types
 /// incomplete.  A computed member without a type gets that of its formula.
 File parse(std::string_view source, std::vector<Diagnostic>& diagnostics);
 
+/// Returns the tokens of each declaration of a contract.  One with a syntax error is left out.
+std::vector<std::vector<Token>> split_declarations(std::string_view source);
 /// Parses generated functions and actions of a contract.
 std::vector<Function> parse_functions(std::vector<Token> tokens,
                                       std::vector<Diagnostic>& diagnostics);

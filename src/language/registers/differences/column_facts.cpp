@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/loose_json.hpp"
-#include "lang/parser.hpp"
+#include "lang/lexer.hpp"
 #include "registers/labels.hpp"
 #include "registers/table.hpp"
 
@@ -33,15 +33,11 @@ std::vector<lang::Right> list_writing_rights(const lang::Declaration& declared) 
     return rights;
 }
 
-/// Whether one of the expressions that the generated actions evaluate has this name.
-bool evaluates_name(const lang::Declaration& declared, const std::string& name) {
-    auto expressions = declared.checks;
-    for (const auto& right : list_writing_rights(declared))
-        if (right.condition) expressions.push_back(*right.condition);
-    for (const auto& member : declared.members)
-        if (member.formula) expressions.push_back(*member.formula);
-    return std::ranges::any_of(expressions,
-                               [&](const auto& one) { return mentions_name(one.tokens, name); });
+std::vector<std::string> list_named_tables(const WrittenCode::Reach& code, const lang::File& file) {
+    std::vector<std::string> names;
+    for (const auto& table : file.collections)
+        if (table.declared && code.names.contains(table.name)) names.push_back(table.name);
+    return names;
 }
 
 bool can_write_column(const lang::Right& right, const lang::MemberRules& member) {
@@ -65,10 +61,7 @@ Json::Array list_step_states(const lang::Right& right) {
 }  // namespace
 
 ColumnFacts::ColumnFacts(const ContractDraft& version, const ColumnRenames& names)
-    : version_{version}, names_{names} {
-    std::vector<lang::Diagnostic> errors;
-    file_ = lang::parse(version.source, errors);
-    if (!errors.empty()) file_ = {};
+    : version_{version}, names_{names}, code_{version.source} {
     for (const char* name : {"compiler", "utc_offset"})
         add({name, loose::part_or_null(version.payload, {"description", name})});
 }
@@ -88,13 +81,14 @@ std::string ColumnFacts::identify(const lang::Collection& table, const std::stri
 }
 
 void ColumnFacts::add_column(const std::string& collection, const std::string& column) {
-    const auto table = std::ranges::find(file_.collections, collection, &lang::Collection::name);
-    if (table == file_.collections.end() || !table->declared) {
+    const auto& tables = code_.file().collections;
+    const auto table = std::ranges::find(tables, collection, &lang::Collection::name);
+    if (table == tables.end() || !table->declared) {
         is_complete_ = false;
         return;
     }
     if (!columns_.emplace(collection, column).second) return;
-    if (tables_.insert(collection).second) add_table(*table);
+    if (!writers_.contains(collection)) add_table(*table);
     const Json& entry = find_entry(*table);
     if (std::ranges::count(loose::list_texts(entry, "members"), column) > 0) {
         add_labels(*table, column);
@@ -110,6 +104,8 @@ void ColumnFacts::add_column(const std::string& collection, const std::string& c
 }
 
 void ColumnFacts::add_table(const lang::Collection& table) {
+    const auto& writers = writers_[table.name] = code_.find_writers(table.name);
+    add_code(writers);
     const Json& entry = find_entry(table);
     for (const char* name : {"number", "owned"})
         add({table.name, name, loose::member_or_null(entry, name)});
@@ -118,33 +114,18 @@ void ColumnFacts::add_table(const lang::Collection& table) {
     if (table.is_owned) add_column(table.name, "owner");
     for (const auto& sign_off : table.declared.value().sign_offs)
         if (sign_off.locks) add_column(table.name, sign_off.name);
-    add_written_code(table);
 }
 
-void ColumnFacts::add_written_code(const lang::Collection& table) {
-    for (const Json& function : version_.functions) {
-        const auto action = loose::text_or_empty(function, "name");
-        if (std::ranges::count(loose::list_texts(function, "collections"), table.name) == 0 ||
-            !runs_written_code(action, table))
-            continue;
-        for (const char* part : {"image", "params", "roles"})
-            add({action, part, loose::member_or_null(function, part)});
-    }
+void ColumnFacts::add_code(const WrittenCode::Reach& code) {
+    for (const auto& declaration : code.declarations) add({"code", declaration});
+    for (const auto& table : list_named_tables(code, code_.file()))
+        for (const auto& name : code.names) add_column(table, name);
 }
 
-bool ColumnFacts::runs_written_code(const std::string& action,
-                                    const lang::Collection& table) const {
-    if (std::ranges::count(file_.functions, action, &lang::Function::name) > 0) return true;
-    const auto generated_for = loose::text_or_empty(
-        loose::part_or_null(version_.payload, {"description", "actions", action}), "collection");
-    const auto own = std::ranges::find(file_.collections, generated_for, &lang::Collection::name);
-    if (own == file_.collections.end() || !own->declared) return false;
-    const auto is_used = [&](const auto& one) {
-        return evaluates_name(own->declared.value(), one.name);
-    };
-    // A function can write to any table.  A constant only changes what a condition allows.
-    return std::ranges::any_of(file_.functions, is_used) ||
-           (generated_for == table.name && std::ranges::any_of(file_.constants, is_used));
+std::string ColumnFacts::add_condition(const lang::Collection& table,
+                                       const lang::Condition& condition) {
+    add_code(code_.follow(condition.tokens));
+    return names_.respell(table.name, condition.tokens);
 }
 
 void ColumnFacts::add_labels(const lang::Collection& table, const std::string& column) {
@@ -190,15 +171,16 @@ void ColumnFacts::add_writers(const lang::Collection& table, const std::string& 
     lang::MemberRules member{.position = {}, .name = column};  // `owner` and sign-offs have none
     for (const auto& rules : declared.members)
         if (rules.name == column) member = rules;
+    // An action can copy a whole record without naming its columns.
+    for (const auto& other : list_named_tables(writers_.at(table.name), code_.file()))
+        add_column(other, column);
     add({id, "first value", member.is_initial, member.value_source});
     for (const auto& check : declared.checks)
-        if (mentions_name(check.tokens, column))
-            add({id, "check", names_.respell(table.name, check.tokens)});
+        if (mentions_name(check.tokens, column)) add({id, "check", add_condition(table, check)});
     add({id, "states", loose::part_or_null(find_entry(table), {"rights", "states", column})});
     for (const auto& right : list_writing_rights(declared)) {
         if (!can_write_column(right, member)) continue;
-        const auto condition =
-            right.condition ? names_.respell(table.name, right.condition->tokens) : "";
+        const auto condition = right.condition ? add_condition(table, *right.condition) : "";
         // A right without roles is for everyone.
         for (const auto& role : right.roles.empty() ? std::vector<std::string>(1) : right.roles)
             add({id, right.verb, role, condition, list_step_states(right), right.for_any_owner,
@@ -210,7 +192,7 @@ void ColumnFacts::add_formula(const lang::Collection& table, const std::string& 
                               const std::string& formula) {
     std::vector<lang::Diagnostic> errors;
     const auto tokens = lang::lex(formula, errors);
-    add({identify(table, column), "formula", names_.respell(table.name, tokens)});
+    add({identify(table, column), "formula", add_condition(table, {tokens, ""})});
     for (const auto& token : tokens)
         if (token.kind == lang::Token::Kind::name) add_column(table.name, token.text);
 }

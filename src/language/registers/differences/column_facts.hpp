@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lists all that decides what a column means, and who can put a value into it.
 //
-// The code of a generated action changes with each column of its table.  So the facts have its
-// rights instead, which is sound only if the version matches its source.  Nothing is known about
-// code that an author has written, so it counts as a whole as soon as it uses the table.
+// The program of an action changes with each column of the tables that it uses.  So the facts have
+// the rights and the written code instead, which is sound only if the version matches its source.
 #pragma once
+#include <map>
 #include <set>
 #include <string>
 #include <utility>
@@ -13,6 +13,7 @@
 #include "lang/syntax.hpp"
 #include "registers/differences/column_renames.hpp"
 #include "registers/differences/contract_difference.hpp"
+#include "registers/differences/written_code.hpp"
 
 namespace registers {
 
@@ -21,7 +22,7 @@ class ColumnFacts {
     /// The facts name the columns as `names` does.  Both arguments must outlive this.
     ColumnFacts(const ContractDraft& version, const ColumnRenames& names);
 
-    /// Also adds the table, its key, and the columns from which this one gets its values.
+    /// Also adds its table, and the columns from which this one gets its values.
     void add_column(const std::string& collection, const std::string& column);
     /// It is false if the source of one of the two does not declare the tables.
     [[nodiscard]] bool is_same_as(const ColumnFacts& other) const;
@@ -29,9 +30,10 @@ class ColumnFacts {
   private:
     void add(base::Json::Array fact);
     void add_table(const lang::Collection& table);
-    void add_written_code(const lang::Collection& table);
-    [[nodiscard]] bool runs_written_code(const std::string& action,
-                                         const lang::Collection& table) const;
+    /// Adds the code, and each column that it can read.
+    void add_code(const WrittenCode::Reach& code);
+    /// Adds the functions and constants of a condition, and returns its text.
+    std::string add_condition(const lang::Collection& table, const lang::Condition& condition);
     void add_labels(const lang::Collection& table, const std::string& column);
     void add_stored(const lang::Collection& table, const std::string& column);
     void add_writers(const lang::Collection& table, const std::string& column);
@@ -43,9 +45,9 @@ class ColumnFacts {
 
     const ContractDraft& version_;
     const ColumnRenames& names_;
-    lang::File file_;
+    WrittenCode code_;
     bool is_complete_ = true;
-    std::set<std::string> tables_;
+    std::map<std::string, WrittenCode::Reach> writers_;  // of each table that was added
     std::set<std::pair<std::string, std::string>> columns_;
     std::set<std::string> facts_;
 };

@@ -112,7 +112,8 @@ class ContractComparison {
         earlier.payload = earlier_;
         for (const auto& [name, function] : registered_)
             if (function.contract == name_ && !function.is_retired)
-                earlier.functions.emplace_back(function.record).set("name", name);
+                earlier.functions.push_back(Json::object(
+                    {{"name", name}, {"roles", member_or_null(function.record, "roles")}}));
         if (!list_offers(earlier_).empty()) earlier.source = read_stored_source(earlier_, state_);
         return earlier;
     }

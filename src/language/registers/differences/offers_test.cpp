@@ -97,10 +97,6 @@ TEST(Offers, end_if_a_column_or_one_of_its_writers_changes) {
                         {{"create by judge", "create by judge, cashier"}},
                         {{"create by judge;", "create by judge; update holder by cashier;"}},
                         {{R"(desk != "closed")", R"(desk != "gone")"}}});
-    // The action also uses the holders, because it checks the reference.
-    expect_kept_offers(
-        "",
-        {{{"// more", R"(action grant(no: ref licences) { licences[no].state = "granted"; })"}}});
     expect_kept_offers("Valid", {{{"ask name", "ask name, phone"}}});
     expect_kept_offers("", {{{R"(label "Name")", R"(label "Debtor")"}},
                             {{R"(label "Name")", R"(was diagnosis label "Name")"}},
@@ -108,6 +104,26 @@ TEST(Offers, end_if_a_column_or_one_of_its_writers_changes) {
                             {{"by clerk;", "by clerk; update name by cashier;"}},
                             {{"    phone?: private string(1..20);\n", ""},
                              {R"(label "Name")", R"(was phone label "Name")"}}});
+}
+
+TEST(Offers, depend_on_the_written_actions_that_write_their_tables) {
+    const SourceChanges actions{{"// more", R"(const LIMIT = 5;
+        function is_paid(fee: ref fees): bool { return fees[fee].amount > LIMIT; }
+        action grant(fee: ref fees) by judge {
+            if (is_paid(fee)) { licences[fees[fee].licence].state = "granted"; }
+        }
+        action look(no: ref licences) { emit("Seen", { state: licences[no].state }); })"}};
+    const auto before = compile_offers(actions);
+    const auto list_kept_after = [&](const std::string& from, const std::string& to) {
+        return list_kept_offers(before, compile_offers({actions.front(), {from, to}}));
+    };
+    EXPECT_EQ(list_kept_offers(compile_offers({}), before), "Apply");
+    EXPECT_EQ(list_kept_after("    began?", "    note?: string(1..9);\n    began?"), "Valid Apply");
+    EXPECT_EQ(list_kept_after("Seen", "Read"), "Valid Apply");
+    EXPECT_EQ(list_kept_after("LIMIT = 5", "LIMIT = 0"), "Apply");
+    EXPECT_EQ(list_kept_after("fees) by judge", "fees)"), "Apply");
+    EXPECT_EQ(list_kept_after("int(0..99)", "int(0..99) default 9"), "Apply");
+    EXPECT_EQ(list_kept_after("{ emit", "{ delete licences[no]; emit"), "Apply");
 }
 
 TEST(Offers, end_if_code_behind_an_unchanged_condition_changes) {

@@ -53,6 +53,35 @@ TEST(Faculty, an_admin_can_add_columns) {
     EXPECT_EQ(client::run_tests(next).failed, 0U);
 }
 
+TEST(Faculty, its_form_and_its_list_stay_on_after_new_columns) {
+    std::vector<Edit> edits{{.verb = Edit::Verb::add_form,
+                             .collection = "students",
+                             .value = "Apply",
+                             .view = {.columns = {"name"}}},
+                            {.verb = Edit::Verb::add_view,
+                             .collection = "results",
+                             .value = "Enrolled",
+                             .view = {.published = {"student.name", "course.name"}}}};
+    const auto seen = compile_faculty(edits);
+    const auto count_ended = [&] {
+        const client::ComparedContract compared{seen, compile_faculty(edits)};
+        return std::ranges::count_if(compared.difference.sentences, [](const auto& sentence) {
+            return sentence.text.starts_with("This version switches");
+        });
+    };
+    for (const char* table : {"students", "courses", "results"})
+        edits.push_back(parse_edit(Json::object({{"verb", "add"},
+                                                 {"collection", table},
+                                                 {"label", "Remark"},
+                                                 {"type", "string"},
+                                                 {"public", true}})));
+    EXPECT_EQ(count_ended(), 0);
+    edits.push_back({.verb = Edit::Verb::give_right,
+                     .collection = "students",
+                     .right = {"update", {"teacher"}, {"name"}}});
+    EXPECT_EQ(count_ended(), 2);
+}
+
 TEST(Membership, its_frozen_rolls_leave_the_designer_free_to_change_a_type) {
     const auto edit = parse_edit(Json::object({{"verb", "convert"},
                                                {"collection", "members"},
