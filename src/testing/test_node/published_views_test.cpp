@@ -237,7 +237,7 @@ collection holders owned {
     partner: organisation;
     town?: ref towns;
     name?: private(owner, partner) string(1..100);
-    phone?: private(owner) string(1..20);
+    phone?: private(owner, partner) string(1..20);
     create, update, erase by clerk;
 }
 collection people {
