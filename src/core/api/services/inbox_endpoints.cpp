@@ -8,8 +8,9 @@ namespace api {
 std::span<const Endpoint> inbox_endpoints() {
     constexpr Policy kShowsValues{
         .cost = Cost::read, .logging = Logging::private_read, .read_way = "inbox"};
+    constexpr Policy kLogged{.logging = Logging::private_read};
     static constexpr std::array kRows{
-        Endpoint{"GET", "/v1/inbox", ask_service<InboxRequest::count>, Access::reader,
+        Endpoint{"GET", "/v1/inbox", ask_service<InboxRequest::count>, Access::signed_in,
                  "Counts the entries of forms that wait for the caller."},
         Endpoint{"POST", "/v1/inbox/search", ask_service<InboxRequest::search>, Access::reader,
                  "Lists or searches the entries of the inbox.", "application/json", kShowsValues},
@@ -17,7 +18,7 @@ std::span<const Endpoint> inbox_endpoints() {
                  Access::reader, "Returns an entry, and the mark with which the caller accepts it.",
                  "", kShowsValues},
         Endpoint{"POST", "/v1/inbox/reject", ask_service<InboxRequest::reject>, Access::reader,
-                 "Deletes entries of the inbox.", "application/json"},
+                 "Deletes entries of the inbox.", "application/json", kLogged},
     };
     return kRows;
 }
