@@ -47,6 +47,13 @@ bool is_search_request(const Json& body) {
            });
 }
 
+bool fits_column(const registers::Table& table, const std::string& column, const Json& value) {
+    const auto& choices = table.type_of(column).choices;
+    return std::ranges::count(table.members, column) > 0 &&
+           (choices.empty() ||
+            (value.string() && std::ranges::count(choices, *value.string()) > 0));
+}
+
 /// The inbox as one caller sees it.
 class VisibleInbox {
   public:
@@ -129,7 +136,7 @@ class VisibleInbox {
             const bool is_converted = std::ranges::count(table.list_predecessors(column), name) > 0;
             const auto value = is_converted ? registers::read_in_type(sent, table.type_of(column))
                                             : std::optional{sent};
-            const bool fits = value && std::ranges::count(table.members, column) > 0;
+            const bool fits = value && fits_column(table, column, *value);
             (fits ? values : unplaced).set(column, fits ? *value : sent);
         }
         if (const auto& reads = request_.caller.reads)

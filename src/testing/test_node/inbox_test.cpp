@@ -178,6 +178,15 @@ TEST_F(InboxOffice, keeps_the_values_of_renamed_converted_and_removed_columns) {
                 HasSubstr(R"("unplaced":{"fax":"555"},"values":{"city":"Turku","fee_2":12})"));
     EXPECT_THAT(base::write_json(open("alice", odd)), HasSubstr(R"("unplaced":{"fee_2":"none"})"));
     EXPECT_EQ(count("bob"), "[]") << "a removed column stays private";
+    design::Edit choice{
+        .verb = Verb::convert,
+        .collection = "people",
+        .member = {
+            .name = "city", .label = "Old city", .kind = design::Kind::choice, .is_private = true}};
+    choice.member.choices = {"Kiel", "Porto"};
+    admin.change_register("office", {choice});
+    EXPECT_THAT(base::write_json(open("alice", number)),
+                HasSubstr(R"("unplaced":{"city_2":"Turku",)"));
 }
 
 TEST_F(InboxOffice, refuses_a_flooded_form_until_a_clerk_rejects_its_entries) {

@@ -185,6 +185,7 @@ TEST_F(PublishedForms, look_absent_while_off_and_keep_what_was_typed_for_an_earl
         EXPECT_EQ(std::tie(off.body, off.headers), std::tie(absent.body, absent.headers));
     }
     EXPECT_THAT(post(body).body, HasSubstr(">Zoe<"));
+    EXPECT_EQ(post(body + "&town=").body, post(body).body);
     set(true);
     const auto page = post(body);
     EXPECT_EQ(page.status, 409);

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
-#include <ranges>
+
 #include <string>
 #include <string_view>
 #include <utility>
@@ -38,9 +38,10 @@ api::Response refuse_entry(const Questionnaire& form, FormState state, int statu
 /// and depends only on the request.
 api::Response refuse_without_form(FormState state) {
     Questionnaire form;
-    for (const auto& name : state.sent.answers | std::views::keys)
-        form.fields.push_back(
-            {.name = name, .label = registers::write_in_words(name), .is_required = true});
+    for (const auto& [name, answer] : state.sent.answers)
+        if (!answer.empty())
+            form.fields.push_back(
+                {.name = name, .label = registers::write_in_words(name), .is_required = true});
     state.retention.clear();
     return refuse_entry(form, state, 404, state.words->absent);
 }
