@@ -50,7 +50,8 @@ std::set<std::string> write_signer_keys(const Publication& publication,
             throw RefusedError{"This wallet may not sign the certificates of " +
                                site.declared->collection() +
                                ", so their status list is not updated. It needs the role "
-                               "publisher, or one that issues them."};
+                               "publisher, or one that issues them. Give the role with `jotchain "
+                               "roles`, or pass another wallet with --wallet."};
         keys[own] = *jwk;
         for (const Json& old :
              base::loose::items_or_none(base::loose::part_or_null(before, {"jwks", "keys"}))) {

@@ -74,7 +74,8 @@ def restore_when_sent(node, place, restored):
             return False
         seen.update(snapshots)
         shutil.rmtree(restored.home, ignore_errors=True)
-        restored.cli("restore", place, "--old-node-is-gone", "--code-file", "recovery_code")
+        said = restored.cli("restore", place, "--old-node-is-gone", "--code-file", "recovery_code")
+        assert "later entries are lost" in " ".join(said.split())
         return read_inbox_files(restored) == read_inbox_files(node)
 
     wait_for("the inbox at the destination", has_same_inbox, 60)

@@ -124,8 +124,10 @@ void restore_backup(const RestoreOptions& options) {
         print("API keys work again after a manager has confirmed them. When the node runs, see "
               "`jotchain service-account list`.");
     if (manifest.contains("acceptances.json"))
-        print("Any published views are off until a manager switches them on. Reading rights are "
-              "accepted as in the backup; check them with `jotchain rights show`.");
+        print("Any published views and forms are off until a manager switches them on. The inbox "
+              "is that of the backup: later entries are lost, and those that were rejected since "
+              "are back. Reading rights are accepted as in the backup; check them with `jotchain "
+              "rights show`.");
     if (!webhooks::WebhookFiles{home}.names().empty())
         print("The webhooks are paused. When the node runs, check `jotchain webhook list`, and run "
               "`jotchain webhook confirm NAME` for each one that should send again.");
