@@ -96,7 +96,8 @@ def test_a_view_outlasts_an_unrelated_version_but_an_upgrade_switches_none_on(
     upgrade_with(for_version_3)
     rows = read_rows(node)
 
-    assert "switches the published" in node.cli("contract", "diff", write_version(4, 'labels "fr" { members.city: "X"; }'))
+    related = write_version(4, 'labels "fr" { members.city: "Ville"; }')
+    assert "switches the published" in node.cli("contract", "diff", related)
     unrelated = write_version(4, "collection dues { key no: number; member: ref members; create by cashier; }")
     assert "switches the published" not in node.cli("contract", "diff", unrelated)
     node.cli("contract", "register", unrelated)
