@@ -10,7 +10,7 @@ test.use({nodeScript: "licence_register.py"});
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 const ADDITIONS = `
-form "Apply" = holders ask name, email, born, notes;
+form "Apply" = holders ask name, email, born, notes, postcode, district;
 view "North" = holders where district == "North" publish id, name;
 `;
 
@@ -26,8 +26,67 @@ async function switchFormOn(node) {
   expect(response.status).toBe(200);
 }
 
+async function checkMisspeltEntry(page, node) {
+  const answers = {
+    name: "Quentin Sabrisky",
+    born: "1957-03-17",
+    postcode: "PX9",
+    district: "Centre",
+  };
+  const number = await sendEntry(node, "/published/holders/Apply", answers);
+  const file = `${node.folder}/licensing.jot`;
+  const source = readFileSync(file, "utf8").replace("version 3", "version 4");
+  writeFileSync(file, source.replace('"Centre")', '"Centre") retired "Centre"'));
+  await node.cli("contract", "register", file);
+  const addresses = [];
+  page.on("request", (request) => addresses.push(request.url()));
+  await openEntry(page, number);
+  await expect(page.locator("main .names li")).toHaveText([/H007 .* matches Name and Born/]);
+  expect(addresses.join()).not.toMatch(/Quentin|1957-03/);
+  await expect(page.locator("main")).toContainText("correct that record and reject the entry");
+  await expect(page.locator("main .note")).toContainText(/no longer fit.*District: Centre/);
+  await expect(page.locator(".facts")).not.toContainText("Centre");
+  await takePicture(page, "inbox_similar");
+  const dialog = await fillEntry(page, {"Holder ID": "h007"});
+  await expect(dialog).toContainText(/no longer fit.*District: Centre/);
+  await dialog.getByRole("button", {name: "Accept"}).click();
+  await expect(dialog).toContainText("press the same button again");
+  await dialog.getByRole("button", {name: "Accept"}).click();
+  await expect(page.locator("h1")).toHaveText("Inbox");
+}
+
+async function checkErasure(page, node) {
+  await page.goto(`${node.url}/#data/holders/H007`);
+  await expect(page.locator(".reasons")).toContainText("still wait in the inbox");
+  await page.getByRole("button", {name: "Erase…"}).click();
+  await takePicture(page, "inbox_erase");
+  await page.getByRole("dialog").getByRole("link", {name: "Search the inbox"}).click();
+  await expect(page.getByLabel("Search the inbox")).toBeVisible();
+}
+
+/** The only node of a network is never behind, so the test changes its status on the way. */
+async function checkCatchingUp(page, node) {
+  let isCurrent = false;
+  await page.route("**/v1/status", async (route) => {
+    const json = await (await route.fetch()).json();
+    json.private.is_current = isCurrent;
+    await route.fulfill({json});
+  });
+  await page.goto(`${node.url}/#home`);
+  await expect(page.locator(".todo")).toContainText("has not caught up");
+  await openInbox(page);
+  await expect(page.locator("main .note")).toContainText("has not caught up");
+  isCurrent = true;
+  await expect(page.locator("tbody")).toContainText("Lea Holm");
+  await page.unrouteAll({behavior: "wait"});
+}
+
 test("two clerks work through the inbox", async ({office, browser, usualRegister: node}) => {
   await switchFormOn(node);
+  await office.goto(`${node.url}/#published/holders/Apply`);
+  await expect(office.locator(".questions select")).toHaveValue("–");
+  await expect(office.locator(".questions .field").first()).toHaveCSS("display", "block");
+  await takePicture(office, "inbox_preview");
   const apply = (answers) => sendEntry(node, "/published/holders/Apply", answers);
   const number = await apply({name: "quentin zabriskie", born: "1984-05-17", notes: MARKUP});
   for (const name of ["Spam one", `Spam ${MARKUP}`, "Lea Holm"]) await apply({name});
@@ -46,7 +105,7 @@ test("two clerks work through the inbox", async ({office, browser, usualRegister
 
   await acceptEntry(office, number, {"Holder ID": "H600", Name: "Quentin Zabriskie Jr."});
   await late.getByRole("button", {name: "Accept"}).click();
-  await expect(late).toContainText("This entry is not in your inbox.");
+  await expect(late).toContainText("Your record was not saved. This entry is not in your inbox.");
   const {records} = await node.get("/v1/private/holders?q=Zabriskie&where.born=1984-05-17");
   expect(records).toMatchObject([{key: "H600"}]);
   expect((await node.get("/v1/private/holders?q=Jr")).records).toMatchObject([{key: "H600"}]);
@@ -66,4 +125,8 @@ test("two clerks work through the inbox", async ({office, browser, usualRegister
   await expect(office.locator("main")).toContainText("No entry matches");
   await search.fill("");
   await expect(office.locator("tbody tr")).toHaveText([/Lea Holm/]);
+
+  await test.step("a misspelt name and a retired choice", () => checkMisspeltEntry(ivo, node));
+  await test.step("an erasure points to the inbox", () => checkErasure(office, node));
+  await test.step("a node that is behind says so", () => checkCatchingUp(ivo, node));
 });

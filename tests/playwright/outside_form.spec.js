@@ -59,6 +59,7 @@ test("a stranger applies to the faculty", async ({office, browser, usualRegister
     await apply();
     await expect(office.locator(".questions")).toContainText("Apply by May.");
     await choose("Remove the form");
+    await expect(office.getByRole("dialog")).toContainText("Waiting entries stay");
     await apply();
     await expect(office.locator("main")).toContainText("Nothing is published.");
     expect((await stranger.goto(url)).status()).toBe(404);

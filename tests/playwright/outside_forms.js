@@ -15,6 +15,7 @@ export async function declareForm(admin, table, {title, introduction = "", colum
   await dialog.getByLabel("Introduction").fill(introduction);
   for (const column of columns) await dialog.getByLabel(column, {exact: true}).check();
   await expect(dialog).toContainText("anybody, without signing in, can send");
+  await expect(dialog).toContainText("To make a field required");
   await takePicture(admin, "form_dialog");
   await press(dialog, "Apply the change");
   await expect(dialog).toBeHidden();

@@ -32,7 +32,7 @@ export function Unplaced(props: Pick<Entry, "collection" | "values">): VNode | n
   );
 }
 
-/** The field of a choice that was retired meanwhile begins empty. */
+/** Adds the answers that the dialog has no field for, or that their field has dropped. */
 function findUnplaced({values, unplaced}: Entry, {draft}: Call): Entry["values"] {
   const lost = Object.entries(values).filter(([name]) => {
     const field = draft.find(["record", name]);
@@ -45,8 +45,8 @@ async function explainConflict(error: unknown, number: string): Promise<never> {
   if (!hasStatus(error, 409)) throw error;
   const entry = await readEntry(number);
   notify([":inbox"]);
-  if (!entry) throw new Error(t.inbox.gone);
-  throw entry.claimed ? new Error(t.inbox.claimed) : error;
+  if (entry && !entry.claimed) throw error;
+  throw new Error(`${t.inbox.notSaved} ${entry ? t.inbox.acceptedFirst : t.inbox.gone}`);
 }
 
 export function AcceptSheet({entry, called}: {entry: Entry; called: LedgerFunction}): VNode {

@@ -5,6 +5,7 @@ import {apiPath} from "jotchain/transport";
 import {type Member, listMembers} from "../registers/members";
 import {scopeOfCollection} from "../registers/scope";
 import {listParts} from "../records/member_value";
+import {describeCollection} from "../state/descriptions";
 import {client} from "../state/session";
 
 export type Entry = {
@@ -33,6 +34,20 @@ export const readEntry = (number: string, signal?: AbortSignal): Promise<Entry |
   client
     .request(apiPath("inbox", "entries", number), {signal})
     .catch((error: unknown) => (hasStatus(error, 404) ? null : Promise.reject(error)));
+
+/** Moves each answer that its list of choices no longer offers to `unplaced`. */
+export function withOfferedChoices(entry: Entry): Entry {
+  const {retired} = describeCollection(entry.collection);
+  const [values, unplaced] = [{...entry.values}, {...entry.unplaced}];
+  for (const {name, schema} of listFilled(entry)) {
+    const choice = String(values[name]);
+    if (!schema.enum || (schema.enum.includes(choice) && !retired.get(name)?.includes(choice)))
+      continue;
+    unplaced[name] = choice;
+    delete values[name];
+  }
+  return {...entry, values, unplaced};
+}
 
 /** Returns the columns that have one of the values, in the order of the table. */
 export const listFilled = ({collection, values}: Pick<Entry, "collection" | "values">): Member[] =>

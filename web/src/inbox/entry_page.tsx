@@ -13,7 +13,7 @@ import {Button, Facts, Heading, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {AcceptSheet, Unplaced} from "./accept_sheet";
-import {type Entry, listFilled, readEntry} from "./entries";
+import {type Entry, listFilled, readEntry, withOfferedChoices} from "./entries";
 import {LookAlikes} from "./look_alikes";
 import {RejectSheet} from "./reject_sheet";
 import {useClaimEnd} from "./claim_end";
@@ -73,7 +73,7 @@ export function EntryPage({number}: {number: string}): VNode {
     <Loaded query={query}>
       {(entry) =>
         entry ? (
-          <WaitingEntry entry={entry} />
+          <WaitingEntry entry={withOfferedChoices(entry)} />
         ) : (
           <Heading
             title={t.inbox.gone}

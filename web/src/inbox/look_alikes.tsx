@@ -1,47 +1,58 @@
 // SPDX-License-Identifier: Apache-2.0
 // The records that may be about the same person or thing as an entry.  The search of the node finds
 // them, so it uses only the values that the user may read.
-import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
+import {isReadable} from "../registers/derived";
 import type {Member} from "../registers/members";
 import {findTitles, listTitleMembers} from "../registers/titles";
+import {describeCollection} from "../state/descriptions";
 import {useQuery} from "../state/query";
-import {listRecords} from "../state/records";
+import {VALUES_ONLY, listRecords} from "../state/records";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
 import {Loaded} from "../widgets/loaded";
 import {type Entry, listFilled} from "./entries";
+import {
+  type Answer,
+  type Candidate,
+  type LookAlike,
+  planSearches,
+  rankLookAlikes,
+} from "./likeness";
 
-/** A value that more records share, such as a town, identifies nobody unless it is in the title. */
-const MATCHES_MAX = 10;
-const COLUMNS_MAX = 12;
-const SEARCHED_TEXT = /^(?=.*[\p{L}\p{N}]).{2,100}$/u;
+const SEARCHED_TEXT = /^(?=.*[\p{L}\p{N}]).{1,100}$/u;
 
-type LookAlike = {row: Row<unknown>; labels: string[]; title?: string};
+function findKind({name, schema, scope}: Member): Answer["kind"] | undefined {
+  if (schema.format === "date") return "date";
+  if (describeCollection(scope.name).key.join() === name) return "key";
+  if (schema.type !== "string" || schema.enum || schema.format) return undefined;
+  return listTitleMembers(scope.name).some((one) => one.name === name) ? "title" : "text";
+}
 
-async function findLookAlikes(entry: Entry, signal: AbortSignal): Promise<LookAlike[]> {
-  const {collection, values} = entry;
-  const inTitle = listTitleMembers(collection).map(({name}) => name);
-  const isSearched = ({name, schema}: Member): boolean =>
-    schema.type === "string" &&
-    !schema.enum &&
-    !schema.format &&
-    SEARCHED_TEXT.test(String(values[name]));
-  const found = new Map<string, LookAlike>();
-  for (const {name, label} of listFilled(entry).filter(isSearched).slice(0, COLUMNS_MAX)) {
-    const {records, total = 0} = await listRecords(collection, {
-      q: String(values[name]),
-      limit: MATCHES_MAX,
-      signal,
+const listAnswers = (entry: Entry): Answer[] =>
+  listFilled(entry)
+    .filter(isReadable)
+    .flatMap((member) => {
+      const {name, label} = member;
+      const kind = findKind(member);
+      const text = String(entry.values[name]);
+      return kind && SEARCHED_TEXT.test(text) ? {name, label, kind, text} : [];
     });
-    if (total > MATCHES_MAX && !inTitle.includes(name)) continue;
-    for (const row of records)
-      found.set(row.key, {row, labels: [...(found.get(row.key)?.labels ?? []), label]});
+
+async function findLookAlikes(
+  entry: Entry,
+  signal: AbortSignal,
+): Promise<(LookAlike & {title: string})[]> {
+  const {collection} = entry;
+  const answers = listAnswers(entry);
+  const found = new Map<string, Candidate>();
+  for (const search of planSearches(answers)) {
+    const options = {...VALUES_ONLY, ...search, signal};
+    const {records} = await listRecords<Candidate["value"]>(collection, options);
+    for (const row of records) found.set(row.key, row);
   }
-  const best = [...found.values()]
-    .toSorted((a, b) => b.labels.length - a.labels.length)
-    .slice(0, MATCHES_MAX);
+  const best = rankLookAlikes(answers, [...found.values()]);
   const titles = await findTitles(
     collection,
     best.map(({row}) => row),
@@ -62,16 +73,19 @@ export function LookAlikes({entry}: {entry: Entry}): VNode {
           all.length === 0 ? (
             <p class="under">{t.inbox.noLookAlikes}</p>
           ) : (
-            <ul class="names">
-              {all.map(({row, title, labels}) => (
-                <li key={row.key}>
-                  <a href={linkToRecord(entry.collection, row.key)}>
-                    <bdi>{title}</bdi>
-                  </a>{" "}
-                  · {t.inbox.similarIn(formatList(labels))}
-                </li>
-              ))}
-            </ul>
+            <>
+              <p class="under">{t.inbox.ifSame}</p>
+              <ul class="names">
+                {all.map(({row, title, labels}) => (
+                  <li key={row.key}>
+                    <a href={linkToRecord(entry.collection, row.key)}>
+                      <bdi>{title}</bdi>
+                    </a>{" "}
+                    · {t.inbox.similarIn(formatList(labels))}
+                  </li>
+                ))}
+              </ul>
+            </>
           )
         }
       </Loaded>

@@ -5,7 +5,7 @@ import type {VNode} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {showValue} from "../registers/titles";
 import {notify} from "../state/events";
-import {countEntries, waitingForms} from "../state/inbox";
+import {countEntries, describeInboxObstacle, waitingForms} from "../state/inbox";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
@@ -140,12 +140,24 @@ function EntryList({collection}: {collection: string}): VNode {
   );
 }
 
-export const InboxPage = ({args: [collection = "", number]}: PageProps): VNode => (
-  <div class="register">
-    {number ? (
-      <EntryPage key={number} number={number} />
-    ) : (
-      <EntryList key={collection} collection={collection} />
-    )}
-  </div>
-);
+export function InboxPage({args: [collection = "", number]}: PageProps): VNode {
+  const obstacle = describeInboxObstacle();
+  if (obstacle)
+    return (
+      <>
+        <Heading title={t.navigation.inbox} />
+        <Note kind="lock" title={t.inbox.unavailable}>
+          {obstacle}
+        </Note>
+      </>
+    );
+  return (
+    <div class="register">
+      {number ? (
+        <EntryPage key={number} number={number} />
+      ) : (
+        <EntryList key={collection} collection={collection} />
+      )}
+    </div>
+  );
+}

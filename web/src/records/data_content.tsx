@@ -7,9 +7,11 @@ import {isAuthor} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
 import {applyStates} from "../state/cells";
 import {isOfCertificate} from "../state/descriptions";
+import {hasInbox} from "../state/inbox";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
+import "../texts/en_inbox";
 import {formatNumber} from "../texts/format";
 import {membersOf} from "./differences";
 import {listParts} from "./member_value";
@@ -50,6 +52,17 @@ export const Remarks = ({record: {isDeleted, doubt}}: {record: Referrer}): VNode
     )}
   </>
 );
+
+/** No reference leads to an entry, so neither the search nor an erasure reaches it. */
+export const InboxReminder = (): VNode | null =>
+  hasInbox() ? (
+    <p>
+      {t.inbox.notIncluded}{" "}
+      <span class="unprinted">
+        {t.inbox.eraseByRejecting} <a href="#inbox">{t.inbox.search}</a>
+      </span>
+    </p>
+  ) : null;
 
 /** Says where this search has ended early. */
 export const listGaps = ({isCut, limit, lacksHistory}: ReferenceSearch): string[] => [

@@ -13,11 +13,13 @@ import {joinColumns} from "../registers/columns";
 import {applyStates} from "../state/cells";
 import {describeCollection, entriesOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
+import {hasInbox} from "../state/inbox";
 import {mayRead, maySeeReads, network} from "../state/network";
 import {client} from "../state/session";
 import {language, t} from "../texts";
 import "../texts/en_allowed";
 import "../texts/en_forms";
+import "../texts/en_inbox";
 import {formatDay, formatTime, labelOf} from "../texts/format";
 import {downloadFile} from "../ui/basics";
 import {Reasons, nameActions} from "./authorship";
@@ -263,6 +265,7 @@ export async function exportData(
   const others = search.found.size - records.length;
   if (others > 0) data.leftOut.add(t.records.othersLeftOut(others));
   for (const gap of [...listGaps(search), t.records.notSearched]) data.leftOut.add(gap);
+  if (hasInbox()) data.leftOut.add(t.inbox.notIncluded);
   // oxlint-disable-next-line no-await-in-loop -- thousands of requests at once would flood the node
   for (const record of records) await data.add(record);
   await data.addReads(records);

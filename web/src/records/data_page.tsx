@@ -19,7 +19,7 @@ import {HiddenNote} from "../widgets/hidden_note";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
-import {Remarks, listGaps, listShown} from "./data_content";
+import {InboxReminder, Remarks, listGaps, listShown} from "./data_content";
 import {exportData} from "./data_export";
 import {EraseSheet, listAllowedErasures} from "./erase";
 import {UnsignedMark} from "./findings";
@@ -96,7 +96,7 @@ const WhatStays = () => <section>
   <dl class="reasons">
     <dt>{t.records.publicValues}</dt><dd>{t.records.publicValuesStay}</dd>
     <dt>{t.records.authors}</dt><dd>{t.records.authorsStay}</dd>
-    <dt>{t.records.leftOut}</dt><dd>{t.records.notSearched}</dd>
+    <dt>{t.records.leftOut}</dt><dd>{t.records.notSearched}<InboxReminder/></dd>
     <dt>{t.records.copies}</dt><dd>{t.records.copiesStay}</dd>
   </dl>
 </section>;

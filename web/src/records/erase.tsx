@@ -15,7 +15,7 @@ import "../texts/en_retiring";
 import {labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
-import {Remarks} from "./data_content";
+import {InboxReminder, Remarks} from "./data_content";
 import {KeptRecords, RecordCounts} from "./erasure_summary";
 import {deletionDay} from "./history";
 import type {Related} from "./related";
@@ -69,6 +69,7 @@ export function EraseSheet({id, name, records, gaps, onErased}: Props) {
   const remarks = <>
     <KeptRecords title={t.records.notErased} records={kept}/>
     {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
+    <InboxReminder/>
   </>;
   if (erasures.length === 0)
     return <Sheet title={t.records.eraseTitle(name)}>

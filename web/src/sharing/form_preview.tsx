@@ -25,6 +25,7 @@ const Question = ({field: {label, required, choices}}: {field: Field}): JSX.Elem
     </span>
     {choices.length > 0 ? (
       <select>
+        <option>–</option>
         {choices.map((choice) => (
           <option key={choice}>{choice}</option>
         ))}

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // How many entries of forms wait for the user.
-import {effect, signal, untracked} from "@preact/signals";
+import {computed, effect, signal, untracked} from "@preact/signals";
+import {hasStatus} from "jotchain/errors";
 import {t} from "../texts";
 import "../texts/en_inbox";
 import {formatNumber, labelOfView} from "../texts/format";
 import {contracts, memberOf} from "./descriptions";
+import {describeError} from "./errors";
 import {keepRunning, notify} from "./events";
-import {readableCollections} from "./network";
+import {readableCollections, status} from "./network";
 import {linkTo} from "./router";
 import {client, walletId} from "./session";
 import type {Task} from "./template";
@@ -24,20 +26,39 @@ export const hasInbox = (): boolean =>
   countEntries() > 0 ||
   contracts.value.some((one) => memberOf(memberOf(one, "description"), "forms"));
 
-export const listTasks = (): Task[] =>
-  waitingForms.value.map(({collection, count, form, full}) => ({
+/** The node then answers with 503, and the client would repeat each request for a minute. */
+const isBehind = computed(() => status.value?.private?.is_current === false);
+const refusal = signal<unknown>(undefined);
+
+/** Says why the node shows no entries now, or returns "". */
+export function describeInboxObstacle(): string {
+  if (isBehind.value) return t.inbox.behind;
+  return refusal.value ? describeError(refusal.value) : "";
+}
+
+export function listTasks(): Task[] {
+  // A node without private values has no entries that anybody could miss.
+  const text = hasInbox() && status.value?.private && describeInboxObstacle();
+  if (text) return [{icon: "warn", link: "#inbox", title: t.inbox.unavailable, text}];
+  return waitingForms.value.map(({collection, count, form, full}) => ({
     icon: full ? "warn" : "import",
     link: linkTo("inbox", collection),
     title: labelOfView(form),
     text: `${t.inbox.waiting(formatNumber(count))} ${full ? t.inbox.full : ""}`,
   }));
+}
 
 function followCounts(wallet: string): () => void {
   const stop = keepRunning([":inbox", ":inbox-count", "wallets"], async () => {
-    const answer = await client.request("/v1/inbox").catch(() => undefined);
-    if (answer && wallet === walletId.value) waitingForms.value = answer.forms;
+    const answer = await client.request("/v1/inbox").catch((error: unknown) => ({error}));
+    if (wallet !== walletId.value) return;
+    refusal.value = hasStatus(answer.error, 403, 500) ? answer.error : undefined;
+    if (answer.forms) waitingForms.value = answer.forms;
   });
-  const timer = setInterval(() => hasInbox() && notify([":inbox-count"]), CHECK_MS);
+  const timer = setInterval(
+    () => (hasInbox() || refusal.value) && notify([":inbox-count"]),
+    CHECK_MS,
+  );
   return () => {
     stop();
     clearInterval(timer);
@@ -48,5 +69,6 @@ effect(() => {
   void readableCollections.value; // The reading rights decide which entries count.
   const wallet = walletId.value;
   waitingForms.value = [];
-  if (wallet) return untracked(() => followCounts(wallet));
+  refusal.value = undefined;
+  if (wallet && !isBehind.value) return untracked(() => followCounts(wallet));
 });

@@ -28,7 +28,7 @@ const texts: FormTexts = {
     unknownKey: "Kein Eintrag hat diese ID.",
     looksLike: (other) =>
       `Das sieht aus wie die vorhandene ID „${other}“, ist aber eine andere. ` +
-      "Korrigieren Sie sie, oder senden Sie das Formular noch einmal, um sie trotzdem zu verwenden.",
+      "Korrigieren Sie sie, oder bestätigen Sie noch einmal, um sie trotzdem zu verwenden.",
     add: (list) => `Zu ${list} hinzufügen`,
     remove: (item) => `${item} entfernen`,
     include: (group) => `${group} angeben`,

@@ -10,7 +10,7 @@ const texts: InboxTexts = {
     empty: "Keine Einsendung wartet auf Sie",
     noMatch: "Keine Einsendung passt",
     whoSees:
-      "Sie sehen eine Einsendung, wenn Sie ihren Datensatz anlegen und alle ihre Spalten lesen dürfen.",
+      "Sie sehen eine Einsendung, wenn Sie ihren Eintrag anlegen und alle ihre Spalten lesen dürfen.",
     waiting: (count) => `${count} im Posteingang.`,
     full: "Der Posteingang ist voll, daher nimmt das Formular nichts mehr an.",
     makeSpace: "Nehmen Sie Einsendungen an, oder lehnen Sie sie ab.",
@@ -30,7 +30,15 @@ const texts: InboxTexts = {
     rejectEffect:
       "Eine abgelehnte Einsendung wird endgültig gelöscht. Wer sie geschickt hat, erhält keine Nachricht.",
     notRejected: (count) => `Nicht abgelehnt, weil schon jemand entschieden hat: ${count}.`,
-    claimed: "Diese Einsendung ist angenommen, und ihr Datensatz wird gespeichert.",
+    claimed: "Diese Einsendung wurde schon angenommen. Sie verlässt bald den Posteingang.",
+    notSaved: "Ihr Eintrag wurde nicht gespeichert.",
+    acceptedFirst: "Jemand hat diese Einsendung vor Ihnen angenommen.",
+    unavailable: "Der Posteingang kann gerade nicht angezeigt werden.",
+    behind:
+      "Dieser Knoten ist noch nicht auf dem neuesten Stand. Wartende Einsendungen erscheinen, sobald er sich mit einem anderen abgeglichen hat.",
+    notIncluded:
+      "Einsendungen aus Formularen, die noch im Posteingang warten, sind nicht enthalten.",
+    eraseByRejecting: "Um eine zu löschen, lehnen Sie sie auf dem Knoten ab, der sie erhalten hat.",
     gone: "Diese Einsendung liegt nicht in Ihrem Posteingang.",
     whyGone: "Sie wurde angenommen oder abgelehnt, ist verfallen, oder Sie dürfen sie nicht sehen.",
     cannotAdd: "Sie können in dieser Tabelle nichts anlegen und die Einsendung daher nur ablehnen.",
@@ -38,8 +46,10 @@ const texts: InboxTexts = {
       "Ein Terminal kann keine Einsendung annehmen. Melden Sie sich mit Wallet-Datei, Passkey oder Single Sign-on an.",
     unplaced:
       "Die Tabelle wurde geändert, und diese Angaben passen nicht mehr. Sie werden nur gespeichert, wenn Sie sie selbst eintragen.",
-    lookAlikes: "Ähnliche Datensätze",
-    noLookAlikes: "Unter den Datensätzen, die Sie lesen dürfen, wurde keiner gefunden.",
+    lookAlikes: "Ähnliche Einträge",
+    noLookAlikes: "Unter den Einträgen, die Sie lesen dürfen, wurde keiner gefunden.",
+    ifSame:
+      "Betrifft die Einsendung einen dieser Einträge, können Sie ihn korrigieren und die Einsendung ablehnen.",
     similarIn: (columns) => `passt zu ${columns}`,
     public: (columns) => `Wird öffentlich: ${columns}.`,
     publicEffect: "Alle Teilnehmenden können das lesen, und niemand kann es löschen.",

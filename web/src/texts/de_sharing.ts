@@ -83,11 +83,12 @@ const texts: SharingTexts = {
     usualName: "Antrag",
     introduction: "Einleitung",
     columnsHint:
-      "Kreuzen Sie mindestens eine an. Nach Dateien, Verweisen, Personen und berechneten Werten kann ein Formular nicht fragen. Was sonst fehlt, wird beim Annehmen ergänzt.",
+      "Kreuzen Sie mindestens eine an. Nach Dateien, Verweisen, Personen und berechneten Werten kann ein Formular nicht fragen. Was sonst fehlt, wird beim Annehmen ergänzt. Für ein Pflichtfeld wählen Sie in der Tabelle im Menü seiner Spalte „Pflichtangabe“.",
     isDeclared: "Dieses Formular ist schon so eingerichtet.",
     change: "Formular ändern",
     remove: "Formular entfernen",
-    removeEffect: "Danach kann kein Knoten dieses Formular mehr anbieten.",
+    removeEffect:
+      "Danach kann kein Knoten dieses Formular mehr anbieten. Wartende Einsendungen bleiben im Posteingang.",
     cannotShow: "Dieser Knoten kann das Formular nicht anbieten.",
     willSend: "Alle werden das folgende Formular absenden können.",
     waits: "Jede Einsendung wartet auf diesem Knoten, bis sie angenommen oder abgelehnt wird.",

@@ -27,7 +27,7 @@ const texts = {
     unknownKey: "No record has this ID.",
     looksLike: (other: string) =>
       `This looks like the existing ID “${other}”, but differs from ` +
-      "it. Correct it, or send the form again to use it anyway.",
+      "it. Correct it, or press the same button again to use it anyway.",
     add: (list: string) => `Add to ${list}`,
     remove: (item: string) => `Remove ${item}`,
     include: (group: string) => `Enter ${group}`,

@@ -30,7 +30,15 @@ const texts = {
     rejectEffect: "A rejected entry is deleted permanently. Its sender gets no message.",
     notRejected: (count: string): string =>
       `Not rejected, because somebody has decided first: ${count}.`,
-    claimed: "This entry is accepted, and its record is being saved.",
+    claimed: "This entry was already accepted. It leaves the inbox soon.",
+    notSaved: "Your record was not saved.",
+    acceptedFirst: "Somebody has accepted this entry before you.",
+    unavailable: "The inbox cannot be shown now.",
+    behind:
+      "This node has not caught up with another office yet. Waiting entries appear when it has.",
+    notIncluded:
+      "Entries that were sent through a form and still wait in the inbox are not included.",
+    eraseByRejecting: "To erase one, reject it on the node that has received it.",
     gone: "This entry is not in your inbox.",
     whyGone: "It was accepted or rejected, it has expired, or you may not see it.",
     cannotAdd: "You cannot add records to this table, so you can only reject the entry.",
@@ -40,6 +48,8 @@ const texts = {
       "The table has changed, and these answers no longer fit. They are saved only if you enter them yourself.",
     lookAlikes: "Similar records",
     noLookAlikes: "None was found among the records that you may read.",
+    ifSame:
+      "If the entry is about one of these records, you can correct that record and reject the entry.",
     similarIn: (columns: string): string => `matches ${columns}`,
     public: (columns: string): string => `Becomes public: ${columns}.`,
     publicEffect: "All participants can read that, and nobody can erase it.",

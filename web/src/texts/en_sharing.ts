@@ -79,11 +79,11 @@ const texts = {
     usualName: "Application",
     introduction: "Introduction",
     columnsHint:
-      "Tick at least one. A form cannot ask for files, references, people or computed values. A clerk adds what else a record needs.",
+      "Tick at least one. A form cannot ask for files, references, people or computed values. A clerk adds what else a record needs. To make a field required, choose “Required” in the menu of its column in the table.",
     isDeclared: "This form is set up like this already.",
     change: "Change the form",
     remove: "Remove the form",
-    removeEffect: "No node can offer this form afterwards.",
+    removeEffect: "No node can offer this form afterwards. Waiting entries stay in the inbox.",
     cannotShow: "This node cannot offer the form.",
     willSend: "Anybody will be able to send the form below.",
     waits: "Each entry waits on this node until a clerk accepts or rejects it.",
