@@ -2,6 +2,7 @@
 // An application comes in, and a document goes out.  Nobody writes a line of source.
 import {expect} from "@playwright/test";
 import {addCertificate, issueTicked, setCertificateSite} from "./certificates.js";
+import {chooseInHeading} from "./columns.js";
 import {
   goTo,
   openDocument,
@@ -36,6 +37,7 @@ async function publish(admin, table, {column, value, columns}) {
   await fillFields(dialog, {Column: column, Value: value});
   for (const name of columns) await dialog.getByLabel(name, {exact: true}).check();
   await expect(dialog).toContainText("This publishes the private columns");
+  await expect(dialog.getByText("can be published").filter({visible: true})).toHaveCount(1);
   await takePicture(admin, `publish_${table}`);
   await click(dialog, "Apply the change");
   await click(admin, "Switch on");
@@ -66,6 +68,48 @@ async function issueAndPrint(clerk, table, key, Text) {
   expect(await printToPdf(clerk, `decision_${collection}`)).toBe(1);
 }
 
+async function expectWarningsOfChanges(admin) {
+  const dialog = admin.getByRole("dialog");
+  await openTable(admin, "Holders");
+  await click(admin.locator("main"), "More");
+  await click(admin.locator(":popover-open"), "Publish");
+  await click(dialog, "Add a condition");
+  await fillFields(dialog, {Column: "Email"});
+  await expect(dialog).toContainText(/Email is a private text.*“Change the type”/);
+  await takePicture(admin, "private_condition");
+  await click(dialog, "Cancel");
+
+  await chooseInHeading(admin, "District", "Change the type");
+  await dialog.getByLabel("New type").selectOption("Whole number");
+  await expect(dialog).toContainText('switches the form "Apply" off');
+  for (const district of ["North", "Harbour", "Centre"])
+    await dialog.getByLabel(`New value: ${district}`).fill("01067");
+  await expect(dialog).toContainText("101 records have a warning.");
+  await dialog.getByLabel("I have read this").check();
+  await takePicture(admin, "conversion_warnings");
+  await click(dialog, "Change the type");
+  await admin.keyboard.press("Escape");
+  await expect(dialog).toContainText("The type is changed.");
+  await expect(dialog).not.toContainText("not saved");
+  await admin.keyboard.press("Escape");
+  await expect(dialog).toBeHidden();
+}
+
+async function expectWarningsOfEndedOffers(admin) {
+  const dialog = admin.getByRole("dialog");
+  await openTable(admin, "Licences");
+  await chooseInHeading(admin, "Status", "Change the type");
+  await admin.getByLabel("New type").selectOption("Choice, but public");
+  await expect(dialog).toContainText("switches the published view");
+  await click(admin.locator("dialog footer"), "Close");
+
+  await click(admin.locator("main"), "More");
+  await admin.locator(":popover-open").getByRole("link", {name: "Change the register"}).click();
+  await click(admin, "Retire the register");
+  await expect(dialog).toContainText(/These published views and forms end: .*Apply/);
+  await click(dialog, "Cancel");
+}
+
 test.describe(() => {
   test.use({nodeScript: "licensing_office.py"});
 
@@ -89,6 +133,7 @@ test.describe(() => {
       columns: ["Name (private)", "District (private)"],
     });
     const form = await switchFormOn(office);
+    await expectWarningsOfEndedOffers(office);
     await addCertificate(office, "Licences", "Trade licence", [...holder, "Status (private)"]);
 
     const stranger = await openAsStranger(browser, form);
@@ -113,6 +158,7 @@ test.describe(() => {
     await stranger.reload();
     await expect(stranger.locator("tbody td")).toHaveText(["L900", "H900", NAME]);
     await takePicture(stranger, "public_licences");
+    await expectWarningsOfChanges(office);
   });
 });
 

@@ -24,7 +24,10 @@ export async function addCertificate(page, table, title, columns) {
   const dialog = await openCertificateDialog(page, table);
   await dialog.getByLabel("Title", {exact: true}).fill(title);
   for (const name of columns) await dialog.getByRole("checkbox", {name, exact: true}).check();
-  await expect(dialog.locator(".sentences[aria-live]")).toContainText("is new");
+  await expect(dialog.locator(".sentences[aria-live] li")).toHaveText([
+    /The certificate of .* is new/,
+    /Certify/,
+  ]);
   await expect(dialog.getByRole("button", {name: "Apply the change"})).toBeEnabled();
   await takePicture(page, "certificate_dialog");
   await click(dialog, "Apply the change");
@@ -42,11 +45,12 @@ export async function setCertificateSite(page, collection, url = "https://town.e
 }
 
 /** Issues certificates for the ticked rows of the open table, of which `count` need one. */
-export async function issueTicked(page, count) {
+export async function issueTicked(page, count, ...sentences) {
   const dialog = page.getByRole("dialog");
   await click(page.locator(".bulk"), "More actions");
   await click(page, "Issue certificates");
   await expect(dialog.locator("dd").first()).toHaveText(String(count));
+  for (const sentence of sentences) await expect(dialog).toContainText(sentence);
   await takePicture(page, "certificates_ticked");
   await click(dialog, "Issue");
   await expect(dialog).toContainText(`Certificates issued: ${count}`);

@@ -267,6 +267,10 @@ test.describe(() => {
     await click("Copy");
     await openDocument(office, "students", "S1", "Noten");
     await expect(paper).toContainText(/Zoë Ünal.*Note.*Algebra1,7/);
+    const indent = await paper
+      .locator("td.number + td")
+      .evaluate((cell) => parseFloat(getComputedStyle(cell).paddingLeft));
+    expect(indent).toBeGreaterThan(20);
     await expect(paper.locator("svg.qr")).toBeVisible();
     expect(await printToPdf(office, "faculty")).toBe(1);
 

@@ -58,6 +58,20 @@ test("a table gets a certificate, which follows later changes", async ({
   await test.step("a printed record has no buttons and no formulas", () =>
     printRecord(office, `${node.url}/#records/licences/L001`));
 
+  await test.step("the dialog says what a certificate needs", async () => {
+    await openCertificateDialog(office, "Licences");
+    await expect(dialog.getByLabel("Title", {exact: true})).toHaveValue("Licence certificate");
+    await expect(dialog).toContainText("any record can get a valid certificate");
+    await expect(dialog).toContainText("Make a private status public before");
+    await expect(dialog).toContainText("This node may update the website.");
+    await dialog
+      .getByRole("group", {name: "Who issues"})
+      .getByRole("checkbox", {checked: true})
+      .click();
+    await expect(dialog).toContainText("needs the role “publisher”");
+    await click(dialog, "Cancel");
+  });
+
   await test.step("all licences get a certificate at once", async () => {
     await addCertificate(office, "Licences", "Trade licence", [
       "Holder → Trader (private)",
@@ -66,7 +80,7 @@ test("a table gets a certificate, which follows later changes", async ({
     ]);
     await setCertificateSite(office, "licences");
     await tickAllLicences(office);
-    await issueTicked(office, 200);
+    await issueTicked(office, 200, "Status: Granted 160, Refused 20, Applied 20");
   });
 
   await test.step("a new value outdates certificates, and a new name does not", async () => {

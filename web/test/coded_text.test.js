@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
+import documents from "../src/documents/texts_de";
 import {asEnglish, joinTexts, translateText} from "../src/texts/coded_text";
 import german from "../src/texts/de_sentences";
 
@@ -32,4 +33,8 @@ test("each sentence of a sequence has its own language", () => {
     " ",
     {english: "Ask."},
   ]);
+});
+
+test("German has one word for a certificate, and one for a record", () => {
+  assert.doesNotMatch(JSON.stringify([german, documents]), /Bescheinigung|Datens[aä]tz/);
 });

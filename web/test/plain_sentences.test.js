@@ -66,6 +66,11 @@ test("only the programs that a developer has written are named", () => {
   assert.deepEqual(summarise({}, ...changes), ["The action “Revoke” gets a new program."]);
 });
 
+test("the introduction of a form has no escapes", () => {
+  const sentence = say("form.introduction", "{}: {}", "Apply", JSON.stringify('A "b".\n\nC.'));
+  assert.deepEqual(summarise({}, sentence), ['Apply: “A "b". C.”']);
+});
+
 test("each name in a formula gets the label of its own table", () => {
   const words = new ContractWords([makeContract()]);
   assert.equal(

@@ -6,7 +6,9 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {BulkProgress, Monitor} from "../bulk/progress";
 import {awaitRefusals, saveEach} from "../bulk/save_each";
-import {titleOfKind} from "../state/descriptions";
+import {findPathEnd} from "../registers/paths";
+import {labelChoice} from "../registers/scope";
+import {memberOf, textOf, titleOfKind} from "../state/descriptions";
 import {mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
@@ -33,7 +35,7 @@ const RECORDS_MAX = 1000;
 
 type Refusal = {record: string; why: string};
 /** The first action issues the certificate `id`, and the others withdraw those that it replaces. */
-type Planned = {record: string; id: string; actions: Action[]};
+type Planned = {record: string; id: string; actions: Action[]; values: unknown};
 type Plan = {hasSite: boolean; planned: Planned[]; refusals: Refusal[]};
 
 async function draftAll(
@@ -69,7 +71,12 @@ async function readPlan(kind: CertificateKind, keys: string[], signal: AbortSign
       .get(record)!
       .filter(({value}) => value.status === "outdated")
       .map(({key}) => ({action: kind.actions.withdraw, id: key}));
-    plan.planned.push({record, id: action.id, actions: [action, ...withdrawals]});
+    plan.planned.push({
+      record,
+      id: action.id,
+      actions: [action, ...withdrawals],
+      values: content.values,
+    });
   }
   return plan;
 }
@@ -103,7 +110,30 @@ const Refusals = ({refusals}: {refusals: Refusal[]}): VNode | null =>
     </section>
   );
 
-function PlanFacts({planned, refusals, ticked}: Plan & {ticked: number}): VNode {
+/** A certificate without a condition is issued for any status, so the user must see them first. */
+function ChoiceCounts({kind, planned}: KindProps & {planned: Planned[]}): VNode | null {
+  const words = t.certified.ticked;
+  const lines = kind.members
+    .map((name) => findPathEnd(kind.collection, name))
+    .filter(({schema, isList}) => schema.enum && !isList)
+    .map(({name, label, scope, path}) => {
+      const counts = [...Map.groupBy(planned, ({values}) => textOf(memberOf(values, name)))]
+        .toSorted((a, b) => b[1].length - a[1].length)
+        .map(
+          ([value, {length}]) =>
+            `${value ? labelChoice(scope, path, value) : words.noChoice} ${formatNumber(length)}`,
+        );
+      return <li key={name}>{`${label}: ${counts.join(", ")}`}</li>;
+    });
+  return lines.length === 0 ? null : (
+    <section>
+      <h2>{words.choices}</h2>
+      <ul class="sentences">{lines}</ul>
+    </section>
+  );
+}
+
+function PlanFacts({kind, planned, refusals, ticked}: KindProps & Plan & {ticked: number}): VNode {
   const words = t.certified.ticked;
   const replaced = planned.flatMap(({actions}) => actions.slice(1));
   return (
@@ -115,6 +145,7 @@ function PlanFacts({planned, refusals, ticked}: Plan & {ticked: number}): VNode 
           [words.valid, formatNumber(ticked - planned.length - refusals.length)],
         ]}
       />
+      {planned.length > 0 && <ChoiceCounts kind={kind} planned={planned} />}
       <p class="hint after">{words.reveals}</p>
       <Refusals refusals={refusals} />
     </>
@@ -157,7 +188,7 @@ function IssueSheet({kind, keys}: KindProps & {keys: string[]}): VNode {
       <Loaded query={query}>
         {(plan) =>
           plan.hasSite ? (
-            <PlanFacts {...plan} ticked={keys.length} />
+            <PlanFacts {...plan} kind={kind} ticked={keys.length} />
           ) : (
             <NoSiteNote place={placeOf(kind)} />
           )

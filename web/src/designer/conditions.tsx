@@ -5,7 +5,7 @@ import {useState} from "preact/hooks";
 import {labelChoice} from "../registers/scope";
 import {textsOf} from "../state/descriptions";
 import {t} from "../texts";
-import {Button} from "../ui/basics";
+import {Button, Note} from "../ui/basics";
 import {type TypedColumn, isNumeric} from "./columns";
 import {type Option, SelectField, TextField, ValueField} from "./controls";
 import type {Condition} from "./requests";
@@ -36,9 +36,13 @@ const isAboutPresence = ({op}: Condition): boolean => op === "empty" || op === "
 export const isCompleteCondition = (one: Condition): boolean =>
   isAboutPresence(one) || !!(one.variable || one.other || one.values?.[0]);
 
+/** The node refuses to compare it with a text, which would be in the source. */
+const isSecretText = ({isPrivate, kind}: TypedColumn): boolean =>
+  isPrivate && ["string", "text"].includes(kind);
+
 function listRelations(column: TypedColumn): Condition["op"][] {
-  const isSecretText = column.isPrivate && ["string", "text"].includes(column.kind);
-  if (isSecretText || ["", "ref", "time"].includes(column.kind)) return ["not_empty", "empty"];
+  if (isSecretText(column) || ["", "ref", "time"].includes(column.kind))
+    return ["not_empty", "empty"];
   return isNumeric(column) || column.kind === "date"
     ? ["le", "lt", "ge", "gt", "eq", "ne", "not_empty", "empty"]
     : ["eq", "ne", "not_empty", "empty"];
@@ -190,6 +194,9 @@ export function Conditions({
 }: Props): JSX.Element {
   const open = columns.filter(({isPrivate}) => !isPrivate || !isCheck);
   const words = t.designer.condition;
+  const secret = open.find(
+    (one) => isSecretText(one) && !one.isDerived && value.some(({member}) => member === one.name),
+  );
   return (
     <>
       {value.map((condition, index) => (
@@ -209,6 +216,11 @@ export function Conditions({
           />
         </div>
       ))}
+      {secret && (
+        <Note kind="lock" title={words.secretText(secret.label)}>
+          {words.makeChoice}
+        </Note>
+      )}
       <p class="row">
         <Button
           icon="plus"

@@ -30,6 +30,7 @@ import {ConversionStart, type Preset} from "./conversion_start";
 import {type Survey, excludesAuthors, isFinished} from "./conversion_survey";
 import {Misfits, useCheck} from "./misfits";
 import {findObstacle, submitEdit} from "./submit";
+import {SwitchedOffBy} from "./switched_off";
 
 function Running({conversion}: {conversion: Conversion}): JSX.Element {
   const job = conversion.job.value;
@@ -136,8 +137,8 @@ function Change({contract, conversion, preset}: ChangeProps): JSX.Element {
     [hasBegun, isRunning],
   );
   const mayFinish = mayAdminister() && !waiting;
+  const last = {verb: "remove" as const, collection: name, member: column.name};
   async function run(task: () => Promise<Survey>): Promise<void> {
-    const last = {verb: "remove" as const, collection: name, member: column.name};
     if (isFinished(await task()) && mayFinish) setSent(await submitEdit(contract.name, last));
   }
   function start(task: () => Promise<Survey>): void {
@@ -169,7 +170,15 @@ function Change({contract, conversion, preset}: ChangeProps): JSX.Element {
             if (!survey) return <Loading />;
             if (hasBegun)
               return (
-                <Work conversion={conversion} survey={survey} mayFinish={mayFinish} onRun={start} />
+                <>
+                  {mayFinish && <SwitchedOffBy contract={contract} edits={[last]} />}
+                  <Work
+                    conversion={conversion}
+                    survey={survey}
+                    mayFinish={mayFinish}
+                    onRun={start}
+                  />
+                </>
               );
             return (
               !waiting && (
@@ -209,8 +218,9 @@ export function ConversionSheet({column, preset, onDone}: Props): JSX.Element {
     return findObstacle() ?? change;
   }
   const task = t.column.tasks[preset?.characters ? "length" : "type"];
+  // With a new key, the sheet no longer warns of unsaved entries.
   return (
-    <Sheet title={`${task}: ${conversion.column.label}`} isBlocked={!isDone}>
+    <Sheet key={String(isDone)} title={`${task}: ${conversion.column.label}`} isBlocked={!isDone}>
       <div class="import designer small">
         <div role="status">{isDone && <Note kind="good" title={words.done} />}</div>
         {!isDone && showBody()}

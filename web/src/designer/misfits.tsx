@@ -151,6 +151,7 @@ function Table(props: Props): JSX.Element {
       !findings.texts.has(conversion.textOf(cell)) ||
       findings.remarks.get(conversion.textOf(cell))?.isFault,
   ).length;
+  const warnings = cells.filter((cell) => findings.remarks.has(conversion.textOf(cell))).length;
   return (
     <>
       <Questions {...props} />
@@ -159,6 +160,10 @@ function Table(props: Props): JSX.Element {
           (misfits > 0 ? (
             <Note kind="warn" title={words.misfits(formatNumber(misfits))}>
               {words.misfitAdvice}
+            </Note>
+          ) : warnings > 0 ? (
+            <Note kind="warn" title={words.warnings(formatNumber(warnings))}>
+              {words.warningAdvice}
             </Note>
           ) : (
             <Note kind="good" title={words.allFit(formatNumber(cells.length))} />

@@ -25,6 +25,7 @@ import {Recomputation} from "./recompute";
 import {register} from "./registration";
 import {type Compiled, type Edit, compile, useAnswer} from "./requests";
 import {titleChange} from "./submit";
+import {switchesOff} from "./switched_off";
 
 export type Sent = {change: string; sourceId: string; roles: Roles};
 
@@ -39,6 +40,7 @@ type NextVersion = {
 
 type DifferencesProps = {compiled?: Compiled; receiversOf: ReceiversOf};
 
+/** `Objections` says what the version switches off. */
 function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
   const {draft, coded_corrections: corrections = []} = compiled ?? {};
   const readers = joinTexts(draft?.coded_new_readers ?? []);
@@ -46,13 +48,15 @@ function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
     <section>
       {draft && <h2>{t.designer.differences}</h2>}
       <ContractSentences
-        sentences={[...corrections, ...(draft?.coded_sentences ?? [])]}
+        sentences={[...corrections, ...(draft?.coded_sentences ?? [])].filter(
+          (one) => !switchesOff(one),
+        )}
         proposed={draft?.contract}
         receiversOf={receiversOf}
       />
       {readers.text && (
         <Note kind="warn" title={t.contracts.warnings.contract_readers}>
-          <NodeText text={plainSentencesOf(draft?.contract).reword(readers)} />
+          <NodeText text={plainSentencesOf(draft?.contract).rewordWarning(readers)} />
         </Note>
       )}
     </section>

@@ -20,6 +20,7 @@ import {NodeText} from "../texts/node_text";
 import {Button, Empty, Note, downloadFile} from "../ui/basics";
 import {register} from "./registration";
 import {type Compiled, type Edit, compile, requestSource} from "./requests";
+import {SwitchedOff} from "./switched_off";
 
 /** Says why the user cannot register a contract, or returns null. */
 export function findObstacle(): JSX.Element | null {
@@ -142,6 +143,7 @@ export function Objections({versions, errors, advice}: ObjectionsProps): JSX.Ele
   return (
     <>
       {errors.map((one) => !!one && <Refusal error={one} />)}
+      <SwitchedOff versions={versions} />
       {reword((one) => one.coded_warnings ?? []).map((one) => (
         <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
       ))}

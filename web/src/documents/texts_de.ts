@@ -30,7 +30,7 @@ const texts: DocumentTexts = {
     field: "Feld",
     optionalField: "Optionales Feld",
     ifAny: (label) => `${label} (falls vorhanden)`,
-    specials: {today: "Heutiges Datum", logo: "Logo", qr: "QR-Code der Bescheinigung"},
+    specials: {today: "Heutiges Datum", logo: "Logo", qr: "QR-Code des Zertifikats"},
     bold: "Fett",
     heading: "Überschrift",
     table: "Tabelle",

@@ -27,7 +27,8 @@ function withLabels(warning: ChangeWarning, {actions}: OpenChange): ChangeWarnin
   const registered = actions.filter(({action}) => action === "contract.register");
   if (registered.length !== 1 || !warning.coded_message) return warning;
   const {payload} = readToken(String(registered[0].token), "contract+jwt");
-  return {...warning, coded_message: plainSentencesOf(payload).reword(warning.coded_message)};
+  const message = plainSentencesOf(payload).rewordWarning(warning.coded_message);
+  return {...warning, coded_message: message};
 }
 
 function translate({

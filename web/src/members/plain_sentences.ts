@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Puts the node's sentences about the next version of a contract into the labels and the words of
 // those who use it.  What exists keeps its present label, so a proposal cannot disguise a column.
+import {readCertificateKind} from "jotchain/certificate_kinds";
 import type {CodedText} from "jotchain/types";
 import {findColour} from "../registers/choice_colours";
 import {ContractWords, entryOf, listSchemas} from "../registers/contract_words";
@@ -13,7 +14,16 @@ import {formatList} from "../texts/format";
 
 type Value = CodedText | string;
 type Meaning =
-  "table" | "tables" | "column" | "columns" | "action" | "value" | "choices" | "expression" | "";
+  | "table"
+  | "tables"
+  | "column"
+  | "columns"
+  | "action"
+  | "value"
+  | "choices"
+  | "expression"
+  | "prose"
+  | "";
 type Subject = {table: string; column: string};
 
 /** What the values of a sentence are, by its code or else by its topic. */
@@ -53,6 +63,7 @@ const MEANINGS: Record<string, Meaning[]> = {
   "rights.first_state": ["table", "column", "value"],
   "rights.no_steps": ["table", "column"],
   "form.changed": ["", "columns", "table"],
+  "form.introduction": ["", "prose"],
   "form.new": ["", "columns", "table"],
   sign_off: ["column", "table"],
   "subject.argument": ["column", "action"],
@@ -92,6 +103,33 @@ export function listGainingRoles(sentence: Value): string[] {
   return code === "rights.added" ? listNames(values[1]) : values.flatMap(listGainingRoles);
 }
 
+/** Returns the name of the action or else the table that a sentence is about. */
+function findTopic(sentence: CodedText): string {
+  const [first] = sentence.values;
+  if (typeof first === "object") return findTopic(first);
+  const action = sentence.values[listMeanings(sentence).indexOf("action")];
+  return textOf(action) || findSubject(sentence).table;
+}
+
+/** Returns what new certificates generate, except for the action that tells who issues them. */
+function listCertificateParts(before: unknown, after: unknown): string[] {
+  const present = textsOf(memberOf(before, "functions"));
+  return entriesOf(memberOf(after, "collections"))
+    .flatMap(([table]) => readCertificateKind(after, table) ?? [])
+    .flatMap(({issued, sites, logos, actions}) =>
+      [issued, sites, logos, ...Object.values(actions)].filter((name) => name !== actions.issue),
+    )
+    .filter((name) => !entryOf(before, name) && !present.includes(name));
+}
+
+function omitPublishedView(sentence: CodedText): CodedText {
+  if (sentence.code !== "sequence") return sentence;
+  const parts = sentence.values
+    .filter((one) => memberOf(one, "code") !== "view.published")
+    .map((one) => (typeof one === "string" ? one : omitPublishedView(one)));
+  return replaceValues(sentence, parts);
+}
+
 export class PlainSentences {
   #present: ContractWords;
   #proposed: ContractWords;
@@ -107,8 +145,9 @@ export class PlainSentences {
 
   /** Leaves out what only follows from the other sentences. */
   summarise(sentences: CodedText[]): CodedText[] {
+    const generated = listCertificateParts(this.before, this.after);
     const told = sentences
-      .filter((one) => !this.#isImplied(one))
+      .filter((one) => !this.#isImplied(one) && !generated.includes(findTopic(one)))
       .toSorted((a, b) => rankSentence(a) - rankSentence(b))
       .flatMap((one) =>
         one.code === "contract.labels"
@@ -116,6 +155,11 @@ export class PlainSentences {
           : [this.reword(one), ...this.#describeNewColumn(one).map(asTranslated)],
       );
     return told.length > 0 ? told : sentences.map((one) => this.reword(one));
+  }
+
+  /** The summary describes a published view, so a warning names only its private columns. */
+  rewordWarning(warning: CodedText): CodedText {
+    return this.reword(omitPublishedView(warning));
   }
 
   /** A part of a sentence that names no table is about that of the whole. */
@@ -159,6 +203,8 @@ export class PlainSentences {
       case "value":
         if (text.startsWith('"')) return words.choice(table, column, JSON.parse(text));
         return textOf(memberOf({true: t.common.yes, false: t.common.no}, text)) || text;
+      case "prose":
+        return t.plain.quote(textOf(JSON.parse(text)).replaceAll(/\s+/g, " "));
       case "":
         return text;
     }

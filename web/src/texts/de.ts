@@ -215,7 +215,7 @@ const texts: Texts = {
     tables: "Tabellen",
     attention: "Zu erledigen",
     waiting: (count, written) =>
-      `${written} ${count === 1 ? "Datensatz wartet" : "Datensätze warten"}.`,
+      `${written} ${count === 1 ? "Eintrag wartet" : "Einträge warten"}.`,
     nothingToDo: "Nichts wartet auf Sie.",
     look: "Ansehen",
     refused: (count: number) =>

@@ -322,6 +322,10 @@ const texts: DesignerTexts = {
       add: "Bedingung hinzufügen",
       number: (number) => `Bedingung ${number}`,
       remove: (number) => `Bedingung ${number} entfernen`,
+      secretText: (column) =>
+        `${column} ist ein privater Text. Eine Bedingung ist öffentlich und kann deshalb keinen Wert nennen.`,
+      makeChoice:
+        "Wählen Sie für einen Vergleich zuerst im Menü dieser Spalte „Typ ändern“ und dann „Auswahl“. Die Spalte kann privat bleiben.",
       noSecrets:
         "Alle Bedingungen müssen gelten. Sie sind öffentlich und vergleichen eine private Spalte deshalb nur mit einer Auswahl, null oder heute. Eine berechnete Zahl darf auch eine Grenze haben.",
       onlyPublic: "Alle Bedingungen müssen gelten. Sie können nur öffentliche Spalten verwenden.",
@@ -443,6 +447,9 @@ const texts: DesignerTexts = {
       isRequired: (label) => `${label.slice(0, 50)} braucht einen Wert`,
       reason: "Der Typ einer Spalte wurde geändert",
       values: "Die bisherigen Werte",
+      warnings: (count) =>
+        count === "1" ? "1 Eintrag hat eine Warnung." : `${count} Einträge haben eine Warnung.`,
+      warningAdvice: "Lesen Sie unten, was der neue Typ aus den Werten macht.",
       allFit: (count) => (count === "1" ? "Der Wert passt." : `Alle ${count} Werte passen.`),
       misfits: (count) =>
         count === "1" ? "1 Eintrag passt nicht." : `${count} Einträge passen nicht.`,

@@ -133,7 +133,7 @@ const texts: FormTexts = {
     exportFull: "Diese Datei passt nicht mehr in den Export. Laden Sie sie beim Eintrag herunter.",
     earlierValues: "Frühere Versionen mit den abweichenden Werten",
     withdraws:
-      "Eine zurückgezogene Bescheinigung gilt nicht mehr. Veröffentlichen Sie danach die Website neu.",
+      "Ein zurückgezogenes Zertifikat gilt nicht mehr. Veröffentlichen Sie danach die Website neu.",
     notErased: "Die privaten Werte dieser Einträge können Sie nicht löschen. Sie bleiben:",
     copies: "Gespeicherte Kopien",
     copiesStay:
@@ -142,7 +142,7 @@ const texts: FormTexts = {
     erase: "Löschen …",
     eraseTitle: (name) => `Die Daten von ${name} löschen?`,
     linkedStay:
-      "Verknüpfte Einträge und Bescheinigungen behalten ihre Werte. Haken Sie dafür die Zeilen " +
+      "Verknüpfte Einträge und Zertifikate behalten ihre Werte. Haken Sie dafür die Zeilen " +
       "in der Tabelle an, und wählen Sie „Mit allen verknüpften Einträgen löschen“.",
     eraseEffect: (day) =>
       `Alle Stellen entfernen die privaten Werte am ${day}. Bis dahin stehen sie im ` +

@@ -5,7 +5,7 @@ const texts: MailTexts = {
   mail: {
     title: "Tägliche E-Mail",
     about:
-      "Wenn Datensätze auf Sie warten, kann dieser Knoten Sie einmal am Tag per E-Mail " +
+      "Wenn Einträge auf Sie warten, kann dieser Knoten Sie einmal am Tag per E-Mail " +
       "erinnern. Die E-Mail enthält nur Anzahlen und Links.",
     noViews: "Noch meldet keine Ansicht dieses Registers Aufgaben. Vorerst kommt keine E-Mail.",
     address: "E-Mail-Adresse",
@@ -23,7 +23,7 @@ const texts: MailTexts = {
     oldCode: "Dieser Code gilt nicht mehr. Beginnen Sie neu, um einen neuen zu erhalten.",
     startAgain: "Neu beginnen",
     subscribed: (address) =>
-      `An jedem Tag, an dem Datensätze auf Sie warten, geht eine E-Mail an ${address}.`,
+      `An jedem Tag, an dem Einträge auf Sie warten, geht eine E-Mail an ${address}.`,
     useLanguage: "Auf Deutsch senden",
     end: "Tägliche E-Mail abbestellen",
     failing: "Dieser Knoten kann zurzeit keine E-Mail senden.",

@@ -10,19 +10,18 @@ const texts: OwnRecordTexts = {
       "erhält einen Code.",
     youCompare: "Ihre Anfrage erscheint dann hier, und Sie vergleichen den Code.",
     othersCompare: "Diesen nennt sie einem Admin oder der Leitung, um aufgenommen zu werden.",
-    hasWallet: "Das Wallet dieser Person steht im Datensatz.",
-    longKey:
-      "Der Schlüssel dieses Datensatzes hat mehr als 64 Zeichen und kann kein Wallet benennen.",
+    hasWallet: "Das Wallet dieser Person steht im Eintrag.",
+    longKey: "Der Schlüssel dieses Eintrags hat mehr als 64 Zeichen und kann kein Wallet benennen.",
     named: (key) => `Ihr Wallet erhält den Namen „${key}“.`,
     whyNamed:
       "Alle Teilnehmenden sehen den Namen eines Wallets. Darum ist er der Schlüssel Ihres " +
-      "Datensatzes.",
-    legend: "Eigener Datensatz",
+      "Eintrags.",
+    legend: "Eigener Eintrag",
     opens: "Das Wallet wird hier eingetragen. Prüfen Sie, dass es dieser Person gehört.",
     replaces: (name) =>
-      `Dieser Datensatz hat das Wallet ${name}, das ihn verlieren würde. Fehlt der Person nur der Schlüssel, wählen Sie bei diesem Wallet „Verlorenen Schlüssel ersetzen“.`,
+      `Dieser Eintrag hat das Wallet ${name}, das ihn verlieren würde. Fehlt der Person nur der Schlüssel, wählen Sie bei diesem Wallet „Verlorenen Schlüssel ersetzen“.`,
     entering: "Das Eintragen des Wallets",
-    changed: "Der Datensatz wurde inzwischen geändert. Öffnen Sie diesen Dialog erneut.",
+    changed: "Der Eintrag wurde inzwischen geändert. Öffnen Sie diesen Dialog erneut.",
     reason: "Das Wallet der Person wurde bestätigt.",
   },
 };

@@ -443,9 +443,9 @@ const texts: PageTexts = {
         "Melden Sie sich unter Einstellungen ab, wenn Sie gehen.",
       ],
       add: [
-        "Datensatz anlegen",
+        "Eintrag anlegen",
         "Öffnen Sie die Tabelle im Menü und wählen Sie dort Anlegen.",
-        "Füllen Sie das Formular aus. Andere Datensätze finden Sie über einen Teil ihres Namens.",
+        "Füllen Sie das Formular aus. Andere Einträge finden Sie über einen Teil ihres Namens.",
         "Speichern Sie.",
       ],
       cells: [
@@ -456,17 +456,17 @@ const texts: PageTexts = {
         "Strg+Z macht eine Änderung rückgängig. Der Verlauf zeigt beides.",
       ],
       filter: [
-        "Datensätze finden",
+        "Einträge finden",
         "Öffnen Sie die Tabelle oder eine Ansicht darunter im Menü.",
         "Wählen Sie Filter, Spalte und Bedingung. Überschriften sortieren, ihr Pfeil blendet aus.",
         "Spalten und Gruppieren ordnen die Tabelle. Als Ansicht gespeichert, steht sie im Menü.",
         "In einer gruppierten Tabelle zeigt Diagramm die Summen als Balken oder Linie.",
       ],
       several: [
-        "Mehrere Datensätze ändern",
+        "Mehrere Einträge ändern",
         "Kreuzen Sie Zeilen an, oder oben alle Treffer.",
         "Wählen Sie in der Leiste eine Aktion und bestätigen Sie.",
-        "Wird ein Datensatz abgelehnt, sehen Sie den Grund. Für die anderen wird die Aktion ausgeführt.",
+        "Wird ein Eintrag abgelehnt, sehen Sie den Grund. Für die anderen wird die Aktion ausgeführt.",
       ],
       design: [
         "Register anlegen oder ändern",
@@ -481,9 +481,9 @@ const texts: PageTexts = {
         "Lesen Sie, was sich ändert, und übernehmen Sie es.",
       ],
       correct: [
-        "Datensatz korrigieren",
+        "Eintrag korrigieren",
         "Drücken Sie / und tippen Sie einen Namen oder eine ID.",
-        "Öffnen Sie den Datensatz und wählen Sie Korrigieren.",
+        "Öffnen Sie den Eintrag und wählen Sie Korrigieren.",
         "Speichern Sie. Der Verlauf zeigt Ihre Änderung.",
       ],
       signOff: [
@@ -500,7 +500,7 @@ const texts: PageTexts = {
       ],
       request: [
         "Auskunft erteilen",
-        "Öffnen Sie den Datensatz und wählen Sie Alle Daten.",
+        "Öffnen Sie den Eintrag und wählen Sie Alle Daten.",
         "Exportieren Sie die Daten, oder löschen Sie die privaten Werte.",
         "Öffentliche Werte bleiben dauerhaft. Tragen Sie dort deshalb nie Namen ein.",
       ],
@@ -508,7 +508,7 @@ const texts: PageTexts = {
     saving: "Speichern",
     saved:
       "Eine Änderung ist normalerweise sofort gespeichert. Alle Büros haben sie dann, und " +
-      "sie bleibt. Ein Datensatz ohne Kennzeichen ist gespeichert.",
+      "sie bleibt. Ein Eintrag ohne Kennzeichen ist gespeichert.",
     badges: "Wenn Sie ein anderes Kennzeichen sehen",
     states: {
       waiting: "Die Änderung ist unterwegs. Lassen Sie diesen Tab offen.",

@@ -30,6 +30,7 @@ const texts: RetiringTexts = {
     adminFinishes: "Wenn alle privaten Werte gelöscht sind, schließt ein Admin die Stilllegung ab.",
     comeBack: "Bleibt nach der Zustimmung ein Schritt übrig, fahren Sie über der Tabelle fort.",
     waitsFor: "Die Stilllegung endet erst, wenn die Werte dieser Einträge gelöscht sind:",
+    offersEnd: (titles) => `Diese veröffentlichten Ansichten und Formulare enden: ${titles}.`,
     whatGoes: "Was gelöscht wird",
     valuesGo: (day) =>
       `Alle privaten Werte, Dateien und Begründungen werden gelöscht, auch die von gelöschten Einträgen, früheren Fassungen und entfernten Spalten. Alle Stellen entfernen sie am ${day} von ihren Rechnern.`,

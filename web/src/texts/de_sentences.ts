@@ -42,30 +42,29 @@ const texts: NodeSentences = {
   "callers.roles": "Wallets mit der Rolle $1",
   "callers.all": "jedes Wallet",
 
-  "certificate.new": "Die Bescheinigung für $1 ist neu. Sie zeigt der Person, die sie erhält: $2.",
-  "certificate.title": "Die Bescheinigung für $1 heißt $2.",
-  "certificate.shows":
-    "Die Bescheinigung für $1 zeigt $2. Die ausgestellten behalten ihre Angaben.",
+  "certificate.new": "Das Zertifikat für $1 ist neu. Es zeigt der Person, die es erhält: $2.",
+  "certificate.title": "Das Zertifikat für $1 heißt $2.",
+  "certificate.shows": "Das Zertifikat für $1 zeigt $2. Die ausgestellten behalten ihre Angaben.",
   "certificate.while":
-    "Die Bescheinigung für $1 hat ein anderes `while`, das auch für die ausgestellten gilt.",
+    "Das Zertifikat für $1 hat ein anderes `while`, das auch für die ausgestellten gilt.",
   "certificate.until":
-    "Die Bescheinigung für $1 hat ein anderes `until`. Die ausgestellten behalten ihren letzten " +
+    "Das Zertifikat für $1 hat ein anderes `until`. Die ausgestellten behalten ihren letzten " +
     "Tag.",
-  "certificate.rows": "Neue Bescheinigungen für $1 zeigen verknüpfte Zeilen aus $2 mit $3.",
+  "certificate.rows": "Neue Zertifikate für $1 zeigen verknüpfte Zeilen aus $2 mit $3.",
   "certificate.rows_ended":
-    "Die Bescheinigung für $1 zeigt keine Zeilen aus $2 mehr. Die mit solchen Zeilen " +
+    "Das Zertifikat für $1 zeigt keine Zeilen aus $2 mehr. Die mit solchen Zeilen " +
     "ausgestellten veralten.",
   "certificate.rows_missing":
-    "Der Bescheinigung für $1 fehlen die verknüpften Zeilen, welche die ausgestellten noch " +
-    "zeigen. Behalten Sie ihr `show … by …`.",
+    "Dem Zertifikat für $1 fehlen die verknüpften Zeilen, welche die ausgestellten noch " +
+    "zeigen. Behalten Sie sein `show … by …`.",
   "certificate.rows_where":
-    "Die Bescheinigung für $1 hat eine andere Bedingung für ihre Zeilen, die auch für die " +
+    "Das Zertifikat für $1 hat eine andere Bedingung für seine Zeilen, die auch für die " +
     "ausgestellten gilt.",
   "certificate.formulas":
-    "Die Bescheinigung für $1 hat andere Formeln. Die ausgestellten behalten ihre.",
+    "Das Zertifikat für $1 hat andere Formeln. Die ausgestellten behalten ihre.",
   "certificate.missing":
-    "Die Bescheinigung für $1 fehlt, niemand könnte also die ausgestellten zurückziehen oder " +
-    "veröffentlichen. Behalten Sie sie, notfalls mit einer Rolle, die niemand hat.",
+    "Das Zertifikat für $1 fehlt, niemand könnte also die ausgestellten zurückziehen oder " +
+    "veröffentlichen. Behalten Sie es, notfalls mit einer Rolle, die niemand hat.",
 
   "choice.added": "$1 erhält die Auswahl $2.",
   "choice.removed": "$1 verliert die Auswahl $2.",

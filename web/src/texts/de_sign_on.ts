@@ -29,7 +29,7 @@ const texts: SignOnTexts = {
         `Der Knoten hat die Antwort von ${provider} nicht angenommen. Wenn ` +
         "das wieder passiert, sagen Sie es dem Betreiber. Der Grund steht im Log des Knotens.",
       no_record: (provider) =>
-        `${provider} nennt Ihren Datensatz nicht. Lassen Sie dort Ihre Nummer eintragen.`,
+        `${provider} nennt Ihren Eintrag nicht. Lassen Sie dort Ihre Nummer eintragen.`,
       no_role: (provider) =>
         `Ihr Konto ist in keiner Gruppe, die Zugang hat. Fragen Sie die Admins von ${provider}.`,
       revoked: () => "Ihr Wallet wurde gesperrt. Fragen Sie die Leitung Ihrer Organisation.",
@@ -139,12 +139,12 @@ const texts: SignOnTexts = {
         restore: (name) => `${name} wieder zulassen`,
         revoke: (name) => `Ungenutztes Wallet von ${name} sperren`,
         take_over: (name) => `${name} einen eigenen Schlüssel geben`,
-        record: (name) => `${name} den eigenen Datensatz zuordnen`,
+        record: (name) => `${name} den eigenen Eintrag zuordnen`,
       },
       effects: {
         record:
-          "Laut Anmeldedienst gehört dieser Datensatz dieser Person. Der Knoten trägt das " +
-          "Wallet nicht selbst ein, zum Beispiel weil der Datensatz ein anderes hat.",
+          "Laut Anmeldedienst gehört dieser Eintrag dieser Person. Der Knoten trägt das " +
+          "Wallet nicht selbst ein, zum Beispiel weil der Eintrag ein anderes hat.",
         node:
           "Ein eigenes Wallet dieses Knotens wird Teil der Leitung. Es nimmt Personen auf " +
           "und gibt ihnen die Rollen ihrer Gruppen. Wer den Knoten beherrscht, kann dann als " +

@@ -308,6 +308,10 @@ const texts = {
       add: "Add a condition",
       number: (number: number): string => `Condition ${number}`,
       remove: (number: number): string => `Remove condition ${number}`,
+      secretText: (column: string): string =>
+        `${column} is a private text, and a condition is public, so it cannot name a value.`,
+      makeChoice:
+        "To compare it, first choose “Change the type” in the menu of that column, and make it a choice. The column can stay private.",
       noSecrets:
         "All conditions must hold. They are public, so a private column is compared only with a choice, zero or today. A calculated number can also have a limit.",
       onlyPublic: "All conditions must hold. They can use only public columns.",
@@ -424,6 +428,9 @@ const texts = {
       isRequired: (label: string): string => `${label.slice(0, 50)} needs a value`,
       reason: "The type of a column has changed",
       values: "The present values",
+      warnings: (count: string): string =>
+        count === "1" ? "1 record has a warning." : `${count} records have a warning.`,
+      warningAdvice: "Read below what the new type does to the values.",
       allFit: (count: string): string =>
         count === "1" ? "The value fits." : `All ${count} values fit.`,
       misfits: (count: string): string =>

@@ -33,6 +33,7 @@ const texts = {
     adminFinishes: "When all private values are erased, an admin finishes the retirement.",
     comeBack: "If a step is left after the approval, continue above the table.",
     waitsFor: "The retirement cannot end until these records are erased:",
+    offersEnd: (titles: string): string => `These published views and forms end: ${titles}.`,
     whatGoes: "What is erased",
     valuesGo: (day: string): string =>
       `All private values, files and reasons are erased, also those of deleted records, earlier versions and removed columns. All offices remove them from their computers on ${day}.`,

@@ -116,6 +116,8 @@ const texts: CertifiedTexts = {
       replaced: "Veraltet und jetzt zurückgezogen",
       valid: "Schon gültig",
       reveals: "Jede Datei enthält auch alle Angaben ihrer Einträge, die nicht privat sind.",
+      choices: "Was die neuen Zertifikate zeigen",
+      noChoice: "(leer)",
       refused: "Diese Einträge bekommen kein Zertifikat",
       done: (count) => `Ausgestellte Zertifikate: ${count}`,
       afterUpdate: "Prüfbar sind sie, sobald die Website aktualisiert ist.",
@@ -124,6 +126,7 @@ const texts: CertifiedTexts = {
       permanent: "Ein Zertifikat lässt sich nicht mehr von seiner Tabelle entfernen.",
       changeable: "Sie können diese Angaben später ändern und einzelne Zertifikate zurückziehen.",
       title: "Titel",
+      usualTitle: (record) => `Zertifikat für ${record}`,
       columns: "Was es zeigt",
       columnsHint:
         "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl. Abgeleitete Spalten kann es nicht zeigen.",
@@ -131,8 +134,10 @@ const texts: CertifiedTexts = {
       validity: "Wann es gilt",
       signOff:
         "Eine Bedingung kann eine Abzeichnung verlangen. Ein Eintrag, der vor dieser Änderung abgezeichnet wurde, braucht sie eventuell erneut.",
+      anyRecord:
+        "Ohne Bedingung kann jeder Eintrag ein gültiges Zertifikat bekommen, auch ein abgelehnter.",
       onlyPublic:
-        "Bedingungen und ein letzter Tag brauchen öffentliche Spalten. Zeigen Sie einen privaten Status stattdessen an: Mit jeder Änderung einer gezeigten Angabe veraltet das Zertifikat.",
+        "Bedingungen und ein letzter Tag brauchen öffentliche Spalten. Machen Sie einen privaten Status öffentlich, bevor Sie ihn hier verwenden: Wählen Sie im Menü seiner Spalte „Typ ändern“ und dann eine öffentliche Auswahl.",
       until: "Letzter Tag",
       noEnd: "Es läuft nicht ab",
       issuers: "Wer es ausstellt und zurückzieht",
@@ -144,6 +149,11 @@ const texts: CertifiedTexts = {
       nobodyIssues: "Niemand hat eine Rolle zum Ausstellen.",
       readers:
         "Wer eines ausstellt oder druckt, muss die Zertifikate und alle privaten Spalten der gezeigten Tabellen lesen dürfen.",
+      nodePublishes: "Dieser Knoten darf die Website aktualisieren.",
+      lacksPublisher: (wallet) =>
+        `Das Wallet dieses Knotens, ${wallet}, braucht die Rolle „publisher“, um die Website zu aktualisieren.`,
+      givePublisher:
+        "Vergeben Sie sie unter „Personen und Knoten“, sobald die Tabelle ihr Zertifikat hat.",
       nodeReads: "Dieser Knoten kann die Werte lesen.",
       nodeLacks: (tables) => `Dieser Knoten kann die privaten Werte von ${tables} nicht lesen.`,
       openFiles: (columns) =>

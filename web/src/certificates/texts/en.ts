@@ -107,6 +107,8 @@ const texts = {
       replaced: "Out of date, and withdrawn now",
       valid: "Valid already",
       reveals: "Each file also contains all values of its records that are not private.",
+      choices: "What the new certificates show",
+      noChoice: "(empty)",
       refused: "These records get no certificate",
       done: (count: string) => `Certificates issued: ${count}`,
       afterUpdate: "They can be checked after the website’s next update.",
@@ -115,6 +117,7 @@ const texts = {
       permanent: "A certificate cannot be removed from its table.",
       changeable: "You can change these settings later, and withdraw single certificates.",
       title: "Title",
+      usualTitle: (record: string) => `${record} certificate`,
       columns: "What it shows",
       columnsHint:
         "Anyone who has its QR code sees these columns, in the order of your ticks. It cannot show derived columns.",
@@ -122,8 +125,9 @@ const texts = {
       validity: "When it is valid",
       signOff:
         "A condition can require a sign-off. A record that was signed before this change may have to be signed again.",
+      anyRecord: "Without a condition, any record can get a valid certificate, even a refused one.",
       onlyPublic:
-        "A condition and a last day need public columns. Show a private status instead: any change of a shown value makes the certificate out of date.",
+        "A condition and a last day need public columns. Make a private status public before you use it here: choose “Change the type” in the menu of its column, and make it a public choice.",
       until: "Last day",
       noEnd: "It does not expire",
       issuers: "Who issues and withdraws it",
@@ -135,6 +139,10 @@ const texts = {
       nobodyIssues: "Nobody has a role that issues.",
       readers:
         "To issue or print one, a person must read the certificates, and all private columns of the tables that they show.",
+      nodePublishes: "This node may update the website.",
+      lacksPublisher: (wallet: string) =>
+        `This node’s wallet, ${wallet}, needs the role “publisher” to update the website.`,
+      givePublisher: "Give it under “People and nodes”, once the table has its certificate.",
       nodeReads: "This node can read the values.",
       nodeLacks: (tables: string) => `This node cannot read the private values of ${tables}.`,
       openFiles: (columns: string) =>

@@ -8,7 +8,7 @@ import {listMembers} from "../../registers/members";
 import {findPathEnd} from "../../registers/paths";
 import {propertiesOf} from "../../registers/properties";
 import {describeCollection, findCertificateKind} from "../../state/descriptions";
-import {status, welcome} from "../../state/network";
+import {members, status, welcome} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {t} from "../../texts";
 import {formatList, formatTime, labelOf} from "../../texts/format";
@@ -41,6 +41,20 @@ function SiteNeed({table}: {table: string}): JSX.Element | null {
   );
 }
 
+/** `jotchain site` records each update, by default with the wallet of the node. */
+function PublisherNeed({issuers}: {issuers: string[]}): JSX.Element {
+  const words = t.certified.design;
+  const {wallet} = status.value;
+  const roles = members.value.get(wallet)?.roles ?? [];
+  if (["publisher", ...issuers].some((role) => roles.includes(role)))
+    return <Note kind="good" title={words.nodePublishes} />;
+  return (
+    <Note kind="warn" title={words.lacksPublisher(nameMember(wallet))}>
+      {words.givePublisher}
+    </Note>
+  );
+}
+
 export function Needs({edit}: {edit: Edit}): JSX.Element {
   const words = t.certified.design;
   const issuers = sortedMembers.value
@@ -56,6 +70,7 @@ export function Needs({edit}: {edit: Edit}): JSX.Element {
     <section>
       <h2>{words.needs}</h2>
       <SiteNeed table={edit.collection} />
+      <PublisherNeed issuers={edit.roles!} />
       <Note
         kind={issuers.length > 0 ? "good" : "warn"}
         title={issuers.length > 0 ? words.canIssue(formatList(issuers)) : words.nobodyIssues}

@@ -36,7 +36,7 @@ function startEdit(collection: string): Edit {
   return {
     verb: "set_certificate",
     collection,
-    value: kind?.title ?? singularOf(collection),
+    value: kind?.title ?? t.certified.design.usualTitle(singularOf(collection)),
     columns: kind?.members ?? [],
     roles: kind?.roles ?? readTableRights(collection).create.flatMap(({roles}) => roles),
     member: kind?.until ?? "",
@@ -81,6 +81,7 @@ function ValidityFields({edit, change}: EditProps): JSX.Element {
   return (
     <fieldset>
       <legend>{words.validity}</legend>
+      {edit.where!.length === 0 && <Note kind="warn" title={words.anyRecord} />}
       {tested.some(isSignOff) && <p class="under">{words.signOff}</p>}
       <Conditions
         columns={tested}

@@ -3,8 +3,11 @@
 import type {JSX} from "preact";
 import {RecordCounts} from "../../records/erasure_summary";
 import {deletionDay} from "../../records/history";
+import {findContract} from "../../registers/contract_words";
+import {describeCollection, itemsOf, memberOf, savedViews, textOf} from "../../state/descriptions";
 import {t} from "../../texts";
-import {formatList, labelOf} from "../../texts/format";
+import {formatList, labelOf, labelOfView} from "../../texts/format";
+import {Note} from "../../ui/basics";
 import {listColumns} from "../columns";
 import type {Unerased} from "./steps";
 
@@ -13,10 +16,21 @@ const listPublicLabels = (table: string): string[] =>
     .filter(({isPrivate, isDerived}) => !isPrivate && !isDerived)
     .map(({label}) => label);
 
+/** Returns the titles of the published views and the forms of a table. */
+function listOffers(table: string): string[] {
+  const description = memberOf(findContract(describeCollection(table).contract), "description");
+  const views = savedViews.value.filter(({published}) => published.length > 0);
+  return [...views, ...itemsOf(memberOf(description, "forms"))]
+    .filter((one) => memberOf(one, "collection") === table)
+    .map((one) => labelOfView(textOf(memberOf(one, "name"))));
+}
+
 export function Effects({tables, records}: {tables: string[]; records: Unerased[]}): JSX.Element {
   const words = t.retiring;
+  const offers = tables.flatMap(listOffers);
   return (
     <>
+      {offers.length > 0 && <Note kind="warn" title={words.offersEnd(formatList(offers))} />}
       <section>
         <h2>{words.whatGoes}</h2>
         <p>

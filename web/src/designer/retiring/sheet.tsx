@@ -13,7 +13,9 @@ import {formatList, labelOf} from "../../texts/format";
 import {Button, Loading, Note} from "../../ui/basics";
 import {Sheet, closeDialog} from "../../widgets/sheet";
 import {Approval} from "../approval";
+import type {Compiled} from "../requests";
 import {Objections} from "../submit";
+import {SwitchedOff} from "../switched_off";
 import {Effects} from "./effects";
 import {
   type Unerased,
@@ -33,14 +35,16 @@ const findWaitingChange = (parts: RetiredPart[]): string | undefined =>
     contracts?.some(({name}) => parts.some(({contract}) => contract.name === name)),
   )?.id;
 
+type Survey = {records: Unerased[]; versions: Compiled[]};
+
 /** Throws what stands against the retirement. */
-async function survey(tables: string[], signal: AbortSignal): Promise<Unerased[]> {
+async function survey(tables: string[], signal: AbortSignal): Promise<Survey> {
   const parts = listRetiredParts(tables);
-  if (mayAdminister()) await requireUnused(parts, signal);
+  const versions = mayAdminister() ? await requireUnused(parts, signal) : [];
   const records = await readUnerased(parts, signal);
   const stuck = records.find(({collection}) => !findErase(collection));
   if (stuck) throw new Error(t.retiring.noErase(labelOf(stuck.collection)));
-  return records;
+  return {records, versions};
 }
 
 type FormProps = {tables: string[]; title: string; parts: RetiredPart[]};
@@ -54,7 +58,7 @@ function RetireForm({tables, title, parts}: FormProps): JSX.Element {
   const query = useQuery([], (signal) => survey(tables, signal), [last.runs]);
   useEffect(() => () => controller.abort(), []);
   const {signal} = controller;
-  const records = query.data ?? [];
+  const records = query.data?.records ?? [];
   const forbidden = records.filter(({collection}) => !mayCall(findErase(collection)?.name ?? ""));
   const waiting = findWaitingChange(parts);
   const mayChange = mayAdminister() && !waiting;
@@ -66,7 +70,7 @@ function RetireForm({tables, title, parts}: FormProps): JSX.Element {
 
   async function advance(): Promise<KeptRecord[]> {
     if (!(await closeTables(parts, signal))) return [];
-    const kept = await eraseRecords(await survey(tables, signal), {
+    const kept = await eraseRecords((await survey(tables, signal)).records, {
       addReason: reason.read(),
       monitor,
       signal,
@@ -123,6 +127,7 @@ function RetireForm({tables, title, parts}: FormProps): JSX.Element {
                   {mayAdminister() ? words.steps : words.adminFinishes}{" "}
                   {neededApprovals.value > 1 && words.twoApprovals}
                 </p>
+                <SwitchedOff versions={query.data.versions} />
                 <Effects tables={tables} records={records} />
                 {needsReason && <ReasonField reason={reason} />}
               </>

@@ -16,7 +16,7 @@ import {findFunction, functions, mayCall} from "../../state/network";
 import {client} from "../../state/session";
 import {t} from "../../texts";
 import {formatList, labelOf} from "../../texts/format";
-import {type Edit, compile, requestSource} from "../requests";
+import {type Compiled, type Edit, compile, requestSource} from "../requests";
 import {requireNoObstacle, submitEdit} from "../submit";
 import {CLOSING_CHECK, type RetiredPart, isClosed} from "./tables";
 
@@ -38,8 +38,11 @@ const makeClosing = ({isWhole, tables}: RetiredPart): Edit => ({
 const listRemovals = ({tables}: RetiredPart): Edit[] =>
   tables.map((collection) => ({verb: "remove_collection", collection}));
 
-/** Throws if something that remains needs one of the tables. */
-export async function requireUnused(parts: RetiredPart[], signal: AbortSignal): Promise<void> {
+/** Throws if something that remains needs one of the tables.  Returns the next versions. */
+export async function requireUnused(
+  parts: RetiredPart[],
+  signal: AbortSignal,
+): Promise<Compiled[]> {
   const own = parts.flatMap(({contract}) => contract.functions);
   const retired = parts.flatMap(({collections}) => collections);
   const users = functions.value.filter(
@@ -48,13 +51,15 @@ export async function requireUnused(parts: RetiredPart[], signal: AbortSignal): 
   );
   if (users.length > 0)
     throw new Error(t.retiring.usedByActions(formatList(users.map(({name}) => labelOf(name)))));
+  const versions = [];
   // The last version is tried before anything is erased.
   for (const part of parts.filter(({isWhole}) => !isWhole)) {
     const edits = isOpenPart(part) ? [makeClosing(part)] : listRemovals(part);
-    requireNoObstacle(
-      await compile(await requestSource(part.contract.name, signal), edits, signal),
-    );
+    const version = await compile(await requestSource(part.contract.name, signal), edits, signal);
+    requireNoObstacle(version);
+    versions.push(version);
   }
+  return versions;
 }
 
 export async function readUnerased(parts: RetiredPart[], signal: AbortSignal): Promise<Unerased[]> {
