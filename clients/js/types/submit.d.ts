@@ -26,7 +26,7 @@ export function sendTransaction(client: Client, signed: SignedTransaction, discl
  * @param {Client} client @param {Wallet} wallet @param {UnsignedTransaction} transaction
  * @returns {Promise<SignedTransaction>}
  */
-export function signTransaction(client: Client, wallet: Wallet, { actions, seq }: UnsignedTransaction): Promise<SignedTransaction>;
+export function signTransaction(client: Client, wallet: Wallet, { actions, seq, mark }: UnsignedTransaction): Promise<SignedTransaction>;
 /**
  * @param {Client} client @param {TokenSigner} wallet @param {Action[]} actions
  * @param {SubmitOptions} options @returns {Promise<Accepted>}

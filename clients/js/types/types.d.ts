@@ -105,6 +105,7 @@ export interface Signer {
 export interface UnsignedTransaction {
     actions: Action[];
     seq: number;
+    mark?: string;
 }
 /** If a node holds the key, `token` is a ticket that only this node can open. */
 export interface SignedTransaction {
@@ -151,6 +152,8 @@ export interface SubmitOptions extends Abortable {
     force?: boolean;
     /** Not for a terminal: the number of the transaction.  By default, the client asks the node. */
     seq?: number;
+    /** Not for a terminal: the `mark` of the entry of the inbox that the actions accept. */
+    mark?: string;
     /** Not for a terminal: gets each id.  The transaction is sent when this has succeeded. */
     onSigned?: (id: string) => unknown;
     /** Not for a terminal: if a call with this key was accepted, returns its transaction. */
