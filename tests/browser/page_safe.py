@@ -112,7 +112,7 @@ visit("#documents/students", "This page does not exist")  # documents.spec.js ha
 visit("#rights")
 visit("#reads")
 visit("#service-accounts")  # sharing.spec.js has an account and a choice that look like HTML
-visit(f"#inbox/students/{quote(IMAGE, safe='')}", "This entry is not in your inbox.")
+visit("#inbox")  # inbox.spec.js has entries that look like HTML
 visit(f"#published/students/{quote(IMAGE, safe='')}", "Nothing is published.")
 visit("#design")  # office_designer.py has cells that look like HTML
 visit("#import/register_student")
@@ -144,6 +144,7 @@ for field in fields:
 tab.open_block(height)
 tab.see(IMAGE, ".entries summary")  # the name of the signer
 assert not tab.complaints(), tab.complaints()
+visit(f"#inbox/students/{quote(IMAGE, safe='')}", "This entry is not in your inbox.")
 for address in "#records/students/%E0%A4%A", "#records/students/nobody", "#network/block/<b>", "#__proto__", "#<img>":
     visit(address, "This page does not exist")
 tab.go("#records/<img>/x")

@@ -81,7 +81,9 @@ for wrong in token[:-1], token + "0", f"jotm_other_{secret}", f"jotm_../planted_
     assert get(wrong)[0] == 401, wrong
 published = node.api + "/published/students/all"  # It ignores all credentials.
 assert fetch(published, headers={"Authorization": f"Bearer {other}"}) == fetch(published)
-for method, path in api_description().operations.keys() - {("GET", "/metrics"), ("GET", "/published/{table}/{view}")}:
+assert call(node, "/published/students/all", other, {})[0] == call(node, "/published/students/all", None, {})[0]
+for_strangers = {(method, "/published/{table}/{view}") for method in ("GET", "POST")}
+for method, path in api_description().operations.keys() - {("GET", "/metrics")} - for_strangers:
     def answer():
         status = call(node, re.sub(r"\{\w+\}", "1", path), other, {} if method == "POST" else None)[0]
         return status != 429 and status
