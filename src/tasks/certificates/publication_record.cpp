@@ -29,11 +29,12 @@ std::string explain_missing_role(const Node& node, jose::Signer& wallet,
         texts_of(node.get("/v1/functions/" + base::percent_encode(action)), "roles");
     if (std::ranges::find_first_of(allowed, roles) != allowed.end()) return {};
     const bool is_known = std::ranges::count(allowed, "publisher") > 0;
-    return fmt::format("\nAn admin must {}give the role publisher to the wallet {}, under Members "
-                       "in the web application or with `jotchain roles`. Until then, pass "
-                       "--no-record.",
-                       is_known ? "" : "run `jotchain contract upgrade`, and then ",
-                       base::quote_json(text_of(member, "name")));
+    return fmt::format(
+        "\nAn admin must {}give the role publisher to the wallet {}, under People and nodes "
+        "in the web application or with `jotchain roles`. Until then, pass "
+        "--no-record.",
+        is_known ? "" : "run `jotchain contract upgrade`, and then ",
+        base::quote_json(text_of(member, "name")));
 }
 
 }  // namespace

@@ -35,14 +35,13 @@ export const readEntry = (number: string, signal?: AbortSignal): Promise<Entry |
     .request(apiPath("inbox", "entries", number), {signal})
     .catch((error: unknown) => (hasStatus(error, 404) ? null : Promise.reject(error)));
 
-/** Moves each answer that its list of choices no longer offers to `unplaced`. */
+/** Moves each answer whose choice was retired to `unplaced`. */
 export function withOfferedChoices(entry: Entry): Entry {
   const {retired} = describeCollection(entry.collection);
   const [values, unplaced] = [{...entry.values}, {...entry.unplaced}];
-  for (const {name, schema} of listFilled(entry)) {
+  for (const {name} of listFilled(entry)) {
     const choice = String(values[name]);
-    if (!schema.enum || (schema.enum.includes(choice) && !retired.get(name)?.includes(choice)))
-      continue;
+    if (!retired.get(name)?.includes(choice)) continue;
     unplaced[name] = choice;
     delete values[name];
   }
