@@ -14,7 +14,7 @@ import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {findChange} from "../state/changes";
 import {describeCollection} from "../state/descriptions";
-import {hasDocuments} from "../state/printing";
+import {hasDocuments} from "../state/documents";
 import {maySeeReads, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecord} from "../state/records";

@@ -11,11 +11,11 @@ import {
   SelectField,
   TextField,
 } from "../designer/controls";
-import {declaredForms} from "../state/descriptions";
 import {t} from "../texts";
 import {labelOfView} from "../texts/format";
 import {cleanText} from "../texts/unicode";
 import {Loaded} from "../widgets/loaded";
+import {listDeclaredForms} from "./declared_forms";
 import {OfferSheet, OfferedColumns, showOfferSheet} from "./offer_sheet";
 import {usePublished} from "./published";
 
@@ -25,7 +25,7 @@ function FormSheet({basis, first}: {basis: ChangeBasis; first?: string}): JSX.El
   const offers = usePublished();
   const blank = {name: words.usualName, columns: [] as string[], introduction: ""};
   const [forms] = useState(() =>
-    declaredForms.value.filter((one) => one.collection === collection),
+    listDeclaredForms().filter((one) => one.collection === collection),
   );
   const [declared, setDeclared] = useState(forms.find(({name}) => !first || name === first));
   const [draft, setDraft] = useState<typeof blank>(declared ?? blank);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says that strangers or programs are locked out until the user acts.
 import type {JSX} from "preact";
-import {declaredForms, savedViews} from "../state/descriptions";
+import {savedViews} from "../state/descriptions";
 import {isManager, looksAfterNode, members} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_sharing";
@@ -10,6 +10,7 @@ import {showInvisible} from "../texts/names";
 import {Button, Note} from "../ui/basics";
 import {isServiceAccount} from "../widgets/held_keys";
 import {needsConfirmation, useAccounts} from "./accounts";
+import {listDeclaredForms} from "./declared_forms";
 import {isUnavailable, linkToPreview, listOffers, usePublished} from "./published";
 
 function UnpublishedViews(): JSX.Element {
@@ -55,7 +56,7 @@ function UnconfirmedKeys(): JSX.Element | null {
 
 export const PublishingPrompt = (): JSX.Element | null =>
   looksAfterNode() &&
-  (declaredForms.value.length > 0 ||
+  (listDeclaredForms().length > 0 ||
     savedViews.value.some(({published}) => published.length > 0)) ? (
     <UnpublishedViews />
   ) : null;

@@ -241,19 +241,6 @@ export const savedViews = computed(() =>
   ),
 );
 
-export const declaredForms = computed(() =>
-  current.value.flatMap((contract) =>
-    itemsOf(partOf(contract, "forms"))
-      .map((form) => ({
-        name: textOf(memberOf(form, "name")),
-        collection: textOf(memberOf(form, "collection")),
-        columns: textsOf(memberOf(form, "columns")),
-        introduction: textOf(memberOf(form, "introduction")),
-      }))
-      .filter(({collection}) => owns(contract, collection)),
-  ),
-);
-
 /** The label of one record of a collection. */
 export function singularOf(collection: string, labels = givenLabels.value): string {
   const name = describeCollection(collection).singular || collection;

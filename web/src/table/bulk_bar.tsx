@@ -7,7 +7,7 @@ import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
 import {type Offer, listOffers, listStepOffers} from "../records/offers";
 import {isDeclared} from "../state/descriptions";
-import {hasDocuments, openDocuments} from "../state/printing";
+import {hasDocuments, openDocuments} from "../state/documents";
 import {me} from "../state/network";
 import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";

@@ -13,7 +13,7 @@ import {StatementButton} from "../records/statement";
 import {stepsOf} from "../records/steps";
 import type {Direction} from "../records/undo_stacks";
 import {describeCollection, hasDividedUpdate} from "../state/descriptions";
-import {hasDocuments} from "../state/printing";
+import {hasDocuments} from "../state/documents";
 import {offlineSince} from "../state/events";
 import {hasRole, mayCall} from "../state/network";
 import type {OwnView} from "../state/own_views";
