@@ -184,6 +184,8 @@ TEST_F(InboxOffice, keeps_the_values_of_renamed_converted_and_removed_columns) {
         .member = {
             .name = "city", .label = "Old city", .kind = design::Kind::choice, .is_private = true}};
     choice.member.choices = {"Kiel", "Porto"};
+    admin.change_register(
+        "office", {{.verb = Verb::remove, .collection = "people", .member = {.name = "fee"}}});
     admin.change_register("office", {choice});
     EXPECT_THAT(base::write_json(open("alice", number)),
                 HasSubstr(R"("unplaced":{"city_2":"Turku",)"));
