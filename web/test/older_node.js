@@ -9,3 +9,8 @@ for (const [name, inPlace] of Object.entries(IN_PLACE))
         return [...this][inPlace](...values);
       },
     });
+
+// It lacks these too.  A test that needs one must also fail with a later Node.js.
+delete Array.prototype.toSpliced;
+delete Array.prototype.with;
+delete Map.groupBy;
