@@ -11,13 +11,17 @@ set(both_tiers vectors compiler_keeps_stores)
 
 # CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, or of a standard in
 # docs/AUDITING.md, cannot be here.  The first two shares have fewer tests, because their fuzz tests take longer to
-# build.
+# build.  A test with Chromium costs up to twice the time that scripts/test shows, which leaves out the pages' processes.
 set(share_1
     # Simulations, and the second client
     simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios sim_scenarios_version_1
     sim_attacks_version_1 second_client_files second_client_random
     # The manual
-    readme_commands docs_proof docs_verify organisation_life replicate_tutorial trial_timber)
+    readme_commands docs_proof docs_verify organisation_life replicate_tutorial trial_timber
+    # Commands and queries
+    cli_closed cli_completion contract_dev lists_changing register_queries register_types
+    # The days of an office
+    correct_register daily_work trial_training)
 set(share_2
     # Packages and servers
     package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server
@@ -26,16 +30,11 @@ set(share_2
     applications documents inbox outside_form table_certificate)
 set(share_3
     # The web application
-    correct_register faculty_term node_troubles
-    bulk_work column_menus daily_work grid_editing grid_entries office_closed office_corrections office_designer
+    bulk_work column_menus grid_editing grid_entries node_troubles office_closed office_corrections office_designer
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
-    office_sign_on office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again
-    own_organisation page_verify private_columns rights_page sharing sign_on_registrar three_organisations
-    linked_certificates linked_search page_key_sizes trial_training who_has_read writing_rights
-    # Single sign-on
-    client_js_sign_on own_record sign_on_key_sizes sign_on_providers sign_on_records sign_on_students sign_on_tokens
-    # Commands and queries
-    cli_closed cli_completion contract_dev lists_changing register_queries register_types)
+    office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again
+    own_organisation page_verify private_columns rights_page sharing three_organisations
+    linked_certificates linked_search page_key_sizes who_has_read writing_rights)
 set(share_4
     # Earlier releases
     format0_migrated format0_refused format0_unusual old_names released_held_keys released_libraries
@@ -48,6 +47,9 @@ set(share_4
     inbox_restore
     backups_upkeep bad_days_lone finality_pinned_again load_measured node_killed replicate_connection storage_restart
     sync_downloads_once webhook_outages
+    # Single sign-on, and the faculty
+    client_js_sign_on office_sign_on own_record sign_on_key_sizes sign_on_providers sign_on_records sign_on_registrar
+    sign_on_students sign_on_tokens faculty_term
     # Tools
     lint_catches)
 
