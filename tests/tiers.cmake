@@ -21,13 +21,13 @@ set(share_1
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types
     # The days of an office
-    correct_register daily_work trial_training)
+    correct_register daily_work documents table_certificate trial_training)
 set(share_2
     # Packages and servers
     package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server
     package_sbom package_reproduced plain_tools
-    # Forms and documents
-    applications documents inbox outside_form table_certificate)
+    # Forms
+    applications inbox outside_form)
 set(share_3
     # The web application
     bulk_work column_menus grid_editing grid_entries node_troubles office_closed office_corrections office_designer
