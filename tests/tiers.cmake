@@ -11,7 +11,7 @@ set(both_tiers vectors compiler_keeps_stores)
 
 # CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, or of a standard in
 # docs/AUDITING.md, cannot be here.  The first two shares have fewer tests, because their fuzz tests take longer to
-# build.  A test with Chromium costs up to twice the time that scripts/test shows, which leaves out the pages' processes.
+# build.  A test with Chromium can cost twice the time that scripts/test shows, which lacks the pages' processes.
 set(share_1
     # Simulations, and the second client
     simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios sim_scenarios_version_1
@@ -32,8 +32,8 @@ set(share_3
     # The web application
     bulk_work column_menus grid_editing grid_entries node_troubles office_closed office_corrections office_designer
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
-    office_cell_states office_tabs office_texts office_type_change office_week office_wide_register organisation_asks_again
-    own_organisation page_verify private_columns rights_page sharing three_organisations
+    office_cell_states office_tabs office_texts office_type_change office_week office_wide_register
+    organisation_asks_again own_organisation page_verify private_columns rights_page sharing three_organisations
     linked_certificates linked_search page_key_sizes who_has_read writing_rights)
 set(share_4
     # Earlier releases
