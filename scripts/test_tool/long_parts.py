@@ -29,7 +29,7 @@ def build_releases(run: Run, _: int) -> None:
     """The packages stay in a cache, so an interrupted run goes on with the next one."""
     for release in sorted(path.parent.name for path in Path("tests/released").glob("*/interface.txt")):
         run.check(f"package of release {release}", "env", "PYTHONPATH=tests/support", sys.executable, "-Bc",
-                  f"from releases.packages import build_old_package; build_old_package('{release}')")
+                  f"from releases.packages import build_old_package; build_old_package('{release}')", skip_code=77)
 
 
 def compile_alone(*folders: str) -> Part:

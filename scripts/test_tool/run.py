@@ -57,25 +57,32 @@ class Run:
         shutil.rmtree(LOGS, ignore_errors=True)
         LOGS.mkdir(parents=True)
 
-    def _run_stage(self, name: str, *command: object, log: Path | None = None) -> bool:
+    def _run_stage(self, name: str, *command: object, log: Path | None = None) -> int:
+        """Returns the exit code."""
         print(f"== {name} ({time.time() - self._begun:.0f} s)")
         begun = time.monotonic()
         with open(log, "wb") if log else open(sys.stdout.fileno(), "wb", closefd=False) as output:
             process = subprocess.Popen([*map(str, command)], stdin=subprocess.DEVNULL, stdout=output, stderr=output)
             _, process.returncode, usage = os.wait4(process.pid, 0)
         self._stages.append(Stage(name, time.monotonic() - begun, usage.ru_utime + usage.ru_stime))
-        return process.returncode == 0
+        return os.waitstatus_to_exitcode(process.returncode)
 
-    def check(self, name: str, *command: object) -> bool:
-        """Runs a command that counts as one test.  Another thread may call this beside the tests."""
+    def check(self, name: str, *command: object, skip_code: int | None = None) -> bool:
+        """Runs a command that counts as one test, or as skipped if it exits with `skip_code`.  Another thread may call
+        this beside the tests."""
         log = LOGS / f"{name.replace(' ', '_')}.txt"
-        has_passed = self._run_stage(name, *command, log=log)
-        self.results.add(name, has_passed, log.read_text(errors="replace"))
+        code = self._run_stage(name, *command, log=log)
+        output = log.read_text(errors="replace")
+        if code == skip_code:
+            self.results.counts["skipped"] += 1
+            self.notes.append(f"{name}: {output.strip()}")
+        else:
+            self.results.add(name, code == 0, output)
         self._commands[name] = f"{shlex.join(map(str, command))}  # {log} has the output"
-        return has_passed
+        return code == 0
 
     def install(self, option: str) -> None:
-        if not self._run_stage(f"packages for {option.removeprefix('--')}", "scripts/setup", option):
+        if self._run_stage(f"packages for {option.removeprefix('--')}", "scripts/setup", option) != 0:
             raise BuildError
 
     def configure(self, preset: str, *options: str) -> Path:
@@ -84,7 +91,7 @@ class Run:
         return Path("build", preset)
 
     def build(self, build: Path, *targets: str) -> None:
-        if not self._run_stage(f"build of {build.name}", "cmake", "--build", build, "-j", CORES, "--target", *targets):
+        if self._run_stage(f"build of {build.name}", "cmake", "--build", build, "-j", CORES, "--target", *targets) != 0:
             raise BuildError
         self.note_units(build)
 
@@ -100,7 +107,7 @@ class Run:
         failed = self.results.counts["failed"]
         has_passed = self._run_stage(name, "ctest", "--test-dir", build, "-R", match_names(tests), "-j", TESTS_AT_ONCE,
                                      "--no-tests=error", "--output-on-failure", "--output-junit", junit,
-                                     "--test-output-truncation", "head")
+                                     "--test-output-truncation", "head") == 0
         if junit.exists():
             self.results.add_report(junit, cases)
         if not has_passed and self.results.counts["failed"] == failed:

@@ -12,8 +12,9 @@ import pytest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BUILD = pathlib.Path(os.environ.get("JOT_BUILD", ROOT / "build/demo")).resolve()
 sys.path.insert(0, str(ROOT / "scripts"))
-changed_tier, changes, ctest, tiers = (importlib.import_module(f"test_tool.{name}")
-                                       for name in ("changed_tier", "changes", "ctest", "tiers"))
+changed_tier, changes, ctest, long_parts, tiers = (
+    importlib.import_module(f"test_tool.{name}")
+    for name in ("changed_tier", "changes", "ctest", "long_parts", "tiers"))
 TESTS = ctest.list_tests(BUILD)
 SHARES = {f"share_{number}" for number in range(1, tiers.SHARES + 1)}
 EACH_TIME = [test for test in TESTS if test.labels & {"unit", "first", "second"}]
@@ -100,3 +101,18 @@ def test_failures_skips_and_cases_are_counted(tmp_path):
     assert results.counts == {"passed": 2, "skipped": 2, "failed": 3}
     assert results.failures.keys() == {"absent", "fails", "killed"} and results.failures["fails"] == "why\n"
     assert ctest.read_seconds(tmp_path / "times").keys() == {"skips", "fails", "killed"}
+
+
+def test_a_release_that_cannot_be_built_here_is_skipped(tmp_path, monkeypatch):
+    (tmp_path / "tests/released/no_commit").mkdir(parents=True)
+    (tmp_path / "tests/released/no_commit/interface.txt").touch()
+    (tmp_path / "tests/support").symlink_to(ROOT / "tests/support")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
+    monkeypatch.setenv("JOT_TEST_BEGUN", "0")
+    run = long_parts.Run()
+    long_parts.build_releases(run, 1)
+    run.check("crash", "sh", "-c", "exit 77")  # libFuzzer reports a crash with the code that means a skip elsewhere
+    assert run.results.failures.keys() == {"crash"}
+    assert run.results.counts["skipped"] == 1
+    assert run.notes == ["package of release no_commit: skipped: the history does not contain the commit no_commit"]
