@@ -8,6 +8,7 @@
 #include <array>
 #include <limits>
 #include <optional>
+#include <span>
 
 #include "api/access/backup_access.hpp"
 #include "api/access/organisations.hpp"
@@ -304,8 +305,9 @@ Outcome get_seeded_file(const NodeRequest& request) {
     return SeededFile{name};
 }
 
-/// Returns a SubmitToken or a refusal.
-Outcome read_submission(std::string_view text, const NodeRequest& request) {
+/// Returns a SubmitToken or a refusal.  `earlier` has the tokens before it in its batch.
+Outcome read_submission(std::string_view text, const NodeRequest& request,
+                        std::span<const std::string_view> earlier = {}) {
     auto submitted = contract::parse_sd_jwt(text);
     if (!submitted) return refused(submitted.error());
     auto& [token, disclosures] = *submitted;
@@ -316,7 +318,7 @@ Outcome read_submission(std::string_view text, const NodeRequest& request) {
     if (auto tx = ledger::parse_tx(token);
         tx && query_value(request.http.query, "force") != "true") {
         if (auto refusal = refuse_early_retirement(*tx, request.view)) return std::move(*refusal);
-        if (auto reason = find_network_stop(std::move(*tx), request.view, request.info);
+        if (auto reason = find_network_stop(std::move(*tx), earlier, request.view, request.info);
             !reason.empty())
             return problem(kStopsNetwork, std::move(reason));
     }
@@ -339,17 +341,19 @@ Outcome submit_tokens(const NodeRequest& request) {
         return bad_request(R"(The body must be {"transactions":[TOKEN,…]}, with 1 to )" +
                            std::to_string(kBatchTransactionsMax) + " tokens.");
     SubmitBatch batch;
+    std::vector<std::string_view> earlier;
     for (const Json& text : *texts) {
         // Members copy the private values of a transaction in one message.
         auto outcome = text.string()->size() > kHttpBodyBytesMax
                            ? problem(413, "Payload Too Large",
                                      "A transaction with its private values has at most 128 KiB.")
-                           : read_submission(*text.string(), request);
+                           : read_submission(*text.string(), request, earlier);
         if (auto* refusal = std::get_if<Response>(&outcome)) {
             batch.refusal = std::move(*refusal);
             break;
         }
         batch.tokens.push_back(std::get<SubmitToken>(std::get<Command>(std::move(outcome))));
+        earlier.emplace_back(text.string()->data(), batch.tokens.back().token.size());
     }
     return batch;
 }

@@ -1,5 +1,5 @@
 """The only witness of a network replaces its key twice.  Blocks continue to become final, because its node votes
-with the old key until the new one is in the list of witnesses."""
+with the old key until it has left the list of witnesses."""
 import json
 import os
 import pathlib
@@ -43,7 +43,7 @@ assert "final after" in founder.cli("submit", "--final", student(1))
 file, key = new_key("second")
 early_file, _ = new_key("early")  # the old key votes only for a few seconds
 output = founder.cli("wallet", "set-key", file)
-assert "The old key must vote until the new one is in the list of witnesses" in output, output
+assert "The old key must vote until it has left the list of witnesses" in output, output
 assert "has replaced the key that the node uses" in founder.cli("status", code=1)
 commands = re.findall(r"^  (.+)$", output, re.M)
 assert len(commands) == 5, output

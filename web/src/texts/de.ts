@@ -144,7 +144,7 @@ const texts: Texts = {
     unknown_action: "Das ist in diesem Netzwerk nicht mehr möglich.",
     missing_role: "Dafür fehlt Ihnen die Rolle. Ein Admin kann sie Ihnen geben.",
     values_unerased: "Die Tabelle hat noch private Werte. Setzen Sie dort die Stilllegung fort.",
-    stops_network: "Das Netzwerk bliebe stehen. Starten Sie zuerst den Knoten eines anderen Miners, " +
+    stops_network: "Das Netzwerk bliebe stehen. Starten Sie zuerst die fehlenden Miner und Zeugen, " +
       "oder entziehen Sie einem Zeugen die Rolle, solange sein Knoten noch läuft.",
     seq_used: "Ihr Wallet hat gerade anderswo gespeichert. Versuchen Sie es erneut.",
   },

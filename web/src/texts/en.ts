@@ -91,8 +91,8 @@ const texts = {
     unknown_action: "This can no longer be done on this network.",
     missing_role: "You do not have the role for this. An admin can give it to you.",
     values_unerased: "The table still has private values. Open it, and continue the retirement.",
-    stops_network: "The network would stop. First start the node of another miner, or take the " +
-      "role of a witness while its node still runs.",
+    stops_network: "The network would stop. First start the miners and witnesses that are off, or " +
+      "take the role of a witness while its node still runs.",
     seq_used: "Your wallet has just saved something elsewhere. Try again.",
   },
 

@@ -48,8 +48,8 @@ UnlockedKey unlock_new_key(const WalletSetKeyOptions& options) {
 
 /// How the node of this data directory gets the new key.
 ///
-/// If the old key can vote, the new one takes its place only after some final blocks.  They need
-/// the votes of the old key, so the node uses both for a while.
+/// If the old key can vote, it leaves the list of witnesses only after some final blocks.  They
+/// need its votes, so the node uses both keys for a while.
 class KeySwitch {
   public:
     KeySwitch(const cli::CommonOptions& common, std::string new_file, bool keeps_old)
@@ -66,7 +66,7 @@ class KeySwitch {
             return print("If a node uses this wallet, restart it. If the two keys have different "
                          "passphrases, pass the old one once with --previous-passphrase-file.");
         }
-        print("The old key must vote until the new one is in the list of witnesses. To give the "
+        print("The old key must vote until it has left the list of witnesses. To give the "
               "node both keys, run:");
         print("  jotchain stop --home " + common_.home);
         print("  mv " + wallet_ + ' ' + common_.home + '/' + kPreviousKeyFile);
@@ -212,6 +212,7 @@ void add_wallet_set_key(cli::CommandLine& line) {
                   "new recovery sheet. Start the node again afterwards.")
         .needs(file)
         .excludes(other);
+    command.add_flag("--force", options.common.force, kForceHelp);
     add_sheet_options(command, options.sheet);
     add_common_options(command, options.common, {.node = true, .wallet = true});
     command.set_action([&options] { set_key(options); });

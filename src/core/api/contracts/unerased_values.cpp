@@ -118,14 +118,12 @@ std::optional<Response> refuse_early_retirement(const ledger::Transaction& tx,
                                                 const engine::View& view) {
     const auto& state = view.tip->state;
     std::set<std::string> tables;
-    for (const Json& action : unwrap_changes(tx.actions, view))
+    for (const Json& action : unwrap_changes(tx.actions, state, view.now))
         tables.merge(list_guarded_tables(action, state));
     if (tables.empty()) return std::nullopt;
     // Only an admin may cause the search.  The rules refuse everybody else.
-    const auto sender = ledger::find_wallet_by_key(state, tx.jws.kid);
-    if (!sender || sender->revoked || !sender->has_role("admin") ||
-        !jose::Verifier{}.verify(tx.jws, sender->key))
-        return std::nullopt;
+    const auto sender = find_signer(tx, state);
+    if (!sender || !sender->has_role("admin")) return std::nullopt;
     const auto table = find_unerased_table(tables, *view.tip);
     if (!table) return std::nullopt;
     return problem(

@@ -45,15 +45,6 @@ bool was_refused_lately(const engine::View& view, Fault fault) {
            view.now.seconds - view.last_refusal->when.seconds < kRecentSeconds;
 }
 
-/// Returns the wallet to which a key belongs or belonged.
-std::optional<ledger::Wallet> find_owner(const ledger::State& state, const base::KeyId& key) {
-    const auto record = state.get({"keys", base::text(key)});
-    if (!record) return std::nullopt;
-    const auto json = base::parse_json(*record);
-    return ledger::find_wallet(
-        state, *base::id_from_text<base::WalletId>(*json->find("wallet")->string()));
-}
-
 struct TaskWords {
     std::string verb;
     std::string option;
@@ -158,11 +149,11 @@ std::string describe_block_time(const engine::View& view, base::Height height) {
 /// Says which witnesses do not vote.  `own` is the key of this node.
 std::string describe_silent(const engine::View& view, const std::string& own) {
     const auto own_key = base::id_from_text<base::KeyId>(own);
-    const auto node = own_key ? find_owner(view.tip->state, *own_key) : std::nullopt;
+    const auto node = own_key ? find_key_owner(view.tip->state, *own_key) : std::nullopt;
     std::string names;
     bool is_own = false;
     for (const auto& [key, since] : silent_voters(view)) {
-        const auto wallet = find_owner(view.tip->state, key);
+        const auto wallet = find_key_owner(view.tip->state, key);
         names += (names.empty() ? "" : ", ") + (wallet ? wallet->name : base::text(key)) +
                  " (since " + describe_block_time(view, since) + ')';
         is_own = is_own || (wallet && node && wallet->id == node->id && key != *own_key);
@@ -232,7 +223,7 @@ std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
     const auto [task, option, needed] = words_for(info.task);
     const auto problem = begin_wallet_advice(info.task);
     const auto key = base::id_from_text<base::KeyId>(info.wallet);
-    const auto wallet = key ? find_owner(view.tip->state, *key) : std::nullopt;
+    const auto wallet = key ? find_key_owner(view.tip->state, *key) : std::nullopt;
     if (!wallet)
         return problem +
                "its wallet is not registered, and an admin must admit it. "
@@ -257,11 +248,23 @@ std::string wallet_advice(const engine::View& view, const NodeInfo& info) {
            "`.";
 }
 
+std::size_t count_missing_votes(std::size_t votes, std::size_t voters) {
+    auto needed = votes;
+    while (needed < voters && !ledger::two_thirds(needed, voters)) ++needed;
+    return needed - votes;
+}
+
 std::int64_t missing_votes(const engine::View& view) {
     if (view.checkpoint->height().value == 0) return 0;  // there is no checkpoint yet
-    auto votes = view.votes;
-    while (votes < view.voters && !ledger::two_thirds(votes, view.voters)) ++votes;
-    return static_cast<std::int64_t>(votes - view.votes);
+    return static_cast<std::int64_t>(count_missing_votes(view.votes, view.voters));
+}
+
+std::optional<ledger::Wallet> find_key_owner(const ledger::State& state, const base::KeyId& key) {
+    const auto record = state.get({"keys", base::text(key)});
+    if (!record) return std::nullopt;
+    const auto json = base::parse_json(*record);
+    return ledger::find_wallet(
+        state, *base::id_from_text<base::WalletId>(*json->find("wallet")->string()));
 }
 
 std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const NodeInfo& info) {

@@ -26,8 +26,13 @@ bool is_role_advice(const std::string& text);
 /// Returns true if the members of a closed network seem to refuse this node.
 bool is_cut_off(const engine::View& view, const NodeInfo& info);
 
+/// How many more of the voters must vote to reach two thirds.
+std::size_t count_missing_votes(std::size_t votes, std::size_t voters);
 /// How many more witnesses must vote for the newest checkpoint.
 std::int64_t missing_votes(const engine::View& view);
+
+/// Returns the wallet to which a key belongs or belonged.
+std::optional<ledger::Wallet> find_key_owner(const ledger::State& state, const base::KeyId& key);
 
 /// Returns nullopt unless the node uses the current key of a wallet that is not revoked.
 std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const NodeInfo& info);

@@ -33,11 +33,6 @@ struct MinerState {
     bool may_be_searching = false;
 };
 
-bool is_connected_member(const engine::View& view, const base::WalletId& wallet) {
-    return std::ranges::any_of(view.members | std::views::values,
-                               [&](const auto& member) { return member.wallet == wallet; });
-}
-
 MinerState state_of_own_miner(const engine::View& view, const NodeInfo& info) {
     if (info.task != NodeInfo::Task::mine) return {"is this node, which runs without --mine"};
     if (view.is_mining && !info.hsm_fails)
@@ -85,6 +80,11 @@ std::string refused_blocks_advice(const engine::View& view) {
 }
 
 }  // namespace
+
+bool is_connected_member(const engine::View& view, const base::WalletId& wallet) {
+    return std::ranges::any_of(view.members | std::views::values,
+                               [&](const auto& member) { return member.wallet == wallet; });
+}
 
 std::string pending_advice(const engine::View& view, const NodeInfo& info) {
     const auto& tip = *view.tip;

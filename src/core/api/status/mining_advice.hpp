@@ -8,6 +8,8 @@
 
 namespace api {
 
+bool is_connected_member(const engine::View& view, const base::WalletId& wallet);
+
 /// If transactions have waited too long for a block, says for each miner why it has made none.
 /// Otherwise returns an empty text.
 std::string pending_advice(const engine::View& view, const NodeInfo& info);
