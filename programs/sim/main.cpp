@@ -206,7 +206,7 @@ int run_simulations(Options& options) {
 /// Returns false if a simulation had a fault.
 bool run_seeds(const sim::Scenario& scenario, std::int64_t first, std::int64_t seeds,
                bool in_table) {
-    const auto wallets = std::ranges::max(scenario.wallets) + 1;
+    const auto wallets = std::ranges::max(scenario.wallets) + 1 + scenario.spare_keys;
     const auto participants = create_participants(static_cast<std::int64_t>(wallets));
     const auto genesis = sim::create_network(participants, sim::kStart, scenario.genesis);
     std::vector<sim::Measurements> runs;

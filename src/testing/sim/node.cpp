@@ -19,7 +19,7 @@ Node::Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signe
     : storage{genesis.genesis, seed},
       net_{net},
       genesis_{genesis},
-      signer_{signer},
+      signer_{&signer},
       name_{std::move(name)} {
     const auto votes = genesis.votes.find(signer.key().id());
     last_vote = votes == genesis.votes.end() ? engine::VoteMemory{} : votes->second;
@@ -30,8 +30,10 @@ void Node::start() {
     engine::Options options;
     options.saved = content.saved;
     options.pauses.set(engine::Pause::unvalidated_history, true);
-    options.miner = signer_.key().id();
-    options.witnesses = {{signer_.key().id(), last_vote}};
+    options.miner = signer_->key().id();
+    options.witnesses = {{signer_->key().id(), last_vote}};
+    if (previous_signer_ != nullptr)
+        options.witnesses.push_back({previous_signer_->key().id(), previous_vote_});
     if (std::exchange(is_restored, false)) options.restored = engine::VoteMemory{};
     options.alone = alone;
     driver_ = std::make_unique<engine::Driver>(options, genesis_.genesis, *this);
@@ -44,7 +46,7 @@ void Node::start() {
     if (content.saved != nullptr) restore_segments(*content.saved);
     set_paused(engine::Pause::unvalidated_history, false);
     std::tie(reorganisations_, deepest_) = statistics;  // reading the disk does not count
-    engine::LinkSigner link{signer_, genesis_.genesis->id(), swarm_->tls_key()};
+    engine::LinkSigner link{*signer_, genesis_.genesis->id(), swarm_->tls_key()};
     handle(engine::LinkSigned{*link.renew(now())});
 }
 
@@ -59,6 +61,11 @@ void Node::crash() {
     slots_ = wire::Slots{};
     crashed_ = false;
     ++job_;
+}
+
+void Node::install_key(jose::Signer& signer) {
+    previous_signer_ = std::exchange(signer_, &signer);
+    previous_vote_ = std::exchange(last_vote, engine::VoteMemory{});
 }
 
 void Node::tick() {
@@ -79,16 +86,19 @@ void Node::allow_draft() {
 
 base::Time Node::now() const { return {genesis_.start.seconds + clock.read(net_.now()) / 1'000}; }
 
-std::optional<base::EntryId> Node::submit_as(jose::Signer& sender,
-                                             std::vector<base::Json> actions) {
+std::string Node::sign_actions(jose::Signer& sender, std::vector<base::Json> actions) const {
     const auto wallet = ledger::find_wallet_by_key(view_->tip->state, sender.key().id());
     const auto* next = view_->next_seq.find(wallet->id.hash);
     const auto seq =
         next != nullptr ? *next : ledger::last_seq(view_->tip->state, wallet->id).seq + 1;
     const auto iat = std::min(now(), view_->tip->header().iat);  // this clock may be fast
     const base::Time exp{now().seconds + testnet::kTxSeconds};
-    auto token =
-        testnet::sign_tx(sender, {view_->genesis->network, seq, iat, exp, std::move(actions)});
+    return testnet::sign_tx(sender, {view_->genesis->network, seq, iat, exp, std::move(actions)});
+}
+
+std::optional<base::EntryId> Node::submit_as(jose::Signer& sender,
+                                             std::vector<base::Json> actions) {
+    auto token = sign_actions(sender, std::move(actions));
     const base::EntryId id{base::sha256(token)};
     if (!submit_token(std::move(token))) return std::nullopt;
     return id;
@@ -114,13 +124,13 @@ chain::Draft Node::draft_full_block() {
     auto entries = driver_->engine().chain().votes_for_next_block(*tip);
     for (auto& [arrival, token] : pending) entries.push_back(std::move(token));
     return chain::draft_block(tip, entries, std::max(now(), chain::earliest_time(*tip)),
-                              signer_.key().id(), cache_);
+                              signer_->key().id(), cache_);
 }
 
 void Node::finish_draft(chain::Draft draft) {
     ++blocks_mined_;
     if (on_nonce) return on_nonce(std::move(draft));
-    add_mined_block(testnet::make_block(draft, signer_));
+    add_mined_block(testnet::make_block(draft, *signer_));
 }
 
 void Node::announce(const chain::ValidBlock& block) {
@@ -283,8 +293,10 @@ void Node::apply(engine::StartMining effect) {
 }
 
 std::string Node::sign(const engine::SignVote& vote) {
-    last_vote = {vote.source, vote.target};
-    return jose::sign_token(signer_, jose::Typ::vote, vote.payload);
+    const bool is_previous = vote.key != signer_->key().id();
+    (is_previous ? previous_vote_ : last_vote) = engine::VoteMemory{vote.source, vote.target};
+    return jose::sign_token(is_previous ? *previous_signer_ : *signer_, jose::Typ::vote,
+                            vote.payload);
 }
 
 void Node::set_view(std::shared_ptr<const engine::View> view) {

@@ -51,6 +51,8 @@ class Node final : public engine::Host {
     /// Makes the node lose power before it performs an effect: 0 is the next one.  It then calls
     /// `on_crash` and does nothing until it is restarted with `crash` and `start`.
     void crash_at_effect(std::int64_t n) { effects_left_ = n; }
+    /// Does what `jotchain wallet set-key --install` does.  Requires: the node is not running.
+    void install_key(jose::Signer& signer);
     [[nodiscard]] bool up() const { return driver_ != nullptr && !crashed_; }
 
     void tick();
@@ -62,10 +64,13 @@ class Node final : public engine::Host {
     /// Signs a transaction and submits it to this node.  Returns its id, or nothing if it was
     /// refused.
     std::optional<base::EntryId> submit(std::vector<base::Json> actions) {
-        return submit_as(signer_, std::move(actions));
+        return submit_as(*signer_, std::move(actions));
     }
     /// Does the same for a client with another wallet than that of the node.
     std::optional<base::EntryId> submit_as(jose::Signer& sender, std::vector<base::Json> actions);
+    /// Returns the token that `submit_as` would submit.
+    [[nodiscard]] std::string sign_actions(jose::Signer& sender,
+                                           std::vector<base::Json> actions) const;
     /// Submits a token to this node.  Returns false if it was refused.
     bool submit_token(std::string token);
     /// Tells the node that the nonce of this job was found.  Ignored if the job is not the latest.
@@ -113,7 +118,7 @@ class Node final : public engine::Host {
     std::int64_t slowdown = 1;
 
     [[nodiscard]] wire::MemorySwarm& swarm() { return *swarm_; }
-    [[nodiscard]] jose::Signer& signer() const { return signer_; }
+    [[nodiscard]] jose::Signer& signer() const { return *signer_; }
     [[nodiscard]] const engine::View& view() const { return *view_; }
     [[nodiscard]] const engine::Driver& driver() const { return *driver_; }
     [[nodiscard]] const std::map<wire::PeerId, Connection>& connections() const { return peers_; }
@@ -165,7 +170,9 @@ class Node final : public engine::Host {
 
     wire::MemoryNetwork& net_;
     const Genesis& genesis_;
-    jose::Signer& signer_;
+    jose::Signer* signer_;
+    jose::Signer* previous_signer_ = nullptr;
+    std::optional<engine::VoteMemory> previous_vote_;
     std::string name_;
     std::unique_ptr<engine::Driver> driver_;
     std::unique_ptr<wire::MemorySwarm> swarm_;

@@ -20,6 +20,7 @@ struct Scenario {
     GenesisOptions genesis;
     void (*script)(ScenarioRun& run);
     bool keeps_version = false;  // it needs the protocol version of `genesis` at its start
+    std::size_t spare_keys = 0;  // further participants, whose keys replace those of the nodes
 };
 const std::vector<Scenario>& scenarios();
 

@@ -24,6 +24,7 @@ class ScenarioRun {
                 std::uint64_t seed);
 
     [[nodiscard]] SimNetwork& network() { return network_; }
+    [[nodiscard]] const Participants& participants() const { return participants_; }
     [[nodiscard]] std::uint64_t seed() const { return seed_; }
     [[nodiscard]] Measurements& measurements() { return measurements_; }
 

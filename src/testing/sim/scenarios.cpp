@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "sim/admin_steps.hpp"
 #include "sim/attackers.hpp"
 #include "sim/leader_scenarios.hpp"
 #include "sim/organisation_scenarios.hpp"
@@ -270,6 +271,7 @@ const std::vector<Scenario>& scenarios() {
         auto list = witness_scenarios();
         std::ranges::move(leader_scenarios(), std::back_inserter(list));
         std::ranges::move(organisation_scenarios(), std::back_inserter(list));
+        list.push_back(admin_steps_scenario());
         return list;
     }();
     return all;

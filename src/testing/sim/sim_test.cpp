@@ -5,6 +5,7 @@
 
 #include "chain/test_network.hpp"
 #include "chain/verify.hpp"
+#include "sim/admin_steps.hpp"
 #include "sim/attack_run.hpp"
 #include "sim/random.hpp"
 #include "sim/scenario_run.hpp"
@@ -120,6 +121,22 @@ TEST(Scenario, reports_a_replaced_final_block_if_a_third_of_the_witnesses_votes_
     EXPECT_TRUE(run.faults.front().contains("it was final, but was replaced") ||
                 run.faults.front().contains("it is final, but so is another block"))
         << run.faults.front();
+}
+
+TEST(Scenario, the_steps_of_an_admin_stop_finality_only_with_force) {
+    auto participants = three_wallets();
+    for (const char* name : {"carol", "dave", "erin"})
+        participants.keys.push_back(test_keys::signer(name));
+    auto scenario = admin_steps_scenario();
+    scenario.genesis = with_version(scenario.genesis, 3);
+    const auto genesis = create_network(participants, kStart, scenario.genesis);
+    const auto guarded = run_scenario(scenario, participants, genesis, 1);
+    EXPECT_TRUE(guarded.faults.empty()) << guarded.faults.front();
+    scenario.script = force_admin_steps;
+    const auto forced = run_scenario(scenario, participants, genesis, 1);
+    ASSERT_FALSE(forced.faults.empty());
+    EXPECT_TRUE(forced.faults.front().contains("final after an allowed step"))
+        << forced.faults.front();
 }
 
 TEST(Genesis, can_make_all_witnesses_voters) {
