@@ -209,6 +209,16 @@ TEST_F(PublishedForms, need_a_manager_and_somebody_who_could_accept_an_entry) {
     EXPECT_THAT([&] { set(true); }, ThrowsMessage<client::RefusedError>(HasSubstr("retired")));
 }
 
+TEST_F(PublishedForms, give_no_receipt_on_a_node_that_may_not_read_the_answers) {
+    const auto& admin = node.user("founder");
+    admin.submit(R"([{"action":"set_roles","give":[],"take":["reads_people"],"wallet":")" +
+                 admin.wallet() + R"("}])");
+    EXPECT_EQ(ask("GET", "Apply").status, 503);
+    EXPECT_EQ(post("id=K1&name=Zoe").status, 503);
+    EXPECT_THAT([&] { set(true); },
+                ThrowsMessage<client::RefusedError>(HasSubstr("the role reads_people")));
+}
+
 }  // namespace
 
 }  // namespace published

@@ -6,6 +6,7 @@
 #include "api/rights/read_rights.hpp"
 #include "base/hash.hpp"
 #include "base/loose_json.hpp"
+#include "ledger/private_values/digests.hpp"
 #include "registers/closed_tables.hpp"
 
 namespace published {
@@ -45,9 +46,17 @@ std::optional<std::string> OfferedForm::find_obstacle(const engine::View& node) 
         return "The records of " + form.collection +
                " belong to organisations, and this node belongs to none, so nobody could see the "
                "entries. Each organisation can switch the form on for its own node.";
-    if (takes_records) return std::nullopt;
-    return "Nobody could accept an entry, because " + form.collection +
-           " is being retired, or no role has the right to add records to it.";
+    if (!takes_records)
+        return "Nobody could accept an entry, because " + form.collection +
+               " is being retired, or no role has the right to add records to it.";
+    const auto is_private = [this](const auto& column) { return table.has_private_part(column); };
+    if (std::ranges::none_of(form.columns, is_private) ||
+        (table.is_for_owner ? ledger::may_read_own(*own, form.collection)
+                            : ledger::may_read(*own, form.collection)))
+        return std::nullopt;
+    return "This node may not read the private values of " + form.collection +
+           ", so nobody could see the entries. Give its wallet the role reads_" + form.collection +
+           ", or switch the form on for a node that has it.";
 }
 
 Json OfferedForm::describe(const engine::View& node) const {
