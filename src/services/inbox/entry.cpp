@@ -12,6 +12,7 @@ namespace inbox {
 EntryPtr complete_entry(Entry entry) {
     entry.number = derive_number(entry.secret);
     entry.bytes = base::write_json(entry.sent.values).size();
+    entry.words.clear();
     text::append_search_words(entry.number, entry.words);
     for (const auto& [name, value] : base::loose::members_or_none(entry.sent.values))
         text::append_search_words(value.string() ? *value.string() : base::write_json(value),

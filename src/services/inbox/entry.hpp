@@ -30,6 +30,10 @@ struct Entry {
     std::vector<std::string> private_columns;  // those of `sent` that were private on its day
     std::string secret;                        // random, and never shown
     base::Time received;
+    /// The organisation that it belongs to, if its table was `owned`.  No later version of the
+    /// contract changes this or the next member, because the admins could register any.
+    std::string organisation = {};
+    bool is_for_owner = false;  // its private values are restricted to that organisation
 
     // These follow from the members above.
     std::string number = {};

@@ -35,10 +35,14 @@ std::int64_t read_leading_number(std::string_view line) {
     return std::max<std::int64_t>(number, 0);
 }
 
+std::string name_file(const Entry& entry) { return "inbox." + entry.number.substr(0, 1) + ".txt"; }
+
 std::string seal_entry(const Entry& entry, const jose::Secret& key) {
     const auto& columns = entry.private_columns;
     const auto json = Json::object({{"collection", entry.sent.collection},
+                                    {"for_owner", entry.is_for_owner},
                                     {"form", entry.sent.form},
+                                    {"organisation", entry.organisation},
                                     {"private", Json::Array(columns.begin(), columns.end())},
                                     {"received", entry.received.seconds},
                                     {"secret", entry.secret},
@@ -61,7 +65,9 @@ EntryPtr open_entry(const std::string& line, const jose::Secret& key) {
                   loose::number_or(*json, "version", 0), loose::member_or_null(*json, "values")},
          loose::list_texts(*json, "private"),
          loose::text_or_empty(*json, "secret"),
-         {loose::number_or(*json, "received", 0)}});
+         {loose::number_or(*json, "received", 0)},
+         loose::text_or_empty(*json, "organisation"),
+         loose::member_or_null(*json, "for_owner") == Json{true}});
 }
 
 }  // namespace
@@ -120,11 +126,21 @@ base::Height EntryFiles::find_checked(base::Height final) const {
 }
 
 void EntryFiles::add(const EntryPtr& entry, base::Height checked) {
-    const auto name = "inbox." + entry->number.substr(0, 1) + ".txt";
+    const auto name = name_file(*entry);
     File file{checked, files_[name].lines};
     file.lines.push_back({seal_entry(*entry, key_), entry->received, entry->number});
     write(name, std::move(file));
     entries_.push_back(entry);
+}
+
+void EntryFiles::replace(const Entries& changed) {
+    std::set<std::string> names;
+    for (const auto& entry : changed) {
+        auto& lines = files_.at(*names.insert(name_file(*entry)).first).lines;
+        std::ranges::find(lines, entry->number, &Line::number)->text = seal_entry(*entry, key_);
+        *std::ranges::find(entries_, entry->number, &Entry::number) = entry;
+    }
+    for (const auto& name : names) write(name, files_.at(name));
 }
 
 void EntryFiles::remove(const Filter& is_removed, base::Height checked) {

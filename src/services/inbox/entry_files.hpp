@@ -31,6 +31,8 @@ class EntryFiles {
     [[nodiscard]] base::Height find_checked(base::Height final) const;
 
     void add(const EntryPtr& entry, base::Height checked);
+    /// Replaces the entries with these numbers.  They change in memory even if a write fails.
+    void replace(const Entries& changed);
     /// The number of an unreadable entry is empty.
     using Filter = std::function<bool(const std::string& number, base::Time received)>;
     void remove(const Filter& is_removed, base::Height checked);

@@ -33,6 +33,21 @@ TEST(InboxFiles, keep_the_entries_of_another_key_and_drop_an_interrupted_write) 
     EXPECT_TRUE(std::filesystem::is_empty(home.path()));
 }
 
+TEST(InboxFiles, keep_the_organisation_that_an_entry_gets_later) {
+    const TemporaryFolder home;
+    const jose::Secret key{std::string(32, 'a')};
+    Entry entry{{"people", "Apply", 1, base::Json::object({{"name", "Zoe"}})}, {}, "secret", {7}};
+    EntryFiles files{home.path(), key};
+    files.add(complete_entry(entry), {20});
+    entry.organisation = "town";
+    entry.is_for_owner = true;
+    files.replace({complete_entry(entry)});
+    const auto entries = EntryFiles{home.path(), key}.entries();
+    ASSERT_EQ(entries.size(), 1U);
+    EXPECT_EQ(entries.front()->organisation, "town");
+    EXPECT_TRUE(entries.front()->is_for_owner);
+}
+
 TEST(InboxMark, is_found_after_a_payload_of_any_length) {
     for (std::string payload = "{}"; payload.size() < 200; payload += ' ') {
         const auto mark =

@@ -2,6 +2,7 @@
 #include "inbox/entry_rights.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "api/records/record_filters.hpp"
 #include "api/rights/acceptance.hpp"
@@ -26,13 +27,14 @@ bool proves_filter(const Entry& entry, const registers::Table& table,
 /// Asks the rights about a new record that has only the values of the entry.
 bool may_read_columns(const api::ReadRights& rights, const registers::Table& table,
                       const Entry& entry) {
-    if (table.is_for_owner ? rights.reads_own() : rights.reads_common()) return true;
-    const api::CellFacts private_cell{.has_common = !table.is_for_owner,
-                                      .has_own = table.is_for_owner};
+    const auto describe_cell = [](bool is_for_owner) {
+        return api::CellFacts{.has_common = !is_for_owner, .has_own = is_for_owner};
+    };
     api::RecordFacts record;
     api::RuleSet passed;
     if (rights.is_partial()) {
-        record.cells.assign(rights.columns().description.members.size(), private_cell);
+        record.cells.assign(rights.columns().description.members.size(),
+                            describe_cell(entry.is_for_owner));
         for (std::size_t i = 0; const auto& rule : rights.rules())
             passed[i++] =
                 rule.paths.empty() && std::ranges::all_of(rule.filters, [&](const auto& filter) {
@@ -42,11 +44,12 @@ bool may_read_columns(const api::ReadRights& rights, const registers::Table& tab
     return std::ranges::all_of(
         base::loose::members_or_none(entry.sent.values), [&](const auto& value) {
             const auto column = table.find_column(value.name);
-            if (!table.has_private_part(column) &&
-                std::ranges::count(entry.private_columns, value.name) == 0)
-                return true;
+            const bool was_private = std::ranges::count(entry.private_columns, value.name) > 0;
+            if (!was_private && !table.has_private_part(column)) return true;
+            const auto cell = describe_cell(was_private ? entry.is_for_owner : table.is_for_owner);
+            if (cell.has_own ? rights.reads_own() : rights.reads_common()) return true;
             const auto number = passed.any() ? rights.columns().find_number(column) : std::nullopt;
-            return number && rights.opens(record, passed, *number, private_cell);
+            return number && rights.opens(record, passed, *number, cell);
         });
 }
 
@@ -56,29 +59,32 @@ EntryRights::EntryRights(const engine::View& node, const api::Caller& caller, ap
     : node_{node},
       caller_{caller},
       queries_{queries},
-      wallet_{api::find_caller_wallet(node, caller)} {}
-
-bool EntryRights::may_add(const std::string& collection, const registers::Table& table) const {
-    if (!wallet_ || wallet_->revoked) return false;
-    if (table.is_owned && !api::find_colleague(node_, base::text(wallet_->id))) return false;
-    const auto right = api::find_create_right(node_, collection);
-    return right && right->condition.empty() ? right->is_held_with(wallet_->roles)
-                                             : api::oversees_node(node_, *wallet_);
-}
+      wallet_{api::find_caller_wallet(node, caller)},
+      is_colleague_{wallet_ && api::find_colleague(node, base::text(wallet_->id))},
+      oversees_node_{wallet_ && api::oversees_node(node, *wallet_)} {}
 
 const EntryRights::Access& EntryRights::find_access(const Entry& entry) {
     const auto& name = entry.sent.collection;
     if (!by_collection_.contains(name)) {
-        const auto table = registers::describe_collection(node_.tip->state, name);
-        by_collection_.emplace(
-            name, Access{table, {node_, caller_, name, &queries_}, may_add(name, table)});
+        auto create = api::find_create_right(node_, name);
+        if (create && !create->condition.empty()) create.reset();
+        by_collection_.emplace(name, Access{registers::describe_collection(node_.tip->state, name),
+                                            {node_, caller_, name, &queries_},
+                                            std::move(create)});
     }
     return by_collection_.at(name);
 }
 
-bool EntryRights::may_see(const Entry& entry) {
-    const auto& access = find_access(entry);
-    return access.may_add && may_read_columns(access.reading, access.table, entry);
+Sight EntryRights::find_sight(const Entry& entry) {
+    if (!wallet_ || wallet_->revoked) return Sight::nothing;
+    const auto& [table, reading, create] = find_access(entry);
+    const bool is_owned = !entry.organisation.empty();
+    if (((is_owned || table.is_owned) && !is_colleague_) ||
+        (is_owned && wallet_->organisation() != entry.organisation) ||
+        !(create ? create->is_held_with(wallet_->roles) : oversees_node_))
+        return Sight::nothing;
+    if (may_read_columns(reading, table, entry)) return Sight::values;
+    return create ? Sight::nothing : Sight::number;
 }
 
 }  // namespace inbox

@@ -4,7 +4,9 @@
 // The record does not exist yet.  So a `read` right counts only if the values of the entry prove
 // its condition, and a `create` only if it has none.  In a table without such a `create`, the
 // managers of the node take the place of the clerks, or nobody could find and erase its entries.
+// For the same reason, they see the number of an entry there whose values they may not read.
 #pragma once
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -15,12 +17,15 @@
 
 namespace inbox {
 
+/// What a caller sees of an entry.
+enum class Sight : std::uint8_t { nothing, number, values };
+
 /// Serves one request.
 class EntryRights {
   public:
     EntryRights(const engine::View& node, const api::Caller& caller, api::Queries& queries);
 
-    bool may_see(const Entry& entry);
+    Sight find_sight(const Entry& entry);
     const registers::Table& table_of(const Entry& entry) { return find_access(entry).table; }
     [[nodiscard]] const std::optional<ledger::Wallet>& wallet() const { return wallet_; }
 
@@ -28,15 +33,16 @@ class EntryRights {
     struct Access {
         registers::Table table;
         api::ReadRights reading;
-        bool may_add;
+        std::optional<registers::ColumnRight> create;  // unless it has a condition
     };
     const Access& find_access(const Entry& entry);
-    [[nodiscard]] bool may_add(const std::string& collection, const registers::Table& table) const;
 
     const engine::View& node_;
     const api::Caller& caller_;
     api::Queries& queries_;
     std::optional<ledger::Wallet> wallet_;
+    bool is_colleague_;  // confirmed staff of the node's organisation
+    bool oversees_node_;
     std::map<std::string, Access> by_collection_;
 };
 

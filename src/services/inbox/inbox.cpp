@@ -3,12 +3,15 @@
 
 #include <algorithm>
 #include <chrono>
+#include <map>
 #include <stdexcept>
 #include <utility>
 
 #include "api/respond.hpp"
+#include "api/rights/read_rights.hpp"
 #include "api/status/health.hpp"
 #include "base/loose_json.hpp"
+#include "ledger/contracts/ownership.hpp"
 #include "ledger/members.hpp"
 #include "os/random.hpp"
 #include "registers/table.hpp"
@@ -28,6 +31,13 @@ std::unexpected<api::Response> refuse_claim(std::string detail) {
 std::unexpected<api::Response> refuse_unchecked_claim() {
     return refuse_claim("The node cannot tell yet whether this entry was accepted before. Look at "
                         "its status, and try again later.");
+}
+
+EntryPtr assign_organisation(Entry entry, const registers::Table& table, const engine::View& node) {
+    const auto own = api::find_node_wallet(node);
+    if (table.is_owned && own) entry.organisation = own->organisation();
+    entry.is_for_owner = table.is_for_owner;
+    return complete_entry(std::move(entry));
 }
 
 bool has_full_form(const Entries& entries) {
@@ -95,7 +105,7 @@ std::expected<std::string, Refusal> Inbox::store(const NewEntry& sent) {
         for (const auto& member : base::loose::members_or_none(sent.values))
             if (table.has_private_part(table.find_column(member.name)))
                 entry.private_columns.push_back(member.name);
-        const auto complete = complete_entry(std::move(entry));
+        const auto complete = assign_organisation(std::move(entry), table, node);
         files_->add(complete, claims_->checked());
         result = complete->number;
     });
@@ -164,9 +174,31 @@ std::optional<std::size_t> Inbox::reject(const std::set<std::string>& numbers,
     return count;
 }
 
+/// Release 0.6.0 has not noted the organisation of an entry, so the first start of a later one
+/// does.
+void Inbox::assign_organisations(const engine::View& node) {
+    const auto own = api::find_node_wallet(node);
+    if (!own || !own->staff) return;
+    std::map<std::string, registers::Table> tables;  // empty unless they are owned
+    Entries changed;
+    for (const auto& entry : files_->entries()) {
+        if (!entry->organisation.empty()) continue;
+        const auto& name = entry->sent.collection;
+        const auto [table, is_new] = tables.try_emplace(name);
+        const auto owner =
+            is_new ? ledger::find_collection_owner(node.tip->state, name) : std::nullopt;
+        if (owner && owner->has_owned_records)
+            table->second = registers::describe_collection(node.tip->state, name);
+        if (table->second.is_owned)
+            changed.push_back(assign_organisation(*entry, table->second, node));
+    }
+    files_->replace(changed);
+}
+
 os::Worker::Pause Inbox::run_round() {
     api::InboxInfo latest;
     latest.is_failing = !try_with_files([&](const engine::View& node) {
+        assign_organisations(node);
         const auto claimed = claims_->list_claimed();
         // The time of the view ignores a clock that has jumped ahead.
         files_->remove(

@@ -70,6 +70,7 @@ class Inbox {
     std::expected<std::string, Refusal> store(const NewEntry& sent);
     std::expected<std::function<void()>, api::Response> decide_claim(std::string_view token,
                                                                      const engine::View& node);
+    void assign_organisations(const engine::View& node);
     os::Worker::Pause run_round();
 
     const NodeAccess node_;

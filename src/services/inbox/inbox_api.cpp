@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <ranges>
+#include <set>
 #include <utility>
 
 #include "api/handler_checks.hpp"
@@ -54,14 +55,25 @@ bool fits_column(const registers::Table& table, const std::string& column, const
             (value.string() && std::ranges::count(choices, *value.string()) > 0));
 }
 
+/// The search then finds the entry only by its number.
+EntryPtr remove_values(Entry entry) {
+    entry.sent.values = Json::object();
+    return complete_entry(std::move(entry));
+}
+
 /// The inbox as one caller sees it.
 class VisibleInbox {
   public:
     VisibleInbox(Contents all, const api::Request& request, api::Queries& queries,
                  const engine::View& node)
         : all_{std::move(all)}, request_{request}, rights_{node, request.caller, queries} {
-        for (const auto& entry : all_.entries)
-            if (rights_.may_see(*entry)) visible_.push_back(entry);
+        for (const auto& entry : all_.entries) {
+            const auto sight = rights_.find_sight(*entry);
+            if (sight == Sight::values) visible_.push_back(entry);
+            if (sight != Sight::number) continue;
+            visible_.push_back(remove_values(*entry));
+            withheld_.insert(entry->number);
+        }
     }
 
     [[nodiscard]] api::Response count() const {
@@ -141,21 +153,24 @@ class VisibleInbox {
         }
         if (const auto& reads = request_.caller.reads)
             reads->add({entry.sent.collection, std::move(columns)}, entry.number);
-        return Json::object({{"claimed", all_.claimed.contains(entry.number)},
-                             {"collection", entry.sent.collection},
-                             {"expires", find_expiry(entry.received).seconds},
-                             {"form", entry.sent.form},
-                             {"number", entry.number},
-                             {"received", entry.received.seconds},
-                             {"unplaced", unplaced},
-                             {"values", values},
-                             {"version", entry.sent.version}});
+        auto item = Json::object({{"claimed", all_.claimed.contains(entry.number)},
+                                  {"collection", entry.sent.collection},
+                                  {"expires", find_expiry(entry.received).seconds},
+                                  {"form", entry.sent.form},
+                                  {"number", entry.number},
+                                  {"received", entry.received.seconds},
+                                  {"unplaced", unplaced},
+                                  {"values", values},
+                                  {"version", entry.sent.version}});
+        if (withheld_.contains(entry.number)) item.set("withheld", true);
+        return item;
     }
 
     Contents all_;
     const api::Request& request_;
     EntryRights rights_;
     Entries visible_;
+    std::set<std::string> withheld_;  // the numbers of those whose values the caller may not read
 };
 
 api::Response answer_inbox(Inbox& entries, api::InboxRequest what, const api::Request& request,

@@ -12,6 +12,7 @@
 #include "base/loose_json.hpp"
 #include "client/sign_in.hpp"
 #include "client/transactions.hpp"
+#include "os/whole_file.hpp"
 #include "test_node/test_node.hpp"
 
 namespace inbox {
@@ -86,8 +87,14 @@ struct InboxOffice : testing::Test {
             node.user("alice").node.send("POST", "/v1/tokens", {"application/jwt", token});
         return std::to_string(reply.status) + ": " + reply.body;
     }
+    [[nodiscard]] std::int64_t count_hints() const {
+        return loose::number_or(node.user("bob").node.get("/v1/records/hints"), "total", 0);
+    }
+    [[nodiscard]] std::string name_file(const std::string& number) const {
+        return node.path_of("inbox." + number.substr(0, 1) + ".txt");
+    }
     [[nodiscard]] bool has_file(const std::string& number) const {
-        return std::filesystem::exists(node.path_of("inbox." + number.substr(0, 1) + ".txt"));
+        return std::filesystem::exists(name_file(number));
     }
 
     test_node::TestNode node;
@@ -125,12 +132,18 @@ TEST_F(InboxOffice, shows_an_entry_to_those_who_may_add_it_and_read_its_columns)
 
 struct OwnedInbox : InboxOffice {
     OwnedInbox()
-        : InboxOffice{
-              {.source = R"(contract office version 1;
+        : InboxOffice{{.source = R"(contract office version 1;
               collection people owned { key id: string(1..20); name?: private(owner) string(1..99);
                                         create by clerk; })",
-               .users = {{"alice", {"clerk", "reads_people"}}, {"bob", {"clerk", "reads_people"}}},
-               .organisations = {{"town", {"founder", "alice"}}, {"other", {"bob"}}}}} {}
+                       .users = {{"alice", {"clerk", "reads_people"}},
+                                 {"bob", {"clerk", "reads_people"}},
+                                 {"carol", {}}},
+                       .organisations = {{"town", {"founder", "alice"}}, {"other", {"bob"}}}}} {}
+
+    void give_roles(const std::string& name, const std::string& roles) const {
+        node.user("founder").submit(R"([{"action":"set_roles","take":[],"give":)" + roles +
+                                    R"(,"wallet":")" + node.user(name).wallet() + R"("}])");
+    }
 };
 
 TEST_F(OwnedInbox, is_only_for_the_staff_of_the_node) {
@@ -138,6 +151,47 @@ TEST_F(OwnedInbox, is_only_for_the_staff_of_the_node) {
     add("people", R"({"name":"Zoe"})");
     EXPECT_EQ(find("alice").size(), 2U);
     EXPECT_EQ(count("bob"), "[]");
+}
+
+TEST_F(OwnedInbox, keeps_the_organisation_of_an_entry_whatever_a_later_version_says) {
+    const auto named = add("people", R"({"name":"Zoe"})");
+    const auto unnamed = add("people", R"({"id":"A"})");
+    node.user("founder").register_source(R"(contract office version 2;
+        collection people { key id: string(1..20); removed owner, name; create by clerk; })");
+    give_roles("carol", R"(["clerk","reads_people"])");
+    EXPECT_EQ(count("carol"), "[]");
+    EXPECT_THROW(open("carol", named), client::RefusedError);
+    EXPECT_EQ(reject("carol", {named, unnamed}), 0);
+    EXPECT_THAT(base::write_json(open("alice", named)), HasSubstr("Zoe"));
+}
+
+// An entry of release 0.6.0 names no organisation, and neither does one that precedes its table.
+TEST_F(OwnedInbox, gives_an_entry_without_an_organisation_that_of_the_node) {
+    const auto number = add("stalls", R"({"id":"A"})");
+    const auto read_file = [&] { return os::read_file(name_file(number), kEntryBytesMax); };
+    const auto before = read_file();
+    const auto& admin = node.user("founder");
+    admin.register_source(R"(contract market version 1;
+        collection stalls owned { key id: string(1..20); create by clerk; })");
+    while (read_file() == before) std::this_thread::sleep_for(std::chrono::milliseconds{50});
+    admin.register_source(R"(contract market version 2;
+        collection stalls { key id: string(1..20); removed owner; create by clerk; })");
+    EXPECT_EQ(count("bob"), "[]");
+    EXPECT_EQ(find("alice"), std::vector{number});
+}
+
+TEST_F(InboxOffice, lets_the_admin_of_the_node_reject_the_entries_of_a_retired_table) {
+    const auto number = add("people", R"({"name":"Zoe"})");
+    const auto& admin = node.user("founder");
+    admin.submit(R"([{"action":"contract.retire","name":"office"},
+                     {"action":"set_roles","give":[],"take":["reads_people"],"wallet":")" +
+                 admin.wallet() + R"("}])");
+    EXPECT_EQ(count("alice"), "[]");
+    EXPECT_TRUE(find("founder", "Zoe").empty());
+    EXPECT_EQ(find("founder", number), std::vector{number});
+    EXPECT_THAT(base::write_json(open("founder", number)),
+                testing::AllOf(HasSubstr(R"("withheld":true)"), testing::Not(HasSubstr("Zoe"))));
+    EXPECT_EQ(reject("founder", {number}), 1);
 }
 
 // Here a transaction is final at once.  inbox_restore_test.py has one that waits.
@@ -156,7 +210,7 @@ TEST_F(InboxOffice, keeps_an_entry_after_a_refusal_and_makes_one_record_of_it) {
     node.clock().sleep_for(std::chrono::minutes{1});
     EXPECT_THAT(submit(sign_hint("bob", for_bob)), HasSubstr("no longer in the inbox"));
     EXPECT_FALSE(has_file(number));
-    EXPECT_EQ(loose::number_or(node.user("bob").node.get("/v1/records/hints"), "total", 0), 1);
+    EXPECT_EQ(count_hints(), 1);
 }
 
 TEST_F(InboxOffice, keeps_the_values_of_renamed_converted_and_removed_columns) {

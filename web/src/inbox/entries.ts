@@ -19,6 +19,8 @@ export type Entry = {
   unplaced: Record<string, unknown>;
   /** Its record is not final yet. */
   claimed: boolean;
+  /** The user may reject it, but not read its values. */
+  withheld?: boolean;
   mark?: string;
 };
 /** `numbers` has those of all pages. */

@@ -18,8 +18,9 @@ import {LookAlikes} from "./look_alikes";
 import {RejectSheet} from "./reject_sheet";
 import {useClaimEnd} from "./claim_end";
 
-function findObstacle({claimed}: Entry, action: string): string {
+function findObstacle({claimed, withheld}: Entry, action: string): string {
   if (claimed) return t.inbox.claimed;
+  if (withheld) return t.inbox.withheld;
   if (!mayCall(action)) return t.inbox.cannotAdd;
   return isInTerminal() ? t.inbox.notInTerminal : "";
 }
@@ -62,7 +63,7 @@ function WaitingEntry({entry}: {entry: Entry}): VNode {
           ])}
         />
       </section>
-      {action && <LookAlikes entry={entry} />}
+      {action && !entry.withheld && <LookAlikes entry={entry} />}
     </>
   );
 }

@@ -32,6 +32,7 @@ const SUMMARY_VALUES = 3;
 const SUMMARY_CHARACTERS = 100;
 
 function summarise(entry: Entry): string {
+  if (entry.withheld) return t.inbox.withheld;
   const texts = listFilled(entry)
     .slice(0, SUMMARY_VALUES)
     .map((member) => showValue(member, entry.values[member.name]));

@@ -42,6 +42,7 @@ const texts: InboxTexts = {
     gone: "Diese Einsendung liegt nicht in Ihrem Posteingang.",
     whyGone: "Sie wurde angenommen oder abgelehnt, ist verfallen, oder Sie dürfen sie nicht sehen.",
     cannotAdd: "Sie können in dieser Tabelle nichts anlegen und die Einsendung daher nur ablehnen.",
+    withheld: "Sie dürfen die Antworten nicht lesen und die Einsendung daher nur ablehnen.",
     notInTerminal:
       "Ein Terminal kann keine Einsendung annehmen. Melden Sie sich mit Wallet-Datei, Passkey oder Single Sign-on an.",
     unplaced:

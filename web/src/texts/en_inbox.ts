@@ -42,6 +42,7 @@ const texts = {
     gone: "This entry is not in your inbox.",
     whyGone: "It was accepted or rejected, it has expired, or you may not see it.",
     cannotAdd: "You cannot add records to this table, so you can only reject the entry.",
+    withheld: "You may not read its answers, so you can only reject the entry.",
     notInTerminal:
       "A terminal cannot accept an entry. Sign in with a wallet file, a passkey or single sign-on.",
     unplaced:
