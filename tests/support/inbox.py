@@ -10,6 +10,11 @@ from harness import Node, fetch
 from signin import Wallet, call, request
 
 FOUNDER = Wallet("founder")
+# Nothing in this table could refuse a second record of the same entry.
+SOURCE = """contract desk version 1;
+collection hints { key no: number; text: string(1..100); create by admin; }
+form "Tell" = hints ask text;
+"""
 FORM = "/published/hints/Tell"
 SWITCH = {"collection": "hints", "view": "Tell", "version": 1, "on": True}
 

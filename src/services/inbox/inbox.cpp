@@ -5,12 +5,16 @@
 #include <chrono>
 #include <map>
 #include <stdexcept>
+#include <system_error>
 #include <utility>
+#include <vector>
 
 #include "api/respond.hpp"
 #include "api/rights/read_rights.hpp"
 #include "api/status/health.hpp"
 #include "base/loose_json.hpp"
+#include "base/no_space.hpp"
+#include "inbox/mark.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/members.hpp"
 #include "os/random.hpp"
@@ -31,6 +35,13 @@ std::unexpected<api::Response> refuse_claim(std::string detail) {
 std::unexpected<api::Response> refuse_unchecked_claim() {
     return refuse_claim("The node cannot tell yet whether this entry was accepted before. Look at "
                         "its status, and try again later.");
+}
+
+bool has_mark(const api::SubmitToken& submitted) { return find_mark(submitted.token).has_value(); }
+
+void end_batch(api::SubmitBatch& batch, std::size_t count, api::Response refusal) {
+    batch.tokens.resize(count);
+    batch.refusal = std::move(refusal);
 }
 
 EntryPtr assign_organisation(Entry entry, const registers::Table& table, const engine::View& node) {
@@ -63,7 +74,7 @@ void Inbox::stop() {
     worker_.stop();
 }
 
-bool Inbox::try_with_files(const std::function<void(const engine::View&)>& task) {
+bool Inbox::try_with_files(const Task& task, bool throws_if_full) {
     const std::scoped_lock lock{mutex_};
     const auto node = node_.view.get();
     if (!node || !node_.keys) return false;
@@ -75,6 +86,8 @@ bool Inbox::try_with_files(const std::function<void(const engine::View&)>& task)
         task(*node);
         return true;
     } catch (const std::exception& error) {
+        const auto* system = dynamic_cast<const std::system_error*>(&error);
+        if (throws_if_full && system != nullptr && base::is_no_space(*system)) throw;
         if (std::exchange(last_failure_, error.what()) != error.what())
             node_.log.write("api", "The inbox has failed: " + last_failure_, base::Json::object(),
                             logging::Level::warning);
@@ -112,26 +125,45 @@ std::expected<std::string, Refusal> Inbox::store(const NewEntry& sent) {
     return result;
 }
 
-void Inbox::claim(std::string token, OnClaimed done) {
-    const auto answer = std::make_shared<OnClaimed>(std::move(done));
-    const auto job = [this, text = std::move(token), answer](const std::stop_token&) {
-        std::expected<std::function<void()>, api::Response> result = refuse_unchecked_claim();
-        try_with_files([&](const engine::View& node) { result = decide_claim(text, node); });
-        (*answer)(std::move(result));
-    };
-    jobs_.start();
-    if (!jobs_.push(job)) (*answer)(refuse_unchecked_claim());
+void Inbox::claim(api::SubmitBatch batch, OnClaimed done) {
+    const auto unmarked = static_cast<std::size_t>(std::ranges::find_if(batch.tokens, has_mark) -
+                                                   batch.tokens.begin());
+    if (unmarked < batch.tokens.size()) {
+        jobs_.start();
+        if (jobs_.push([this, batch, done](const auto&) { claim_in_turn(batch, done); })) return;
+        end_batch(batch, unmarked, refuse_unchecked_claim().error());
+    }
+    done(std::move(batch), [](std::size_t) {});
 }
 
-std::expected<std::function<void()>, api::Response> Inbox::decide_claim(std::string_view token,
-                                                                        const engine::View& node) {
+void Inbox::claim_in_turn(api::SubmitBatch batch, const OnClaimed& done) {
+    std::vector<Decision::value_type> flags;
+    for (const auto& submitted : batch.tokens) {
+        Decision decision;
+        const auto decide = [&](const auto& node) {
+            decision = decide_claim(submitted.token, node);
+        };
+        if (has_mark(submitted) && !try_with_files(decide)) decision = refuse_unchecked_claim();
+        if (!decision) {
+            end_batch(batch, flags.size(), std::move(decision.error()));
+            break;
+        }
+        flags.push_back(*decision);
+    }
+    done(std::move(batch), [flags](std::size_t first) {
+        for (auto index = first; index < flags.size(); ++index)
+            if (flags[index]) *flags[index] = true;
+    });
+}
+
+Inbox::Decision Inbox::decide_claim(std::string_view token, const engine::View& node) {
     const auto tx = ledger::parse_tx(token);
     if (!tx) return std::unexpected{api::refused(tx.error())};
     const auto wallet = ledger::find_wallet_by_key(node.tip->state, tx->jws.kid);
     // A client that has lost its answer sends the token again, and gets that of the engine.
     if (node.pending.find(tx->id.hash) != nullptr || node.tip->find_entry(tx->id) != nullptr ||
         (wallet && ledger::last_seq(node.final->state, wallet->id).seq >= tx->seq))
-        return [] {};
+        return nullptr;
     if (!claims_->follow(node) || !api::is_current(node, *node_.info.get()))
         return refuse_unchecked_claim();
     const auto entry = wallet ? claims_->find_marked(token, wallet->id) : nullptr;
@@ -142,7 +174,7 @@ std::expected<std::function<void()>, api::Response> Inbox::decide_claim(std::str
     if (claims_->has_rival(entry->number, wanted))
         return refuse_claim("This entry is being accepted already. Its record is not final yet.");
     claims_->add(entry->number, wanted);
-    return [is_refused = wanted.is_refused] { *is_refused = true; };
+    return wanted.is_refused;
 }
 
 std::optional<Contents> Inbox::read() {
@@ -159,7 +191,7 @@ std::optional<std::size_t> Inbox::reject(const std::set<std::string>& numbers,
                                          const std::string& person) {
     if (numbers.empty()) return 0;
     std::optional<std::size_t> count;
-    try_with_files([&](const engine::View&) {
+    const auto remove = [&](const engine::View&) {
         const auto claimed = claims_->list_claimed();
         const auto before = files_->entries().size();
         files_->remove(
@@ -170,7 +202,8 @@ std::optional<std::size_t> Inbox::reject(const std::set<std::string>& numbers,
         count = before - files_->entries().size();
         node_.log.write("access", "Entries of the inbox that " + person +
                                       " has rejected: " + std::to_string(*count));
-    });
+    };
+    try_with_files(remove, true);
     return count;
 }
 

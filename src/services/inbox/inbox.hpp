@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the entries of forms until a clerk accepts or rejects them, or until they expire.
 #pragma once
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <expected>
@@ -12,7 +13,7 @@
 #include <string>
 #include <string_view>
 
-#include "api/request.hpp"
+#include "api/endpoints.hpp"
 #include "api/status/node_info.hpp"
 #include "base/latest.hpp"
 #include "inbox/claims.hpp"
@@ -48,14 +49,17 @@ class Inbox {
     void add(NewEntry sent, OnAdded done);
     [[nodiscard]] static std::int64_t days_kept() { return kDaysKept; }
 
-    /// Gets a function to call if the engine refuses the transaction.  That never blocks.
-    using OnClaimed = std::function<void(std::expected<std::function<void()>, api::Response>)>;
-    /// Decides whether a transaction with a mark may go to the engine.  Does not block.
-    void claim(std::string token, OnClaimed done);
+    /// Call this with the index of the first transaction that the engine refuses.  It never blocks.
+    using Release = std::function<void(std::size_t first)>;
+    using OnClaimed = std::function<void(api::SubmitBatch, Release)>;
+    /// Decides which of a client's transactions may go to the engine.  The batch ends with a
+    /// refusal at the first one whose mark is not acceptable.  Does not block.
+    void claim(api::SubmitBatch batch, OnClaimed done);
 
     /// Returns nullopt if the files cannot be read.  It can wait for the disk.
     std::optional<Contents> read();
     /// Deletes those that have no claim, and returns their count, or nullopt if the disk fails.
+    /// Throws std::system_error if the disk is full.
     std::optional<std::size_t> reject(const std::set<std::string>& numbers,
                                       const std::string& person);
 
@@ -65,11 +69,14 @@ class Inbox {
     void stop();
 
   private:
+    using Task = std::function<void(const engine::View&)>;
     /// Runs the task under the lock, with open files.  Returns false after a failure.
-    bool try_with_files(const std::function<void(const engine::View&)>& task);
+    bool try_with_files(const Task& task, bool throws_if_full = false);
     std::expected<std::string, Refusal> store(const NewEntry& sent);
-    std::expected<std::function<void()>, api::Response> decide_claim(std::string_view token,
-                                                                     const engine::View& node);
+    /// Returns the flag `is_refused` of the new claim, or null if the transaction needs none.
+    using Decision = std::expected<std::shared_ptr<std::atomic<bool>>, api::Response>;
+    Decision decide_claim(std::string_view token, const engine::View& node);
+    void claim_in_turn(api::SubmitBatch batch, const OnClaimed& done);
     void assign_organisations(const engine::View& node);
     os::Worker::Pause run_round();
 

@@ -60,6 +60,7 @@ class Submitter {
     }
 
     void force() { force_ = true; }
+    void end_payload_with(std::string whitespace) { whitespace_ = std::move(whitespace); }
 
     Submission submit(bool may_propose) {
         for (;; node_.clock().sleep_for(std::chrono::milliseconds{50})) {
@@ -158,8 +159,8 @@ class Submitter {
         const auto sign_offs = seal_actions(node_, sealed, disclosures);
         if (!disclosures.empty()) check_receiving_node(node_, wallet, sealed);
         if (!std::exchange(has_signed_, true)) confirm_sign_offs(signer_, sign_offs);
-        const auto token =
-            sign_unique(signer_, network_, seq, std::move(sealed), node_.clock().now());
+        const auto token = sign_unique(signer_, network_, seq, std::move(sealed),
+                                       node_.clock().now(), whitespace_);
         const SignedAttempt attempt{base::hex(base::sha256(token)), seq,
                                     node_.clock().now().seconds + ledger::kTxLifetimeMax,
                                     is_proposal_};
@@ -183,6 +184,7 @@ class Submitter {
     std::vector<contract::Disclosure> disclosures_;
     base::NetworkId network_ = request_network_id(node_);
     std::string wallet_;
+    std::string whitespace_;
     bool is_proposal_ = false;
     bool force_ = false;
     bool has_signed_ = false;
@@ -194,11 +196,13 @@ class Submitter {
 }  // namespace
 
 std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, std::int64_t seq,
-                        std::vector<Json> sealed, base::Time now) {
+                        std::vector<Json> sealed, base::Time now, std::string_view whitespace) {
     const base::Time time{now.seconds - kBackdatedSeconds};
     auto payload = ledger::tx_payload(
         {network, seq, time, {time.seconds + ledger::kTxLifetimeMax}, std::move(sealed)});
-    for (const char byte : os::random_bytes(kNonceCharacters)) payload += " \t\n\r"[byte & 3];
+    payload += whitespace;
+    if (whitespace.empty())
+        for (const char byte : os::random_bytes(kNonceCharacters)) payload += " \t\n\r"[byte & 3];
     return jose::sign_token(signer, jose::Typ::transaction, payload);
 }
 
@@ -224,6 +228,14 @@ Submission submit_or_propose(jose::Signer& signer, const Node& node, std::vector
     Submitter submitter{signer, node, std::move(actions), disclosures};
     if (force) submitter.force();
     if (!idempotency_key.empty()) submitter.use_key(idempotency_key);
+    return submitter.submit(true);
+}
+
+Submission submit_in_place_of(const ledger::Transaction& lost, jose::Signer& signer,
+                              const Node& node,
+                              const std::vector<contract::Disclosure>& disclosures) {
+    Submitter submitter{signer, node, lost.actions, disclosures};
+    submitter.end_payload_with(lost.jws.payload.substr(lost.jws.payload.rfind('}') + 1));
     return submitter.submit(true);
 }
 

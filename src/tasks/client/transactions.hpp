@@ -10,6 +10,7 @@
 #include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
+#include "ledger/tx.hpp"
 
 namespace client {
 
@@ -18,9 +19,10 @@ inline constexpr int kBlockWaitSeconds = 60;
 
 /// Signs actions that are sealed already.  Each call returns another token, so that two programs
 /// that do the same in the same second get two transactions.  The payload has no member for a
-/// nonce, so random whitespace follows it.
+/// nonce, so random whitespace follows it, unless the caller passes other `whitespace`.
 std::string sign_unique(jose::Signer& signer, const base::NetworkId& network, std::int64_t seq,
-                        std::vector<base::Json> sealed, base::Time now);
+                        std::vector<base::Json> sealed, base::Time now,
+                        std::string_view whitespace = {});
 
 /// Returns a signed transaction for the network of this node, with the wallet's next number.
 ///
@@ -48,6 +50,11 @@ Submission submit_or_propose(jose::Signer& signer, const Node& node,
                              std::vector<base::Json> actions,
                              const std::vector<contract::Disclosure>& disclosures = {},
                              const std::string& idempotency_key = {}, bool force = false);
+/// Does the same with the actions of a lost transaction.  The new payload ends with the same
+/// whitespace, which can be the mark of an entry of the inbox.
+Submission submit_in_place_of(const ledger::Transaction& lost, jose::Signer& signer,
+                              const Node& node,
+                              const std::vector<contract::Disclosure>& disclosures);
 
 /// Waits until the wallet has no pending transaction, and returns its next number.  Throws
 /// RefusedError after this time.

@@ -194,6 +194,35 @@ TEST_F(InboxOffice, lets_the_admin_of_the_node_reject_the_entries_of_a_retired_t
     EXPECT_EQ(reject("founder", {number}), 1);
 }
 
+TEST_F(InboxOffice, checks_the_marks_in_a_batch) {
+    const auto number = add("hints", R"({"text":"good"})");
+    const auto for_alice = open("alice", number);
+    const auto for_bob = open("bob", number);
+    const auto send = [this](const Json::Array& tokens) {
+        const auto body = base::write_json(Json::object({{"transactions", tokens}}));
+        return node.user("alice").node.send("POST", "/v1/batches", {"application/json", body}).body;
+    };
+    EXPECT_THAT(send({sign_hint("bob", {}, "bad"), sign_hint("bob", for_bob)}),
+                HasSubstr("failure"));
+    EXPECT_THAT(send({sign_hint("alice", for_alice), sign_hint("bob", for_bob)}),
+                HasSubstr("being accepted already"));
+    node.clock().sleep_for(std::chrono::minutes{1});
+    EXPECT_THAT(send(Json::Array(1, sign_hint("bob", for_bob))),
+                HasSubstr("no longer in the inbox"));
+    EXPECT_EQ(count_hints(), 1);
+}
+
+TEST_F(InboxOffice, knows_the_transaction_that_replaces_a_lost_one) {
+    const auto number = add("hints", R"({"text":"good"})");
+    const auto lost = ledger::parse_tx(sign_hint("alice", open("alice", number))).value();
+    const auto& alice = node.user("alice");
+    client::submit_in_place_of(lost, alice.key, alice.node, {});
+    node.clock().sleep_for(std::chrono::minutes{1});
+    EXPECT_TRUE(find("alice").empty());
+    EXPECT_THROW(client::submit_in_place_of(lost, alice.key, alice.node, {}), client::RefusedError);
+    EXPECT_EQ(count_hints(), 1);
+}
+
 // Here a transaction is final at once.  inbox_restore_test.py has one that waits.
 TEST_F(InboxOffice, keeps_an_entry_after_a_refusal_and_makes_one_record_of_it) {
     const auto number = add("hints", R"({"text":"good"})");

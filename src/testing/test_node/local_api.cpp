@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <sys/socket.h>
 
+#include <algorithm>
 #include <array>
 #include <chrono>
 #include <functional>
@@ -36,6 +37,14 @@ http::Respond respond_to(std::promise<http::Reply> promise) {
             once = std::make_shared<std::once_flag>()](http::Reply reply) {
         std::call_once(*once, [&] { shared->set_value(std::move(reply)); });
     };
+}
+
+bool has_marked_token(const api::Request& request) {
+    if (request.route.policy().subject != api::Subject::batch)
+        return inbox::find_mark(request.body).has_value();
+    const auto body = base::parse_json(request.body).value_or(base::Json{});
+    return std::ranges::any_of(base::loose::list_texts(body, "transactions"),
+                               [](const auto& text) { return inbox::find_mark(text).has_value(); });
 }
 
 api::Response read_stream(const http::Reply& reply) {
@@ -119,7 +128,7 @@ api::Response LocalApi::answer_once(api::Request request) {
         request.query.insert(0, "timeout=0&");  // the dispatcher would wait in real time
     }
     const bool job_submits = request.audience() == api::Audience::programs && !request.is_safe();
-    const bool inbox_submits = inbox::find_mark(request.body).has_value();
+    const bool inbox_submits = has_marked_token(request);
     std::promise<http::Reply> promise;
     auto future = promise.get_future();
     dispatch(std::move(request), respond_to(std::move(promise)));

@@ -2,10 +2,12 @@
 # Threat: full-disk
 import contextlib
 import os
+import pathlib
 import sqlite3
 
 import pytest
 
+import inbox
 from full_disks import keep_full, move_to_small_disk
 from harness import cache_passphrase_keys, fetch
 from netns.namespaces import isolate_mounts
@@ -48,6 +50,22 @@ def test_new_orders_and_the_last_change_are_served(office):
                 assert call(office, f"/v1/private/members?sort={column}", bearer)[0] == 200, column
         assert b"Oulu" in fetch(office.api + PUBLISHED)[1]
         assert "disk" in office.cli("submit", "update_member", "id=M010", "city=Pori", "reason=Again", code=1)
+
+
+def test_a_rejection_names_the_full_disk_and_loses_nothing(office):
+    start(office, "--api-rate", 0)
+    pathlib.Path("desk.jot").write_text(inbox.SOURCE)
+    office.cli("contract", "register", "desk.jot")
+    inbox.ask(office, "/v1/published", inbox.SWITCH)
+    by_file = {}
+    while by_file.setdefault((number := inbox.send(office, "A hint"))[0], number) == number:
+        pass  # A file with only one entry is deleted, which needs no space.
+    bearer, numbers = inbox.FOUNDER.log_in(office), inbox.list_numbers(office)
+    with keep_full(office.home):
+        status, answer = call(office, "/v1/inbox/reject", bearer, {"numbers": [number]})
+        assert (status, answer["name"]) == (503, "low_disk_space")
+    assert inbox.list_numbers(office) == numbers
+    assert inbox.ask(office, "/v1/inbox/reject", {"numbers": [number]}) == {"rejected": 1}
 
 
 def test_without_a_reserve_only_new_orders_fail(office):

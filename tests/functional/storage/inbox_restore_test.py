@@ -7,16 +7,10 @@ import tempfile
 import pytest
 
 from harness import Node, read_files, wait_for
-from inbox import SWITCH, accept, ask, list_numbers, send
+from inbox import SOURCE, SWITCH, accept, ask, list_numbers, send
 from mail_server import HOST, MailServer
 from releases.register import wait_until_readable
 from restic_keys import set_quick_place
-
-# Nothing in this table could refuse a second record of the same entry.
-SOURCE = """contract desk version 1;
-collection hints { key no: number; text: string(1..100); create by admin; }
-form "Tell" = hints ask text;
-"""
 
 
 @pytest.fixture

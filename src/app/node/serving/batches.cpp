@@ -20,11 +20,13 @@ namespace {
 /// Collects the answers of the engine, which can arrive in any order and on any thread.
 class BatchAnswers : public std::enable_shared_from_this<BatchAnswers> {
   public:
-    BatchAnswers(const api::SubmitBatch& batch, http::Respond respond, bool has_backups)
+    BatchAnswers(const api::SubmitBatch& batch, http::Respond respond, bool has_backups,
+                 std::function<void(std::size_t)> on_refusal)
         : count_{batch.tokens.size()},
           refusal_{batch.refusal},
           respond_{std::move(respond)},
-          has_backups_{has_backups} {}
+          has_backups_{has_backups},
+          on_refusal_{std::move(on_refusal)} {}
 
     [[nodiscard]] bool has_refusal() const { return has_refusal_; }
 
@@ -33,6 +35,7 @@ class BatchAnswers : public std::enable_shared_from_this<BatchAnswers> {
         if (index >= count_) return;
         if (!std::holds_alternative<engine::Acceptance>(answer)) {
             has_refusal_ = true;
+            if (on_refusal_) on_refusal_(index);
             count_ = index + 1;
             answers_.erase(answers_.upper_bound(index), answers_.end());
         }
@@ -71,13 +74,15 @@ class BatchAnswers : public std::enable_shared_from_this<BatchAnswers> {
     std::optional<api::Response> refusal_;  // of the transaction after those for the engine
     http::Respond respond_;
     bool has_backups_;
+    std::function<void(std::size_t)> on_refusal_;
 };
 
 }  // namespace
 
 void submit_batch(api::SubmitBatch batch, EventQueue& queue, http::Respond respond,
-                  bool has_backups) {
-    const auto answers = std::make_shared<BatchAnswers>(batch, std::move(respond), has_backups);
+                  bool has_backups, std::function<void(std::size_t)> on_refusal) {
+    const auto answers = std::make_shared<BatchAnswers>(batch, std::move(respond), has_backups,
+                                                        std::move(on_refusal));
     if (batch.tokens.empty()) answers->respond();
     for (std::size_t i = 0; i < batch.tokens.size(); ++i) {
         if (queue.push(ApiCommand{std::move(batch.tokens[i]),

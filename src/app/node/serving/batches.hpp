@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstddef>
+#include <functional>
+
 #include "api/endpoints.hpp"
 #include "http/http_server.hpp"
 #include "node/event_queue.hpp"
@@ -11,7 +14,8 @@ namespace node {
 ///
 /// The engine never sees the transactions after the first refusal.  Their sender signs their
 /// actions again, possibly with other numbers, so a late copy of the batch must not apply them.
+/// `on_refusal` gets the index of that refusal.
 void submit_batch(api::SubmitBatch batch, EventQueue& queue, http::Respond respond,
-                  bool has_backups = false);
+                  bool has_backups = false, std::function<void(std::size_t)> on_refusal = {});
 
 }  // namespace node

@@ -21,7 +21,6 @@
 #include "chain/genesis.hpp"
 #include "inbox/inbox.hpp"
 #include "inbox/inbox_api.hpp"
-#include "inbox/mark.hpp"
 #include "node/auth/logins.hpp"
 #include "node/auth/metrics_tokens.hpp"
 #include "node/peers/torrent_files.hpp"
@@ -351,14 +350,12 @@ struct Dispatcher::Impl {
                 },
                 [&](api::Command& command) {
                     if (!on_answer) on_answer = answer_with(respond);
-                    if (is_acceptance(request))
-                        return claim_and_send(request, command, on_answer, respond);
+                    if (auto* token = std::get_if<api::SubmitToken>(&command))
+                        return submit_alone(std::move(*token), on_answer, respond);
                     if (!queue.push(ApiCommand{std::move(command), std::move(on_answer)}))
                         respond(busy());
                 },
-                [&](api::SubmitBatch& batch) {
-                    submit_batch(std::move(batch), queue, respond, has_backups());
-                },
+                [&](api::SubmitBatch& batch) { submit_together(std::move(batch), respond); },
                 [&](api::Query& query) { ask_read_model(request, std::move(query), respond); },
                 [&](api::OwnViewRequest what) {
                     ask_read_model(request, saved_views.make_query(what, request), respond);
@@ -400,25 +397,30 @@ struct Dispatcher::Impl {
             outcome);
     }
 
-    /// Whether the request submits a transaction that accepts an entry of the inbox.
-    static bool is_acceptance(const api::Request& request) {
-        return request.route.policy().subject == api::Subject::transaction &&
-               inbox::find_mark(request.body);
-    }
-
-    void claim_and_send(const api::Request& request, const api::Command& command,
-                        const OnAnswer& on_answer, const http::Respond& respond) {
-        const auto send = [this, command, on_answer, respond](auto release) {
-            if (!release) return respond(std::move(release.error()));
+    /// Each transaction of a client passes the inbox, because it may accept an entry.
+    void submit_alone(api::SubmitToken token, const OnAnswer& on_answer,
+                      const http::Respond& respond) {
+        const auto send = [this, on_answer, respond](api::SubmitBatch claimed,
+                                                     const inbox::Inbox::Release& release) {
+            if (claimed.refusal) return respond(std::move(*claimed.refusal));
             const auto finish = [release, on_answer](engine::Answer answer) {
-                if (!std::holds_alternative<engine::Acceptance>(answer)) (*release)();
+                if (!std::holds_alternative<engine::Acceptance>(answer)) release(0);
                 on_answer(std::move(answer));
             };
-            if (queue.push(ApiCommand{command, finish})) return;
-            (*release)();
+            if (queue.push(ApiCommand{std::move(claimed.tokens.front()), finish})) return;
+            release(0);
             respond(busy());
         };
-        options.entries->claim(request.body.substr(0, request.body.find_first_of("~\r\n")), send);
+        api::SubmitBatch batch;
+        batch.tokens.push_back(std::move(token));
+        options.entries->claim(std::move(batch), send);
+    }
+
+    void submit_together(api::SubmitBatch batch, const http::Respond& respond) {
+        options.entries->claim(
+            std::move(batch), [this, respond](api::SubmitBatch claimed, auto release) {
+                submit_batch(std::move(claimed), queue, respond, has_backups(), std::move(release));
+            });
     }
 
     /// A loop that hangs cannot publish this fact itself.

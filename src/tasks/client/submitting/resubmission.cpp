@@ -82,7 +82,7 @@ Submission submit_again(const Node& node, jose::Signer& signer, const std::strin
         // The network has got more admins.  The proposal has the same number, so only one of the
         // two transactions can enter a block.
     }
-    auto submitted = submit_or_propose(signer, node, tx->actions, disclosures);
+    auto submitted = submit_in_place_of(*tx, signer, node, disclosures);
     sent[next] = submitted.id;
     return submitted;
 }
