@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A faculty offers a form without a line of source, and a stranger sends it from a phone.
+import {mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {test} from "./fixtures.js";
 import {takePicture} from "./grid.js";
@@ -37,6 +38,25 @@ test("a stranger applies to the faculty", async ({office, browser, usualRegister
     await stranger.reload();
     expect(await readEntryNumber(stranger)).toBe(number);
     expect((await node.get("/v1/records/students")).total).toBe(0);
+  });
+
+  await test.step("in a frame, the refusal and the receipt are on the screen", async () => {
+    mkdirSync(`${node.folder}/site`);
+    const site = readFileSync(`${node.folder}/site_url`, "utf8");
+    await stranger.setViewportSize({width: 360, height: 500});
+    // The first frame scrolls by itself, and the second is higher than the form.
+    for (const height of [450, 1500]) {
+      const html = `<iframe src="${url}" width="340" height="${height}"></iframe>`;
+      writeFileSync(`${node.folder}/site/${height}.html`, html);
+      await stranger.goto(`${site}/${height}.html`);
+      const frame = stranger.frameLocator("iframe");
+      await sendForm(frame, {Name: NAME, "E-mail": "z", Department: "Physics"});
+      await expect(frame.getByRole("alert").getByRole("heading")).toBeInViewport({ratio: 1});
+      await takePicture(stranger, `frame_${height}_refusal`);
+      await sendForm(frame, {"E-mail": "zoe@example.org"});
+      await expect(frame.locator("#number")).toBeInViewport({ratio: 1});
+      await takePicture(stranger, `frame_${height}_receipt`);
+    }
   });
 
   await test.step("an address over its limit keeps its answers", async () => {

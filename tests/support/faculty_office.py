@@ -1,6 +1,6 @@
 """One node of a closed network with the template `faculty`, its staff, and no records.  It serves a browser as
 usual_register.py does.  Each byte of the file `skipped` advances its clock by a second, and `site_url` has the
-address of a web server for the folder `site`."""
+address of a web server for the folder `site`, whose pages may frame those of the node."""
 import functools
 import os
 
@@ -22,7 +22,8 @@ if __name__ == "__main__":
     node.env = {**ENV, **preloading("skip_time"), "SKIPPED_SECONDS": skipped, "SUSPENDED_SECONDS": skipped}
     for person in (ANNA, *STAFF):
         (FOLDER / f"{person.name}.jwe").symlink_to(person.wallet_file)
-    (FOLDER / "site_url").write_text(serve(functools.partial(SiteHandler, directory=FOLDER / "site")))
+    site_url = serve(functools.partial(SiteHandler, directory=FOLDER / "site"))
+    (FOLDER / "site_url").write_text(site_url)
     write_png("dawn.png")
     os.chdir(FOLDER)
-    serve_browser(node.start("--alone"), ANNA.wallet_file, "students")
+    serve_browser(node.start("--alone", "--frame-origin", site_url), ANNA.wallet_file, "students")

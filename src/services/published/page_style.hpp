@@ -57,7 +57,8 @@ label { font-weight: 600; }
 label span { color: var(--muted); font-weight: 400; }
 .mistake { color: var(--wrong); }
 [aria-invalid], .sheet[role=alert] { border: 2px solid var(--wrong); }
-.sheet[role=alert] { outline: none; }
+#result { outline: none; }
+.entry :disabled { border-color: var(--line); background: none; color: var(--muted); opacity: 1; }
 #number { display: block; margin: .5rem 0; font: 600 1.6rem ui-monospace, monospace; }
 @media screen and (max-width: 40rem) {
   main { padding-top: 1rem; }

@@ -172,6 +172,10 @@ TEST_F(PublishedForms, make_one_entry_of_a_reload_and_never_say_that_a_value_is_
         const auto number = cut(*page, R"(id="number">)", '<');
         page->body.erase(page->body.find(number), number.size());
     }
+    for (const auto& [taken, free] : {std::pair{"K1", "K2"}, {"AB", "CD"}, {"Zoe", "Tom"}}) {
+        const auto answer = base::quote_json(free);
+        other.body.replace(other.body.find(answer), answer.size(), base::quote_json(taken));
+    }
     EXPECT_EQ(receipt.body, other.body);
 }
 

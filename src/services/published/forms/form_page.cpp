@@ -41,10 +41,11 @@ std::string write_control(const Field& field, const std::string& answer,
     return fmt::format("<select {}>{}</select>", attributes, options);
 }
 
-std::string write_field(const Field& field, const FormState& state) {
+std::string write_field(const Field& field, const FormState& state, bool is_received) {
     const auto name = escape_html(field.name);
     auto label = escape_html(field.label);
     auto attributes = fmt::format(R"(id="field-{0}" name="{0}")", name);
+    if (is_received) attributes += " disabled";
     if (field.control == Control::time)
         label += fmt::format(" <span>(UTC{})</span>", field.zone.write());
     if (field.is_required)
@@ -69,7 +70,7 @@ std::string write_refusal(const Questionnaire& form, const FormState& state) {
             links += fmt::format(R"(<a href="#field-{}">{}</a> )", escape_html(field.name),
                                  escape_html(field.label));
     return fmt::format(
-        R"(<div class="sheet" role="alert" tabindex="-1" autofocus><h2>{}</h2><p>{}</p>{}</div>)",
+        R"(<div class="sheet" id="result" role="alert" tabindex="-1"><h2>{}</h2><p>{}</p>{}</div>)",
         state.words->not_sent, state.refusal, links);
 }
 
@@ -83,15 +84,22 @@ std::string write_form_heading(const Questionnaire& form, const FormState& state
                        escape_html(form.title), state.sent.answers.empty() ? link : "");
 }
 
+/// A receipt and a refusal both follow this, and so appear where the sender has pressed the button.
+/// A page in a frame cannot scroll the site around it, so its top may be far above the screen.
+std::string write_questions(const Questionnaire& form, const FormState& state, bool is_received) {
+    auto html = fmt::format(R"({}<p dir="auto">{}</p>)", write_form_heading(form, state),
+                            escape_html(form.introduction));
+    for (const auto& field : form.fields) html += write_field(field, state, is_received);
+    return html;
+}
+
 }  // namespace
 
 std::string write_form_page(const Questionnaire& form, const FormState& state) {
     const auto& words = *state.words;
-    auto html = fmt::format(
-        R"(<form class="entry" method="post" action="?lang={}">{}{}<p dir="auto">{}</p>)",
-        words.common->code, write_form_heading(form, state), write_refusal(form, state),
-        escape_html(form.introduction));
-    for (const auto& field : form.fields) html += write_field(field, state);
+    auto html = fmt::format(R"(<form class="entry" method="post" action="?lang={}#result">{}{})",
+                            words.common->code, write_questions(form, state, false),
+                            write_refusal(form, state));
     html += fmt::format(
         R"(<input type="hidden" name="{}" value="{}"><p>{}</p><button>{}</button></form>)",
         kTicketField, escape_html(state.sent.ticket), state.retention, words.send);
@@ -104,9 +112,10 @@ std::string write_receipt_page(const Questionnaire& form, const FormState& state
     const auto& words = *state.words;
     return write_document(
         *words.common, words.received,
-        fmt::format(R"(<div class="entry">{}<div class="sheet" role="status"><h2>{}</h2>)"
-                    R"(<strong id="number">{}</strong><p>{}</p></div><p>{}</p></div>)",
-                    write_form_heading(form, state), words.received, escape_html(number),
+        fmt::format(R"(<div class="entry">{}<div class="sheet" id="result" role="status" )"
+                    R"(tabindex="-1"><h2>{}</h2><strong id="number">{}</strong><p>{}</p></div>)"
+                    R"(<p>{}</p></div>)",
+                    write_questions(form, state, true), words.received, escape_html(number),
                     words.keep_number, state.retention));
 }
 
