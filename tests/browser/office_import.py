@@ -113,7 +113,7 @@ def test_old_file():
 
 def test_columns():
     page.click("Import another file")
-    page.fill("What should each row do?", "add_course")
+    page.fill("Where do the rows go?", "add_course")
     assert "course.id,course.name" in page.download("Save an example").read_text()
     page.drop("workbook", "PK\3\4\0")
     page.see("damaged", "[role=alert]")

@@ -78,13 +78,16 @@ async function act(page, address, label, values, refusal) {
   await submit(page, values, refusal);
 }
 
+const chooseFile = (page, text) =>
+  page
+    .locator("input[type=file]")
+    .setInputFiles({name: "rows.csv", mimeType: "text/csv", buffer: Buffer.from(text)});
+
 async function importRows(page, table, text) {
   await openTable(page, table);
   await click(page.locator(".head"), "More");
   await page.locator(".head").getByRole("link", {name: "Import"}).click();
-  await page
-    .locator("input[type=file]")
-    .setInputFiles({name: "rows.csv", mimeType: "text/csv", buffer: Buffer.from(text)});
+  await chooseFile(page, text);
   await click(page, "Check the rows");
   await click(page, "Save 3 rows");
   await see(page, "3 rows are saved");
@@ -119,6 +122,42 @@ export const STEPS = {
     term.registrar = await openTab(term, WEN);
     term.ivo = await openTab(term, IVO);
     term.ines = await openTab(term, INES);
+  },
+
+  async "Import in the menu makes no name public unseen"({registrar, admin}) {
+    const target = registrar.getByLabel("Where do the rows go?");
+    await follow(registrar, "Import");
+    await expect(target).toHaveValue("");
+    await chooseFile(registrar, STUDENTS);
+    await see(registrar, "Students · rows.csv");
+
+    await openTable(registrar, "Courses");
+    await follow(registrar, "Import");
+    await expect(target).toHaveValue("create_course");
+    await chooseFile(registrar, STUDENTS);
+    await click(registrar, "Check the rows");
+    await expect(registrar.locator(".public-texts")).toContainText(`Name: ${ZOE} · ${TOM}`);
+    await takePicture(registrar, "import_public");
+
+    await follow(registrar, "Home");
+    await follow(registrar, "Import");
+    await chooseFile(registrar, `ID,Name,Department\nS1,${ZOE},Physics`);
+    await see(registrar, "Which table is rows.csv for?");
+    await expect(button(registrar, "Continue")).toBeDisabled();
+    await takePicture(registrar, "import_asks");
+    await target.selectOption({label: "Students"});
+    await click(registrar, "Continue");
+    await click(registrar, "Check the rows");
+    await expect(registrar.locator(".public-texts .line")).toHaveText([
+      "ID: S1",
+      "Department: Physics",
+    ]);
+
+    await follow(admin, "Import");
+    const groups = admin.getByLabel("Where do the rows go?").locator("optgroup");
+    await expect(groups.first().locator("option")).toHaveText(["Students", "Courses", "Results"]);
+    await expect(groups.last()).toContainText("Add course");
+    await expect(groups.last().locator("[value*=certificate], [value^=skip_]")).toHaveCount(0);
   },
 
   async "the registrar imports students and courses"({registrar}) {

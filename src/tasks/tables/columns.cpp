@@ -54,14 +54,19 @@ bool includes_name_part(std::string_view name, std::string_view part) {
     return false;
 }
 
-bool names_derived_column(const registers::ActionDescription& action, const std::string& header) {
-    if (!action.takes_record() || !action.collection_entry().find("derived")) return false;
-    const auto listed = registers::Table::parse_listed(action.collection_entry());
-    return std::ranges::any_of(listed.derived, [&](const std::string& column) {
+bool names_one_of(const std::vector<std::string>& columns,
+                  const registers::ActionDescription& action, const std::string& header) {
+    return std::ranges::any_of(columns, [&](const std::string& column) {
         auto names = action.describe_field(registers::kRecordArgument + ('.' + column)).labels;
         names.push_back(column);
         return std::ranges::count(names, text::fold_name(header), text::fold_name) > 0;
     });
+}
+
+bool names_derived_column(const registers::ActionDescription& action, const std::string& header) {
+    return action.takes_record() && action.collection_entry().find("derived") &&
+           names_one_of(registers::Table::parse_listed(action.collection_entry()).derived, action,
+                        header);
 }
 
 }  // namespace
@@ -109,6 +114,20 @@ std::set<std::string> ImportColumns::find_fields(const std::string& option,
 bool ImportColumns::is_export() const {
     return fields_.description().takes_record() &&
            std::ranges::count(header_, std::string{registers::kRevisionArgument}) > 0;
+}
+
+bool ImportColumns::fits() const {
+    const auto& action = fields_.description();
+    std::vector<std::string> known;
+    if (action.takes_record()) {
+        known = registers::Table::parse_listed(action.collection_entry()).members;
+        known.emplace_back(registers::kRevisionArgument);
+    }
+    for (const auto column : columns_of(""))
+        if (!names_one_of(known, action, header_[column])) return false;
+    return !header_.empty() && std::ranges::none_of(questions_, [](const Question& question) {
+        return question.remark.code == "no_column";
+    });
 }
 
 std::optional<std::size_t> ImportColumns::find_column(const std::string& name) const {

@@ -33,6 +33,9 @@ class ImportColumns {
 
     /// Returns true if the file comes from an export of a declared collection.
     [[nodiscard]] bool is_export() const;
+    /// Returns true if no required field lacks a column, and each heading names a column of the
+    /// table.  That can also be one which no file can fill, such as a derived one.
+    [[nodiscard]] bool fits() const;
     [[nodiscard]] const client::ArgumentFields& fields() const { return fields_; }
     [[nodiscard]] const ColumnNames& names() const { return names_; }
     /// Returns the names of the columns, without the empty ones at the end.

@@ -8,6 +8,7 @@
 
 #include "client/client.hpp"
 #include "sheets/sheet.hpp"
+#include "tables/registers/public_texts.hpp"
 
 namespace tables {
 
@@ -150,6 +151,7 @@ Json describe_layout(const ImportFile& file) {
     const auto format = file.format();
     return Json::object({{"columns", describe_file_columns(file)},
                          {"encoding", format.encoding},
+                         {"fits", file.columns().fits()},
                          {"format", format.kind},
                          {"header_row", file.header_row()},
                          {"notes", std::move(notes)},
@@ -158,6 +160,14 @@ Json describe_layout(const ImportFile& file) {
                          {"separator", std::string(1, format.separator)},
                          {"sheet", format.sheet},
                          {"sheets", to_json_texts(format.sheets)}});
+}
+
+Json describe_public_texts(const Import& job) {
+    Json::Array texts;
+    for (auto& [field, samples] : list_public_texts(job.columns(), job.rows()))
+        texts.push_back(
+            Json::object({{"field", field}, {"samples", to_json_texts(std::move(samples))}}));
+    return texts;
 }
 
 Json describe_checked_row(const ImportRow& row, std::vector<std::string> cells,

@@ -104,6 +104,21 @@ export function Permissions({job, given}: {job: Job; given?: Risk[]}) {
   </label>)}</div>;
 }
 
+/** Only the values show that a list of people is about to go into a table of things. */
+function PublicTexts({job}: {job: Job}) {
+  const texts = job.publicTexts.value;
+  if (texts.length === 0 || !job.rows.value.some(isChange)) return null;
+  return <div class="public-texts after">
+    <Note kind="warn" title={t.import.becomePublic}>
+      {t.import.publicAdvice}
+      {texts.map(({field, samples}) => <span key={field} class="line">
+        <b><bdi>{job.source.findField(field)?.label ?? field}</bdi>:</b>{" "}
+        {samples.map((one, at) => <>{at > 0 && " · "}<bdi>{one}</bdi></>)}
+      </span>)}
+    </Note>
+  </div>;
+}
+
 function Buttons({job, onBack}: Props) {
   const ready = job.rows.value.filter(isChange).length;
   const corrections = job.rows.value.filter(isCorrection).length;
@@ -141,7 +156,7 @@ export function CheckStep({job, onBack}: Props) {
     {phase === "checked"
       ? <>
         <Lists job={job}/><Permissions job={job}/><ReasonField reason={job.reason}/>
-        <Buttons job={job} onBack={onBack}/>
+        <PublicTexts job={job}/><Buttons job={job} onBack={onBack}/>
       </>
       : <Progress done={job.checkedRows.value} all={job.source.layout.value!.rows}
           describe={t.import.checked}>

@@ -1,49 +1,113 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {LedgerFunction} from "jotchain/types";
+import type {VNode} from "preact";
 import {useLayoutEffect, useRef, useState} from "preact/hooks";
 import {ReaderFields, findObstacle} from "../forms/readers";
-import {mayImport} from "../registers/schema";
-import {findFunction, functions} from "../state/network";
+import {findFunction} from "../state/network";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
-import {Button} from "../ui/basics";
+import {Button, Note} from "../ui/basics";
 import {downloadExample} from "./downloads";
 import {type ChosenFile, FileDrop} from "./file_drop";
+import {describeFailure} from "./remarks";
 import {Source} from "./source";
+import {listOtherActions, listTables, readForFittingTable} from "./targets";
 
-type Props = {
-  target: LedgerFunction;
-  onTarget: (target: LedgerFunction) => void;
-  onRead: (source: Source) => void;
-};
+type TargetProps = {target?: LedgerFunction; onTarget: (target?: LedgerFunction) => void};
 
-export function FileStep({target, onTarget, onRead}: Props) {
+function TargetField(props: TargetProps & {noTarget: string; isDisabled: boolean}): VNode {
+  const {target, onTarget} = props;
+  const tables = listTables();
+  const others = listOtherActions(tables, target);
+  return (
+    <div class="field short">
+      <label for="import-function">{t.import.whereTo}</label>
+      <select
+        id="import-function"
+        value={target?.name ?? ""}
+        disabled={props.isDisabled}
+        onChange={({currentTarget}) => onTarget(findFunction(currentTarget.value))}
+      >
+        <option value="">{props.noTarget}</option>
+        {tables.length > 0 && (
+          <optgroup label={t.import.tables}>
+            {tables.map(({label, called}) => (
+              <option value={called.name}>{label}</option>
+            ))}
+          </optgroup>
+        )}
+        {others.length > 0 && (
+          <optgroup label={t.import.otherActions}>
+            {others.map(({name}) => (
+              <option value={name}>{labelOf(name)}</option>
+            ))}
+          </optgroup>
+        )}
+      </select>
+    </div>
+  );
+}
+
+export function FileStep(props: TargetProps & {onRead: (source: Source) => void}): VNode {
+  const {target, onRead} = props;
   const [isReading, setReading] = useState(false);
+  // This file waits until the user has said where it goes.
+  const [unplaced, setUnplaced] = useState<ChosenFile>();
+  const [refusal, setRefusal] = useState("");
   const reading = useRef<Source | undefined>(undefined);
   useLayoutEffect(() => () => reading.current?.stop(), []);
-  async function read({name, bytes}: ChosenFile) {
-    const obstacle = findObstacle(target);
+  async function read(source: Source): Promise<void> {
+    const obstacle = findObstacle(source.target);
     if (obstacle) throw new Error(obstacle);
-    const source = reading.current = new Source(target, name, bytes);
+    reading.current = source;
     setReading(true);
     await source.read();
     setReading(false);
     reading.current = undefined;
     if (source.error.value) throw source.error.value;
+  }
+  async function place(file: ChosenFile): Promise<void> {
+    const source = target
+      ? new Source(target, file.name, file.bytes)
+      : await readForFittingTable(file, read);
+    if (!source) return setUnplaced(file);
+    if (target) await read(source);
     onRead(source);
   }
-  return <>
-    <div class="field short">
-      <label for="import-function">{t.import.whichFunction}</label>
-      <select id="import-function" value={target.name} disabled={isReading}
-        onChange={({currentTarget}) => onTarget(findFunction(currentTarget.value)!)}>
-        {functions.value.filter(mayImport)
-          .map(({name}) => <option value={name}>{labelOf(name)}</option>)}
-      </select>
-    </div>
-    <ReaderFields called={target}/>
-    <FileDrop title={t.import.drop} advice={t.import.dropAdvice} onChoose={read}>
-      <Button onClick={() => downloadExample(target)}>{t.import.example}</Button>
-    </FileDrop>
-  </>;
+  const goOn = (): Promise<void> =>
+    place(unplaced!).catch((error) => setRefusal(describeFailure(error)));
+  function forget(): void {
+    setUnplaced(undefined);
+    setRefusal("");
+  }
+  return (
+    <>
+      <div role="status">
+        {unplaced && (
+          <Note kind="warn" title={<bdi>{t.import.whichTable(unplaced.name)}</bdi>}>
+            {t.import.whichTableAdvice}
+          </Note>
+        )}
+      </div>
+      <TargetField
+        {...props}
+        noTarget={unplaced ? "" : t.import.byHeadings}
+        isDisabled={isReading}
+      />
+      {target && <ReaderFields called={target} />}
+      {refusal && <Note kind="bad" title={refusal} />}
+      {unplaced ? (
+        <div class="buttons">
+          <Button class="main" disabled={!target || isReading} onClick={goOn}>
+            {t.import.goOn}
+          </Button>
+          <Button onClick={forget}>{t.common.back}</Button>
+        </div>
+      ) : (
+        <FileDrop title={t.import.drop} advice={t.import.dropAdvice} onChoose={place}>
+          {target && <Button onClick={() => downloadExample(target)}>{t.import.example}</Button>}
+        </FileDrop>
+      )}
+    </>
+  );
 }

@@ -14,7 +14,7 @@ import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {type Doubt, doubtOf, findDoubt} from "./doubts";
 import {Journal} from "./journal";
-import {type Options, isOpen, requestPreview} from "./preview";
+import {type Options, type PublicText, isOpen, requestPreview} from "./preview";
 import {describeRow} from "./remarks";
 import {type Finding, type Risk, type Row, isChange, isUnsaved} from "./row";
 import type {Source} from "./source";
@@ -55,6 +55,7 @@ export class Job {
   readonly error = signal<unknown>(undefined);
   /** It gets a new list whenever rows have changed. */
   readonly rows = signal<Row[]>([]);
+  readonly publicTexts = signal<PublicText[]>([]);
   readonly checkedRows = signal(0);
   /** The number of the user's edits and choices that the node has not checked yet. */
   readonly openEdits = signal(0);
@@ -207,10 +208,11 @@ export class Job {
       add_unnumbered: this.allowed.has("unnumbered"), known_new: !this.#doubts?.includes("equal"),
     };
     const onProgress = (done: number) => this.checkedRows.value = done;
-    const {layout, rows} = await poll(signal,
+    const {layout, rows, publicTexts} = await poll(signal,
       () => requestPreview({action: target.name, file, options, signal, onProgress}));
     await this.#journal.recognise(rows);
     this.source.show(layout);
+    this.publicTexts.value = publicTexts;
     if (!this.hasOpenQuestion) this.#decide(this.#merge(rows));
     this.openEdits.value -= edits;
   }

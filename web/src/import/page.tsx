@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// The page #import/FUNCTION.  Only its components have the file, so a sign-out forgets it.
+// The page #import[/FUNCTION].  Only its components have the file, so a sign-out forgets it.
 import type {LedgerFunction} from "jotchain/types";
 import {useLayoutEffect, useState} from "preact/hooks";
+import {mayImport} from "../registers/schema";
 import {describeAction} from "../state/descriptions";
+import {lastTable} from "../state/last_table";
 import {findFunction, functions, mayCall, me} from "../state/network";
 import type {PageProps} from "../state/router";
 import {isInTerminal} from "../state/session";
-import {template} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_pages";
 import {formatNumber, labelOf} from "../texts/format";
@@ -22,10 +23,14 @@ import {Job} from "./job";
 import {Steps} from "./progress";
 import {SaveStep} from "./save_step";
 import type {Source} from "./source";
+import {findImport, listTables} from "./targets";
 
 const STEP_OF_PHASE = {checking: 2, waiting: 2, checked: 2, sending: 3, saved: 4, final: 4};
 
-function Import({first}: {first: LedgerFunction}) {
+const labelTarget = ({name}: LedgerFunction) =>
+  listTables().find(({called}) => called.name === name)?.label ?? labelOf(name);
+
+function Import({first}: {first?: LedgerFunction}) {
   const [target, setTarget] = useState(first);
   const [file, setFile] = useState<Source>();
   const [job, setJob] = useState<Job>();
@@ -44,7 +49,7 @@ function Import({first}: {first: LedgerFunction}) {
     file!.read();  // The edits of the job no longer count.
   }
   const rows = file?.layout.value!.rows ?? 0;
-  const summary = file && [labelOf(target.name), file.name,
+  const summary = file && [labelTarget(file.target), file.name,
     ...rows > 0 ? [t.import.rows(formatNumber(rows))] : []].join(" · ");
   return <div class="import">
     <Heading title={t.navigation.import} under={summary}/>
@@ -59,7 +64,7 @@ function Import({first}: {first: LedgerFunction}) {
 }
 
 /** Says why the user cannot import with this function. */
-function Obstacle({target}: {target?: LedgerFunction}) {
+function Obstacle({target, action}: {target?: LedgerFunction; action: string}) {
   const signIn = <Button class="main" href="#sign-in">{t.common.signIn}</Button>;
   if (!target) return <Empty icon="import" title={t.import.noFunctions}/>;
   if (!me.value) return <Empty icon="lock" title={t.import.signIn} buttons={signIn}/>;
@@ -69,18 +74,20 @@ function Obstacle({target}: {target?: LedgerFunction}) {
   if (lacksOwnKey(target.name)) return <OwnKeyNote action={target.name}/>;
   return <section>
     <Note kind="lock" title={t.import.inTerminal}>{t.import.inTerminalAdvice}</Note>
-    <Copyable text={`jotchain import FILE.csv --action ${target.name}`}/>
+    <Copyable text={`jotchain import FILE.csv --action ${action}`}/>
   </section>;
 }
 
 export function ImportPage({args: [name]}: PageProps) {
   const names = functions.value.map((one) => one.name)
     .filter((one) => describeAction(one)?.verb !== "sign");
-  const suggested = [...template.value.functions].filter(([, use]) => use === "usual");
-  const usual = [...suggested.map(([one]) => one), ...names].find(mayCall) ?? names[0];
-  const target = findFunction(name || usual);
   if (name && !names.includes(name)) return <NotFound/>;
-  if (target && mayCall(target.name) && !lacksOwnKey(target.name) && !isInTerminal())
-    return <Import first={target}/>;
-  return <><Heading title={t.navigation.import}/><Obstacle target={target}/></>;
+  const first = name ? findFunction(name) : findImport(lastTable.name);
+  const possible = first ? [first] : functions.value.filter(mayImport);
+  if (possible.some((one) => mayCall(one.name) && !lacksOwnKey(one.name)) && !isInTerminal())
+    return <Import first={first}/>;
+  return <>
+    <Heading title={t.navigation.import}/>
+    <Obstacle target={possible.at(0) ?? findFunction(names[0])} action={first?.name ?? "TABLE"}/>
+  </>;
 }

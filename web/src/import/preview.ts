@@ -32,10 +32,13 @@ export type Layout = {
   sheets: string[];
   header_row: number;
   columns: Column[];
+  /** No required field lacks a column, and the table knows each heading. */
+  fits: boolean;
   rows: number;
   questions: Question[];
   notes: {row: number; remark: NodeRemark}[];
 };
+export type PublicText = {field: string; samples: string[]};
 export type Difference = {member: string; before?: unknown; after?: unknown};
 export type CheckedRow = {
   number: number;
@@ -83,7 +86,13 @@ export type Options = {
   own_time_zone?: string;
 };
 export type LastLine = Partial<Problem> & {refusal?: NodeRemark};
-type Line = LastLine & {file?: Layout; checked?: number; rows?: CheckedRow[]; done?: boolean};
+type Line = LastLine & {
+  file?: Layout;
+  checked?: number;
+  public?: PublicText[];
+  rows?: CheckedRow[];
+  done?: boolean;
+};
 type Request = {
   action: string;
   file: Blob;
@@ -116,16 +125,20 @@ export async function requestPreview({
   options,
   signal,
   onProgress,
-}: Request): Promise<{layout: Layout; rows: CheckedRow[]}> {
+}: Request): Promise<{layout: Layout; rows: CheckedRow[]; publicTexts: PublicText[]}> {
   const response = await upload(apiPath("import", action), withOptions(options, file), signal);
   const rows: CheckedRow[] = [];
+  const publicTexts: PublicText[] = [];
   let layout: Layout | undefined;
   let last: Line = {};
   for await (last of readLines<Line>(response, signal)) {
     layout ??= last.file;
+    publicTexts.push(...(last.public ?? []));
     rows.push(...(last.rows ?? []));
     if (last.checked !== undefined) onProgress?.(last.checked);
   }
   throwIfRefused(last);
-  return layout && last.done ? {layout, rows} : rethrow("The answer is incomplete.", signal);
+  return layout && last.done
+    ? {layout, rows, publicTexts}
+    : rethrow("The answer is incomplete.", signal);
 }

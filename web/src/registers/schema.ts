@@ -5,8 +5,8 @@ import {privateSchema} from "jotchain";
 import {fileLimits} from "jotchain/file_values";
 import {READERS} from "jotchain/schema";
 import type {LedgerFunction, Schema} from "jotchain/types";
-import {describeAction, memberOf} from "../state/descriptions";
-import {collections, mayCall} from "../state/network";
+import {describeAction, memberOf, nameSkipAction} from "../state/descriptions";
+import {collections, isInternal, mayCall} from "../state/network";
 import {template} from "../state/template";
 import {plainSchema} from "./plain_schema";
 import {isPrivate, propertiesOf, propertyOf, targetOf} from "./properties";
@@ -101,9 +101,11 @@ export function findCollection(name: string) {
     collections.value.find((one) => plurals.some((plural) => plural.endsWith(`_${one}`)));
 }
 
-/** A signer must see each record. */
+/** A signer must see each record.  The page itself recalculates records, and skips numbers. */
 export const mayImport = ({name}: LedgerFunction): boolean =>
-  mayCall(name) && describeAction(name)?.verb !== "sign";
+  mayCall(name) && !isInternal(name) &&
+  !["sign", "recompute"].includes(describeAction(name)?.verb ?? "") &&
+  collections.value.every((table) => name !== nameSkipAction(table));
 
 export const createsRecord = ({name}: LedgerFunction) =>
   /^(add|register|create|generate|new|make)(_|$)/.test(name);

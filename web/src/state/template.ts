@@ -27,10 +27,10 @@ export type Template = {
   /** In the order of the menu. */
   collections: Map<string, CollectionTraits>;
   /**
-   * Programs call an `internal` function as a part of other work.  The import suggests a `usual`
-   * one first.  A `moving` one deletes a record, but keeps its content elsewhere.
+   * Programs call an `internal` function as a part of other work.  A `moving` one deletes a record,
+   * but keeps its content elsewhere.
    */
-  functions: Map<string, "internal" | "usual" | "moving">;
+  functions: Map<string, "internal" | "moving">;
   /** The arguments that are dates, although their schemas do not say so. */
   dates: string[];
   /** The roles that have a label. */

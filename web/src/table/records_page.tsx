@@ -2,6 +2,7 @@
 // #records/COLLECTION, #records/COLLECTION/KEY and #views/COLLECTION/NAME show the records of any
 // contract.  #views/COLLECTION//ID is a view that the user has saved.
 import type {Row} from "jotchain/types";
+import {useLayoutEffect} from "preact/hooks";
 import type {ListAdditions, RecordAdditions} from "../records/additions";
 import {isHiddenColumn} from "../records/filters";
 import {ReadingNote} from "../records/reading_note";
@@ -9,6 +10,7 @@ import {RecordPage} from "../records/record_page";
 import {withDerived} from "../registers/derived";
 import {listMembers} from "../registers/members";
 import {type SavedView, isHiddenCollection, memberOf, savedViews} from "../state/descriptions";
+import {lastTable} from "../state/last_table";
 import {collections} from "../state/network";
 import {type OwnView, listOwnViews} from "../state/own_views";
 import {useQuery} from "../state/query";
@@ -32,6 +34,7 @@ type RecordsProps<V> = {
 /** Without `id`, it shows the list. */
 export function Records<V>(props: RecordsProps<V>) {
   const {collection, id, view, own, list = {}, record} = props as RecordsProps<unknown>;
+  useLayoutEffect(() => void (lastTable.name = collection));
   const query = useQuery([collection], () => client.collections());
   return <Loaded query={query}>{(listed) => {
     const isKnown =

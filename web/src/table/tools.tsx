@@ -4,7 +4,8 @@ import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {mayChangeColumns} from "../designer/column_tasks";
 import {openCall} from "../forms/call";
-import {findCreate, findUpdate} from "../forms/revisions";
+import {findCreate} from "../forms/revisions";
+import {findImport} from "../import/targets";
 import {listAdding} from "../records/actions";
 import type {ListAdditions} from "../records/additions";
 import {AsOfButton} from "../records/days";
@@ -12,7 +13,7 @@ import {reportFailure} from "../records/failure";
 import {StatementButton} from "../records/statement";
 import {stepsOf} from "../records/steps";
 import type {Direction} from "../records/undo_stacks";
-import {describeCollection, hasDividedUpdate} from "../state/descriptions";
+import {describeCollection} from "../state/descriptions";
 import {hasDocuments} from "../state/documents";
 import {offlineSince} from "../state/events";
 import {hasRole, mayCall} from "../state/network";
@@ -68,7 +69,7 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
   const adding = listAdding(collection).filter(({name}) => mayCall(name) && isOffered(added, name));
   const create = adding.find((called) => called === findCreate(collection));
   const main = create ?? (adding.length === 1 ? adding[0] : undefined);
-  const imported = create ?? (hasDividedUpdate(collection) && findUpdate(collection));
+  const imported = singular && findImport(collection);
   return (
     <>
       <Menu label={t.navigation.more} icon="dots" class="compact">

@@ -12,7 +12,15 @@ const texts: PageTexts = {
     inTerminal: "Ihr Wallet signiert in einem Terminal.",
     inTerminalAdvice:
       "Importieren Sie die Datei dort. Dieser Befehl prüft die Zeilen und fragt nur einmal.",
-    whichFunction: "Was soll jede Zeile tun?",
+    whereTo: "Wohin kommen die Zeilen?",
+    byHeadings: "In die Tabelle, zu der die Überschriften passen",
+    tables: "Tabellen",
+    otherActions: "Andere Aktionen, einmal je Zeile",
+    whichTable: (file: string) => `Für welche Tabelle ist ${file} bestimmt?`,
+    whichTableAdvice:
+      "Die Überschriften entscheiden das nicht. In einer falschen Tabelle können Werte öffentlich werden.",
+    goOn: "Weiter",
+    becomePublic: "Diese Texte werden öffentlich.",
     drop: "Legen Sie hier eine CSV-Datei oder Arbeitsmappe ab",
     dropAdvice: "Arbeitsmappen enden auf .xlsx oder .ods. Eine Zeile sollte die Spalten benennen.",
     sentToNode:

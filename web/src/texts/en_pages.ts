@@ -17,7 +17,15 @@ const texts = {
       `It needs one of these roles: ${roles}. An admin can give you one: ${admins}.`,
     inTerminal: "Your wallet signs in a terminal.",
     inTerminalAdvice: "Import the file there. This command checks the rows and asks only once.",
-    whichFunction: "What should each row do?",
+    whereTo: "Where do the rows go?",
+    byHeadings: "To the table that the headings fit",
+    tables: "Tables",
+    otherActions: "Other actions, once for each row",
+    whichTable: (file: string) => `Which table is ${file} for?`,
+    whichTableAdvice:
+      "Its headings do not settle this. In a wrong table, values can become public.",
+    goOn: "Continue",
+    becomePublic: "These texts become public.",
     drop: "Drop a CSV file here, or a workbook",
     dropAdvice: "A workbook is an .xlsx or .ods file. One row should name the columns.",
     sentToNode:

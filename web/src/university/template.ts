@@ -76,8 +76,6 @@ export async function makeTemplate(parts: string[]): Promise<Template> {
       ["continue_certificate", "internal"],
       ["record_publication", "internal"],
       ["set_certificate_logo", "internal"],
-      ["register_student", "usual"],
-      ["issue_grade", "usual"],
       ["cancel_enrolment", "moving"],
     ]),
     dates: ["born"],

@@ -11,6 +11,7 @@
 #include "client/private_values.hpp"
 #include "csv/table.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "tables/registers/public_texts.hpp"
 
 namespace programs {
 
@@ -144,6 +145,7 @@ void ImportReport::print_preview() const {
     print_rows(tables::RowStatus::corrected);
     print_rows(tables::RowStatus::faulty);
     print_warnings();
+    print_public_texts();
     print("Preview: " + describe_counts() + '.');
 }
 
@@ -195,6 +197,15 @@ void ImportReport::print_warnings() const {
             print(fmt::format("  row {}: {}", row.number, join_warnings(row)));
     }
     if (count > kPrintedRowsMax) print(fmt::format("  and {} more", count - kPrintedRowsMax));
+}
+
+void ImportReport::print_public_texts() const {
+    auto texts = tables::list_public_texts(job_.columns(), job_.rows());
+    if (!texts.empty()) print("These texts become public permanently, for example:");
+    for (auto& [field, samples] : texts) {
+        for (auto& sample : samples) sample = base::quote_json(sample);
+        print(fmt::format("  {:<20} {}", field, fmt::join(samples, ", ")));
+    }
 }
 
 Json ImportReport::to_json() const {

@@ -32,6 +32,7 @@ class ImportReport {
     void print_columns() const;
     void print_notes() const;
     void print_warnings() const;
+    void print_public_texts() const;
 
     const tables::ImportFile& file_;
     const tables::Import& job_;
