@@ -14,9 +14,11 @@ import {
 } from "../members/common";
 import {addOwnNode, findNodeRequest, linkToNewOrganisation} from "../members/nodes";
 import {linkToProposal} from "../members/requests";
-import {describeRoles} from "../members/roles";
+import {describeRoles, labelRole} from "../members/roles";
 import {DecisionSheet, saveForWallet} from "../members/sheets";
+import {labelIn, scopeOfCollection} from "../registers/scope";
 import {findChange} from "../state/changes";
+import {isDeclared} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {type NextStep, hasRole, network, status} from "../state/network";
 import {nodeAddress} from "../state/session";
@@ -56,6 +58,29 @@ function listActions({step, wallets, roles: give, organisation}: NextStep): Acti
   );
 }
 
+/** Says what the roles of the step open, and to whom. */
+function Opened({
+  next: {step, wallets, organisation, opens},
+}: {
+  next: NextStep;
+}): JSX.Element | null {
+  if (!opens) return null;
+  const title =
+    step === "grant"
+      ? t.survival.opensToOrganisation(showOrganisation(organisation!))
+      : t.survival.opensToNode(nameWithOrganisation(wallets[0]));
+  const labelColumns = (table: string): string[] =>
+    isDeclared(table) ? opens[table].map((one) => labelIn(scopeOfCollection(table), [one])) : [];
+  return (
+    <Note kind="warn" title={title}>
+      {Object.keys(opens)
+        .map((table) => [labelRole(`reads_${table}`), labelColumns(table).join(", ")])
+        .map(([table, columns]) => (columns ? `${table} (${columns})` : table))
+        .join("; ")}
+    </Note>
+  );
+}
+
 /** One admin can take the roles of a node again, so only the other steps ask for a confirmation. */
 function StepButton({next, text}: {next: NextStep; text: string}): JSX.Element | null {
   const {
@@ -85,7 +110,9 @@ function StepButton({next, text}: {next: NextStep; text: string}): JSX.Element |
         label={t.common.save}
         needsApproval={!isForManager}
         onSubmit={save}
-      />,
+      >
+        <Opened next={next} />
+      </DecisionSheet>,
     );
   return (
     <p class="after">
@@ -106,6 +133,7 @@ function Step({next}: {next: NextStep}): JSX.Element {
       </p>
       {mayInvite && <Copyable text={`${nodeAddress}/${linkToNewOrganisation()}`} />}
       {step === "admins" && !names && <a href="#members">{t.navigation.members}</a>}
+      <Opened next={next} />
       <StepButton next={next} text={text} />
     </>
   );

@@ -25,7 +25,7 @@ export const isImportant = (role: string) => IMPORTANT.includes(role);
 export const isPowerful = (role: string) => isImportant(role) || isReading(role);
 
 /** An admin can invent roles.  They get no label, because that of `admin_` would be "Admin". */
-function labelRole(role: string) {
+export function labelRole(role: string) {
   const name = isReading(role) ? role.slice(READS.length) : role;
   const kind = certificateKinds.value.find(({issued}) => READS + issued === role);
   if (kind) return titleOfKind(kind);

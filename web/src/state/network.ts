@@ -46,7 +46,7 @@ type Status = {
 
 export type NextStep = {
   step: "start" | "invite" | "promote" | "grant" | "read" | "backup" | "files" | "admins" | "alone";
-  wallets: string[]; roles: string[]; organisation?: string;
+  wallets: string[]; roles: string[]; organisation?: string; opens?: Record<string, string[]>;
 };
 type Survival = {
   founder: string; witnesses: number; next?: NextStep; backed_up?: true;

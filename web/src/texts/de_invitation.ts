@@ -86,6 +86,9 @@ const texts: InvitationTexts = {
         "Starten Sie diesen Knoten ohne --alone. Wird er abgetrennt, erzeugt er sonst " +
         "Blöcke, die die anderen ersetzen.",
     },
+    opensToNode: (node) => `Alle, die ${node} betreiben, könnten dann lesen:`,
+    opensToOrganisation: (name) =>
+      `${name} und alle Beschäftigten, die die Leitung dort bestimmt, könnten dann lesen:`,
     give: (roles) => `Rollen geben: ${roles}`,
     byAdmin: "Das kann ein Admin tun.",
     byManager: (name) => `Das kann die Leitung von ${name} tun.`,

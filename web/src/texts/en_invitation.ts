@@ -80,6 +80,9 @@ const texts = {
         "Start this node without --alone. If it is cut off, it mines blocks " +
         "that the others replace.",
     },
+    opensToNode: (node: string) => `Everyone who runs ${node} could then read:`,
+    opensToOrganisation: (name: string) =>
+      `${name}, and any staff whom its managers choose, could then read:`,
     give: (roles: string) => `Give the roles: ${roles}`,
     byAdmin: "An admin can do this.",
     byManager: (name: string) => `A manager of ${name} can do this.`,

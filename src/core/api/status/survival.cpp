@@ -10,12 +10,14 @@
 #include <ranges>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "api/status/advice.hpp"
 #include "api/status/backup_status.hpp"
 #include "api/status/mining_advice.hpp"
+#include "base/loose_json.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
@@ -66,6 +68,24 @@ Json make_step(const char* step, const std::string& text, const Wallets& wallets
 Json make_invitation_step() {
     return make_step("invite", "Get a further node: `jotchain organisation invite` prints the link "
                                "and the command for it.");
+}
+
+Json make_start_step(const Wallets& idle) {
+    return make_step("start",
+                     "Wait for these miners and witnesses: " + join_wallet_names(idle) +
+                         ". Their nodes must run with --mine, and be connected to this one.",
+                     idle);
+}
+
+/// Returns, for example, "students (name, born) and transcripts".
+std::string write_opened_tables(const Json& opened) {
+    std::vector<std::string> tables;
+    for (const auto& [name, columns] : base::loose::members_or_none(opened)) {
+        const auto names = base::loose::list_texts(columns);
+        tables.push_back(names.empty() ? name
+                                       : fmt::format("{} ({})", name, fmt::join(names, ", ")));
+    }
+    return fmt::format("{}", fmt::join(tables, " and "));
 }
 
 /// The network without the founder's node.
@@ -198,12 +218,7 @@ class RemainingNetwork {
     }
 
     [[nodiscard]] Json choose_node_step() const {
-        if (const auto idle = list_idle_nodes(); !idle.empty())
-            return make_step(
-                "start",
-                "Wait for these miners and witnesses: " + join_wallet_names(idle) +
-                    ". Their nodes must run with --mine, and be connected to this one.",
-                idle);
+        if (const auto idle = list_idle_nodes(); !idle.empty()) return make_start_step(idle);
         const auto missing = count_missing_witnesses();
         auto chosen = list_candidates(missing > 0 ? "witness" : "miner");
         const auto count = std::max<std::size_t>(missing, 1);
@@ -229,13 +244,45 @@ class RemainingNetwork {
         return roles;
     }
 
-    /// Requires: another node runs.
+    /// Returns the private columns that the roles open, by table.
+    [[nodiscard]] Json list_opened(const std::vector<std::string>& roles) const {
+        auto opened = Json::object();
+        for (const auto& role : roles) {
+            const auto name = role.substr(role.find('_') + 1);
+            const auto table = registers::describe_collection(state_, name);
+            Json::Array columns;
+            for (const auto& member : table.members)
+                if (table.has_private_part(member) && table.find_column(member) == member)
+                    columns.emplace_back(member);
+            opened.set(name, std::move(columns));
+        }
+        return opened;
+    }
+
+    /// A further reader cannot be made to forget.  So it rather waits for a node that has the
+    /// roles, or else takes the one that reads most tables already.  Requires: another node runs.
     [[nodiscard]] Json choose_reader_step() const {
+        auto absent = list_idle_nodes();
+        std::erase_if(absent, [&](const ledger::Wallet& one) {
+            return std::ranges::none_of(unshared_roles_,
+                                        [&](const auto& role) { return one.has_role(role); });
+        });
+        if (!absent.empty()) return make_start_step(absent);
+        const auto tables = ledger::readable_collections(founder_);
         const auto& node = *std::ranges::min_element(nodes_, {}, [&](const ledger::Wallet& one) {
-            return std::pair{list_ungranted(one).size(), !one.has_role("witness")};
+            const auto is_closed = [&](const auto& name) { return !ledger::may_read(one, name); };
+            return std::tuple{std::ranges::count_if(tables, is_closed), list_ungranted(one).size(),
+                              !one.has_role("witness")};
         });
         const auto ungranted = list_ungranted(node);
-        const auto text = "Let " + base::quote_json(node.name) + " keep the private values. ";
+        auto opened = list_opened(ungranted.empty() ? unshared_roles_ : ungranted);
+        const auto text = fmt::format(
+            "Let {} keep the private values. That opens {} to {}. ", base::quote_json(node.name),
+            write_opened_tables(opened),
+            ungranted.empty() ? std::string{"everyone who runs that node"}
+                              : fmt::format("the organisation {}, and to any staff whom its "
+                                            "managers choose",
+                                            node.organisation()));
         auto step =
             ungranted.empty()
                 ? make_step("read",
@@ -247,6 +294,7 @@ class RemainingNetwork {
                                         "--give {}`.",
                                         text, node.organisation(), fmt::join(ungranted, ",")),
                             {node}, ungranted);
+        step.set("opens", std::move(opened));
         if (node.staff) step.set("organisation", node.organisation());
         return step;
     }

@@ -3,13 +3,18 @@
 
 #include <gtest/gtest.h>
 
+#include <memory>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "api/status/backup_status.hpp"
 #include "base/loose_json.hpp"
 #include "chain/test_network.hpp"
+#include "lang/compiler.hpp"
+#include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/registration.hpp"
 #include "ledger/members.hpp"
 #include "ledger/witnesses.hpp"
 
@@ -54,6 +59,9 @@ struct SurvivalTest : testing::Test {
         vote({"founder", "alice", "bob"});
     }
 
+    [[nodiscard]] base::Json find_next() const {
+        return base::loose::member_or_null(describe_survival(view, info).value(), "next");
+    }
     /// Returns "GAP GAP: STEP WALLETS ROLE ROLE", with the number of wallets.
     [[nodiscard]] std::string summarise() const {
         namespace loose = base::loose;
@@ -112,6 +120,45 @@ TEST_F(SurvivalTest, private_values_and_files_need_a_second_node) {
     EXPECT_EQ(summarise(), "values files admins: read 1 reads_notes");
     set_roles("bob", {"miner", "reads_notes", "witness"});
     EXPECT_EQ(summarise(), "files admins: files 0");
+}
+
+TEST_F(SurvivalTest, the_second_copy_goes_to_the_node_that_reads_most_already) {
+    promote_both();
+    set_roles("founder", {"admin", "miner", "reads_grades", "reads_transcripts", "witness"});
+    for (const auto& [institute, other] : {std::pair{"alice", "bob"}, {"bob", "alice"}}) {
+        set_roles(institute, {"miner", "reads_grades", "witness"});
+        set_roles(other, {"miner", "witness"});
+        EXPECT_EQ(summarise(), "values admins: read 1 reads_transcripts");
+        EXPECT_EQ(base::loose::list_texts(find_next(), "wallets").at(0), base::text(id(institute)));
+    }
+}
+
+TEST_F(SurvivalTest, no_further_node_reads_because_a_reader_is_offline) {
+    promote_both();
+    set_roles("founder", {"admin", "miner", "reads_notes", "witness"});
+    const auto seq = ledger::last_seq(view.tip->state, id("founder")).seq + 1;
+    const auto carol = ledger::register_wallet_action(net.wallet_token("carol", true), {});
+    view.tip = net.mine({net.tx("founder", seq, {carol})}).value();
+    set_roles("carol", {"miner", "reads_notes"});
+    EXPECT_EQ(summarise(), "values admins: start 1");
+}
+
+TEST_F(SurvivalTest, the_step_says_what_a_role_opens_to_whom) {
+    promote_both();
+    set_roles("founder", {"admin", "miner", "reads_students", "witness"});
+    const std::string source = R"(contract school version 1;
+        collection students { key id: int; name: private string(1..9); room: int;
+                              born?: private date; create by clerk; })";
+    ledger::Overlay records{&view.tip->state};
+    records.put(ledger::contract_key("school"),
+                lang::contract_payload(lang::compile(source).value(), source, {}));
+    ledger::put_collection_owner(records, "students", {"school", false, false});
+    view.tip = std::make_shared<chain::ValidBlock>(*view.tip, view.tip->parent,
+                                                   view.tip->state.with(records.diff()));
+    EXPECT_EQ(base::write_json(base::loose::member_or_null(find_next(), "opens")),
+              R"({"students":["name","born"]})");
+    EXPECT_TRUE(base::loose::text_or_empty(find_next(), "text")
+                    .contains("That opens students (name, born) to everyone who runs that node."));
 }
 
 TEST_F(SurvivalTest, the_last_step_is_to_drop_alone) {
