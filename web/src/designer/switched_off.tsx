@@ -1,19 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
-// Warns of the forms and the published views that a version switches off.
+// Warns of the forms and the published views that a version switches off, and of the wordings that
+// it leaves without a column.
 import type {CodedText, Contract} from "jotchain/types";
 import type {JSX} from "preact";
+import {plainSentencesOf} from "../members/contract_sentences";
 import {NodeText} from "../texts/node_text";
 import {Note} from "../ui/basics";
 import {type Compiled, type Edit, compile, requestSource, useAnswer} from "./requests";
 
 export const switchesOff = ({code}: CodedText): boolean =>
-  code === "view.switched_off" || code === "form.switched_off";
+  ["view.switched_off", "form.switched_off", "wording.loses_column"].includes(code);
 
 export const SwitchedOff = ({versions}: {versions: Compiled[]}): JSX.Element => (
   <>
     {versions
-      .flatMap(({draft}) => draft?.coded_sentences ?? [])
-      .filter(switchesOff)
+      .flatMap(({draft}) =>
+        (draft?.coded_sentences ?? [])
+          .filter(switchesOff)
+          .map((one) => plainSentencesOf(draft?.contract).reword(one)),
+      )
       .map((one) => (
         <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
       ))}

@@ -74,6 +74,7 @@ const MEANINGS: Record<string, Meaning[]> = {
   "view.published": ["", "columns"],
   "view.published_private": ["columns", "table"],
   "view.some_records": ["table", "expression"],
+  "wording.loses_column": ["column", "table"],
 };
 
 /** The heading of a proposal, or a note below it, says the same. */

@@ -265,6 +265,8 @@ const texts: NodeSentences = {
     "Diese Version schaltet das Formular $1 aus, bis die Leitung es wieder einschaltet.",
   "view.switched_off":
     "Diese Version schaltet die veröffentlichte Ansicht $1 aus, bis die Leitung sie wieder einschaltet.",
+  "wording.loses_column":
+    "Die Spalte $1 von $2 steht in diesen Vorlagen: $3. Deren Dokumente haben eine Lücke, bis Sie das Feld entfernen.",
   "view.order": "Die Reihenfolge der Ansichten ändert sich.",
 };
 export default texts;

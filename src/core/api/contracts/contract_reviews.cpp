@@ -14,6 +14,7 @@
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/differences/document_difference.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
 
@@ -46,6 +47,14 @@ Json describe_retirement(const std::string& name, const ledger::State& state) {
 std::string find_token_author(const std::string& token, const ledger::State& state) {
     const auto record = state.get({"keys", base::text(jose::parse_jws(token).value().kid)});
     return record ? *base::parse_json(*record)->find("wallet")->string() : "";
+}
+
+std::vector<registers::Sentence> review_wordings(const Json& payload, const ledger::State& state) {
+    Json::Array wordings;
+    for (const auto& record : state.collection(registers::kWordingsCollection))
+        wordings.push_back(*base::parse_json(record.text));
+    const auto registered = ledger::find_contract(state, loose::text_or_empty(payload, "name"));
+    return registers::describe_broken_wordings(registered.value_or(Json{}), payload, wordings);
 }
 
 Json warn_of_source(const std::string& name, const std::string& problem) {
@@ -208,7 +217,8 @@ void ContractReviews::complete(Review& review, const Json& payload,
     review.item.set("verified", review.mismatch->empty());
     const auto difference = registers::compare_contract(draft, state_, functions_, sources_);
     std::vector sentences{registers::announce_contract(payload, state_)};
-    for (const auto* more : {&difference.sentences, &difference.obstacles})
+    const auto wordings = review_wordings(payload, state_);
+    for (const auto* more : {&difference.sentences, &wordings, &difference.obstacles})
         sentences.insert(sentences.end(), more->begin(), more->end());
     if (review.mismatch->empty())
         sentences.push_back(

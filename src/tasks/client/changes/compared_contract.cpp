@@ -4,7 +4,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
+#include <utility>
 
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
@@ -13,6 +15,7 @@
 #include "client/records.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "registers/differences/collection_history.hpp"
+#include "registers/differences/document_difference.hpp"
 #include "registers/differences/offline_registry.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/lineage.hpp"
@@ -84,6 +87,17 @@ std::int64_t count_unconverted(const Node& node, const std::string& collection,
     return 0;
 }
 
+/// A network without documents has none, and a node without lists cannot tell.
+base::Json::Array request_wordings(const Node& node, const NodeRecords& records) try {
+    base::Json::Array wordings;
+    if (!ledger::find_contract(records, registers::kWordingsCollection)) return wordings;
+    RecordReader{node, request_collection(node, registers::kWordingsCollection)}.read(
+        {}, [&](ListedRecord record) { wordings.push_back(std::move(record.stored)); });
+    return wordings;
+} catch (const RefusedError&) {
+    return {};
+}
+
 void compare_with_state(ComparedContract& contract, const contract::RecordView& state,
                         const std::vector<std::string>& functions,
                         const registers::FunctionSources& sources) {
@@ -105,6 +119,10 @@ ComparedContract::ComparedContract(const Node& node, const Source& source) {
     const auto keys = records.load("functions");
     draft = make_next_draft(source, request_lineage(source.contract.file.name, records, keys));
     compare_with_state(*this, records, keep_function_names(keys), request_function_sources(node));
+    if (const auto registered = ledger::find_contract(records, source.contract.file.name))
+        std::ranges::move(registers::describe_broken_wordings(*registered, draft.payload,
+                                                              request_wordings(node, records)),
+                          std::back_inserter(difference.sentences));
 }
 
 ComparedContract::ComparedContract(const Source& earlier, const Source& source)

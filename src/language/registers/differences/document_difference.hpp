@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the wordings of letters that a version of a contract would leave without a column.
+// docs/BEHAVIOUR.md defines their stored form.  A program can store any text, so any is accepted.
+#pragma once
+#include <vector>
+
+#include "base/json.hpp"
+#include "registers/sentence.hpp"
+
+namespace registers {
+
+/// The collection of contracts/documents/documents.jot.
+inline constexpr const char* kWordingsCollection = "document_wordings";
+
+/// Returns a sentence for each column that `after` removes, and that a wording uses.  `before` and
+/// `after` are tokens or records of the contract, and `wordings` are stored records.
+std::vector<Sentence> describe_broken_wordings(const base::Json& before, const base::Json& after,
+                                               const base::Json::Array& wordings);
+
+}  // namespace registers
