@@ -19,6 +19,11 @@ def test_label(label: str) -> Part:
     return run_part
 
 
+def test_systems(run: Run, factor: int) -> None:
+    run.install("--firefox")
+    test_label("long")(run, factor)
+
+
 def test_with_gcc(run: Run, _: int) -> None:
     run.install("--first-tier")
     build = run.configure("gcc")
@@ -79,7 +84,7 @@ PARTS: dict[str, Part] = {
     "lives": test_label("lives"),
     "reproduce": reproduce_release,
     "old-packages": build_releases,
-    "systems": test_label("long"),
+    "systems": test_systems,
     "fuzzing": fuzz_and_analyze,
     "alone-1": compile_alone("src/foundation/", "src/protocol/", "src/language/", "src/core/"),
     "alone-2": compile_alone("src/platform/", "src/services/", "src/tasks/"),

@@ -10,13 +10,25 @@ import {type Line, type Piece, type Wording, writeField} from "./wording";
 
 type Props = {wording: Wording; filled: Filled};
 
+/** About this many characters fit into a line, besides the gaps between the columns of a table. */
+const LINE_CHARACTERS = 72;
+/** A day with its comma, as in `02.01.2027,`. */
+const WHOLE_WORD_CHARACTERS = 11;
+
+/** A table breaks only a word that is longer than its column's share of the page. */
+function classify(columns: Table["columns"], at: number, text: string): string {
+  const max = Math.max(WHOLE_WORD_CHARACTERS, LINE_CHARACTERS / columns.length);
+  const isLong = text.split(/\s/).some((word) => word.length > max);
+  return [columns[at].class, isLong && "long"].filter(Boolean).join(" ");
+}
+
 const showTable = ({columns, rows}: Table): VNode => (
   <table>
     <thead>
       <tr>
-        {columns.map((one) => (
-          <th class={one.class}>
-            <bdi>{one.heading}</bdi>
+        {columns.map(({heading}, at) => (
+          <th class={classify(columns, at, heading)}>
+            <bdi>{heading}</bdi>
           </th>
         ))}
       </tr>
@@ -25,7 +37,9 @@ const showTable = ({columns, rows}: Table): VNode => (
       {rows.map((row) => (
         <tr>
           {row.map((cell, at) => (
-            <td class={columns[at].class}>{showContent(cell)}</td>
+            <td class={classify(columns, at, cell.kind === "text" ? cell.text : "")}>
+              {showContent(cell)}
+            </td>
           ))}
         </tr>
       ))}

@@ -69,7 +69,7 @@ const texts: DocumentTexts = {
     printIncomplete: "Auch diese drucken, mit einer Linie für jeden fehlenden Wert",
     print: (count) => (count === 1 ? "1 Dokument drucken" : `${count} Dokumente drucken`),
     printAdvice:
-      "Für eine Datei wählen Sie „Als PDF speichern“. Behalten Sie A4, Maßstab und Ränder bei.",
+      "Für eine Datei wählen Sie „Als PDF speichern“. Behalten Sie A4, Maßstab und Ränder bei. Öffnen Sie in Firefox „Weitere Einstellungen“, und schalten Sie „Kopf- und Fußzeilen drucken“ aus.",
     changesWait:
       "Einige Ihrer Änderungen sind noch nicht gespeichert und fehlen in den Dokumenten.",
     tooMany: (max) =>

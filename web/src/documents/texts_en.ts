@@ -63,7 +63,8 @@ const texts = {
     printIncomplete: "Print these too, with a blank line for each missing value",
     print: (count: number): string =>
       count === 1 ? "Print 1 document" : `Print ${count} documents`,
-    printAdvice: "For a file, choose “Save as PDF”. Keep A4, the scale and the margins.",
+    printAdvice:
+      "For a file, choose “Save as PDF”. Keep A4, the scale and the margins. In Firefox, open “More settings” and switch off “Print headers and footers”.",
     changesWait: "Some of your changes are not saved yet, so the documents do not have them.",
     tooMany: (max: string): string =>
       `You can print up to ${max} documents at once. Tick fewer rows.`,
