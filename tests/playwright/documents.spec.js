@@ -62,6 +62,9 @@ async function changeColumn(page, table, column, name) {
   const dialog = page.getByRole("dialog");
   if (name) await dialog.getByLabel("Name of the column").fill(name);
   await expect(dialog.locator(".sentences[aria-live]")).toContainText(name ?? column);
+  const warning = dialog.locator(".note", {hasText: "is used in these wordings"});
+  await expect(warning).toHaveText(name ? [] : [/Email of Holders.*"Invoice", "Rechnung"/]);
+  await takePicture(page, "column_of_wording");
   for (const box of await dialog.getByRole("checkbox").all()) await box.check();
   await dialog.locator("footer .main").click();
   await expect(dialog).toBeHidden();
@@ -124,6 +127,48 @@ const STEPS = {
     await office.getByLabel("Print these too").check();
     await expect(findDocuments(office)).toHaveCount(60);
     await expect(office.locator(".blank")).toHaveCount(3);
+  },
+
+  async "a ticked row that a search hides is named first, and the order is the table's"({office}) {
+    const dialog = office.getByRole("dialog");
+    const press = (within, name) => within.getByRole("button", {name, exact: true}).click();
+    async function tickAndSearch() {
+      await goTo(office, "records/licences?sort=-id");
+      for (const key of ["L057", "L058", "L060"])
+        await office.locator("tr.record", {hasText: key}).getByRole("checkbox").check();
+      await office.getByRole("searchbox").fill("Taxi");
+      await expect(office.locator("tr.record", {hasText: "L058"})).toHaveCount(0);
+    }
+    await tickAndSearch();
+    for (const action of ["Export", "Print", "Delete", "Erase with all linked records"]) {
+      await press(office.locator(".bulk"), "More actions");
+      await press(office.locator(":popover-open"), action);
+      await expect(dialog.getByRole("listitem")).toHaveText(["L058"]);
+      await press(dialog, "Cancel");
+    }
+    await press(office.locator(".bulk"), "Correct");
+    await dialog.getByLabel("Include this row").check();
+    await press(dialog, "Continue with 3 rows");
+    await expect(dialog).toContainText(/L060.*L057.*L058/);
+    await press(dialog, "Cancel");
+    await press(office.locator(".bulk"), "Documents");
+    await expect(dialog).toContainText("The table does not show 1 ticked row");
+    await takePicture(office, "hidden_row");
+    await press(dialog, "Continue with 2 rows");
+    await expect(findDocuments(office).locator("h2")).toHaveText(["Licence L060", "Licence L057"]);
+  },
+
+  async "a table breaks long words, but no date"({office, node}) {
+    const wording = "wording={licences.holder:issued,trade,holder.name,holder.street,holder.city}";
+    const list = ["id=list", "subject=holders", "name=Liste", "locale=de", wording];
+    await node.cli("submit", "create_document_wording", ...list);
+    const paper = await openDocument(office, "holders", "H005", "Liste");
+    const date = paper.getByText("01.04.2012");
+    await expect(date).toBeVisible();
+    await takePicture(office, "table_with_date");
+    expect(await date.evaluate((text) => text.getClientRects().length)).toBe(1);
+    const [page, table] = [await paper.boundingBox(), await paper.locator("table").boundingBox()];
+    expect(table.width / page.width).toBeLessThan(166 / 210);
   },
 
   async "a trainee gets only what she may read, and that is logged"({node, openAs}) {
@@ -210,7 +255,7 @@ const STEPS = {
     await expect(office.locator("aside")).toContainText("This wording is too long");
     await findText(office).fill("word ".repeat(1999));
     await saveWording(office);
-    await office.getByRole("link", {name: "History"}).click();
+    await office.locator(".wordings li", {hasText: "Terms"}).getByText("History").click();
     await office.getByRole("button", {name: /^Correct/}).click();
     await office.getByRole("dialog").getByLabel("Text").fill("{<script>}");
     await office.getByRole("dialog").locator("footer .main").click();

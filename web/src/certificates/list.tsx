@@ -8,7 +8,7 @@ import {RecordTable} from "../records/record_table";
 import {mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
-import {linkToList} from "../state/router";
+import {linkToList, navigate} from "../state/router";
 import {t} from "../texts";
 import {formatDay, formatNumber, labelOf} from "../texts/format";
 import {Button, Empty, Heading} from "../ui/basics";
@@ -139,11 +139,9 @@ function List({kind, state}: {kind: Kind; state?: string}): VNode {
       searchLabel={texts.search}
       extend={kind.addStatus}
       topics={kind.topics}
-      bulk={(ids) => (
-        <Button icon="print" href={linkWithin(place, ...ids)}>
-          {texts.openAll}
-        </Button>
-      )}
+      bulk={[
+        {label: texts.openAll, icon: "print", run: (ids) => navigate(linkWithin(place, ...ids))},
+      ]}
     />
   );
 }

@@ -4,13 +4,14 @@ import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import type {Topic} from "../state/events";
 import type {Column} from "../ui/table";
+import type {TickedAction} from "./ticked";
 
 export type ListAdditions<V = unknown> = {
   /** Only these functions get the usual buttons.  The template has forms for the others. */
   offered?: string[];
   buttons?: Children;
-  /** Returns buttons for the keys of the ticked rows. */
-  bulk?: (keys: string[]) => Children;
+  /** Returns the actions for this number of ticked rows. */
+  bulk?: (count: number) => TickedAction[];
   /** The members that get no column, and the columns that follow the others. */
   omitted?: string[];
   columns?: Column<V>[];

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import {useState} from "preact/hooks";
 import {describeFailure} from "../forms/refusals";
 import {Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
@@ -12,3 +13,15 @@ export const reportFailure =
         <Note kind="bad" title={describeFailure(error)} />
       </Sheet>,
     );
+
+/** Returns a function that starts the task unless it runs, and the label of its button. */
+export function useTask(label: string, run: () => Promise<unknown>): [() => Promise<void>, string] {
+  const [isBusy, setBusy] = useState(false);
+  async function start(): Promise<void> {
+    if (isBusy) return;
+    setBusy(true);
+    await run().catch(reportFailure(label));
+    setBusy(false);
+  }
+  return [start, isBusy ? `${label}…` : label];
+}

@@ -9,8 +9,8 @@ import {formatNumber} from "../texts/format";
 export const BULK_RECORDS_MAX = 10_000;
 
 /**
- * Returns all records that the options select.  `key` can have any number of keys.  It throws if
- * there are too many, because a part of a list would pass for the whole.
+ * Returns all records that the options select.  `key` can have any number of keys, and then gives
+ * the order.  It throws if there are too many, because a part of a list would pass for the whole.
  */
 export async function readMatches<V>(
   collection: string,
@@ -23,8 +23,8 @@ export async function readMatches<V>(
   };
   if (options.key) {
     check(options.key.length);
-    // `readRecords` begins with the last keys.
-    return [...(await readRecords<V>(collection, options.key.toReversed(), options)).values()];
+    const found = await readRecords<V>(collection, options.key, options);
+    return options.key.flatMap((key) => found.get(key) ?? []);
   }
   const rows: Row<V>[] = [];
   const readPage = (page: ListOptions) => listRecords<V>(collection, {...page, limit: 1000});

@@ -3,7 +3,6 @@
 import type {ListOptions, Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
-import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
 import {FIRST_VIEW, type View, setView, views} from "../state/list_views";
 import {useQuery} from "../state/query";
@@ -11,29 +10,18 @@ import {listRecords} from "../state/records";
 import {walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_register";
-import {Button, Empty, Note} from "../ui/basics";
+import {Button, Empty} from "../ui/basics";
 import {readShortcut} from "../ui/keyboard";
 import {type Column, Pager, SearchField, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
-import {Sheet, openDialog, showDialog} from "../widgets/sheet";
+import {openDialog} from "../widgets/sheet";
 import {NotSearched} from "../widgets/values";
 import type {ExportFormat} from "./export";
+import {useTask} from "./failure";
 import {Printout, readPrintedRows} from "./printout";
+import {type TickedAction, TickedButton} from "./ticked";
 
 const PAGE_SIZE = 25;
-
-/** Returns a function that starts the task unless it runs, and the label of its button. */
-function useTask(label: string, run: () => Promise<unknown>): [() => Promise<void>, string] {
-  const [isBusy, setBusy] = useState(false);
-  async function start(): Promise<void> {
-    if (isBusy) return;
-    setBusy(true);
-    await run().catch((error) => showDialog(
-      <Sheet title={label}><Note kind="bad" title={describeError(error)}/></Sheet>));
-    setBusy(false);
-  }
-  return [start, isBusy ? `${label}…` : label];
-}
 
 type ExportProps = {run: () => Promise<unknown>; label?: string};
 
@@ -43,9 +31,7 @@ export function ExportButton({run, label = t.common.export}: ExportProps) {
 }
 
 /** It also takes the keys for printing.  The browser's menu cannot wait for further rows. */
-export function PrintButton(
-  {run, takesKeys = true}: {run: () => Promise<unknown>; takesKeys?: boolean},
-): VNode {
+export function PrintButton({run}: {run: () => Promise<unknown>}): VNode {
   const [start, text] = useTask(t.common.print, run);
   useLayoutEffect(() => {
     function onKeyDown(event: KeyboardEvent): void {
@@ -54,17 +40,24 @@ export function PrintButton(
       event.preventDefault();
       void start();
     }
-    if (takesKeys) addEventListener("keydown", onKeyDown);
+    addEventListener("keydown", onKeyDown);
     return () => removeEventListener("keydown", onKeyDown);
   });
   return <Button class="wide" icon="print" onClick={start}>{text}</Button>;
 }
 
 /** Offers CSV, and a workbook to a user who is signed in. */
+const listFormats = (): [ExportFormat, string][] => walletId.value
+  ? [["csv", t.common.export], ["xlsx", t.common.exportWorkbook]] : [["csv", t.common.export]];
+
 export const ExportButtons = ({run}: {run: (format: ExportFormat) => Promise<unknown>}) => <>
-  <ExportButton run={() => run("csv")}/>
-  {walletId.value && <ExportButton run={() => run("xlsx")} label={t.common.exportWorkbook}/>}
+  {listFormats().map(([format, label]) => <ExportButton run={() => run(format)} label={label}/>)}
 </>;
+
+export const listTickedExports = (
+  run: (keys: string[], format: ExportFormat) => Promise<unknown>,
+): TickedAction[] =>
+  listFormats().map(([format, label]) => ({label, icon: "export", run: (keys) => run(keys, format)}));
 
 export type RecordTableProps<V> = {
   collection: string;
@@ -75,8 +68,8 @@ export type RecordTableProps<V> = {
   sort: string;
   /** Is shown if the collection has no records. */
   empty: Children;
-  /** Returns the buttons for the keys of the ticked rows. */
-  bulk: (keys: string[]) => Children;
+  /** The actions for the ticked rows, besides the exports. */
+  bulk: TickedAction[];
   /** Adds data from other collections to the rows of a page.  `topics` names these. */
   extend?: (rows: Row<V>[], signal: AbortSignal) => Promise<Row<V>[]>;
   topics?: Topic[];
@@ -101,8 +94,9 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
   const {collection, columns, bulk} = props;
   const {view, change, options, page} = useList(props);
   const [ticked, setTicked] = useState<string[]>([]);
-  const exportButton = (chosen: ListOptions) => <ExportButtons run={async (format) =>
-    (await import("./export")).exportRecords(collection, chosen, format)}/>;
+  const download = async (chosen: ListOptions, format: ExportFormat) =>
+    (await import("./export")).exportRecords(collection, chosen, format);
+  const exports = listTickedExports((key, format) => download({key, sort: options.sort}, format));
   const [printout, setPrintout] = useState<VNode>();
   useLayoutEffect(() => setPrintout(undefined), [page.data]);
   async function printAll(): Promise<void> {
@@ -117,7 +111,7 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
     <div class="tools">
       <SearchField label={props.searchLabel} value={view.q} onInput={(q) => change({q})}/>
       <div class="exports">
-        {exportButton(options)}
+        <ExportButtons run={(format) => download(options, format)}/>
         <PrintButton run={printAll}/>
       </div>
     </div>
@@ -139,8 +133,8 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
     </Loaded>
     {ticked.length > 0 && <div class="bulk">
       <p role="status">{t.table.selected(ticked.length)}</p>
-      {bulk(ticked)}
-      {exportButton({key: ticked})}
+      {[...bulk, ...exports].map((action) => <TickedButton key={action.label} {...action}
+        ticked={{collection, keys: new Set(ticked), options: {...options, sort: options.sort ?? "key"}}}/>)}
       <Button class="quiet" icon="close" label={t.table.selectNone} onClick={() => setTicked([])}/>
     </div>}
   </div>;

@@ -67,9 +67,11 @@ export async function listAllRecords<V>(collection: string, options: ListOptions
   return rows;
 }
 
+/** The keys of one request. */
+export const KEYS_MAX = 200, QUERY_BYTES_MAX = 6000;
+
 /** Returns those of the records that exist, by key. */
 export async function readRecords<V>(collection: string, keys: string[], options?: ListOptions) {
-  const KEYS_MAX = 200, QUERY_BYTES_MAX = 6000;
   const rows = new Map<string, Row<V>>();
   for (const rest = [...new Set(keys)]; rest.length > 0;) {
     const key: string[] = [];

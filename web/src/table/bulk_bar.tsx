@@ -6,9 +6,10 @@ import {openBulkAction} from "../records/bulk";
 import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
 import {type Offer, listOffers, listStepOffers} from "../records/offers";
-import {isDeclared} from "../state/descriptions";
+import {type TickedAction, TickedButton, type TickedRows} from "../records/ticked";
+import {findCertificateKind, isDeclared} from "../state/descriptions";
 import {hasDocuments, openDocuments} from "../state/documents";
-import {me} from "../state/network";
+import {mayCall, me} from "../state/network";
 import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
 import "../texts/en_grid";
@@ -17,8 +18,7 @@ import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {showDialog} from "../widgets/sheet";
-import {IssueTickedButton} from "./issue_button";
-import {ListOutput} from "./list_output";
+import {listTickedOutputs} from "./list_output";
 import {showWork} from "./work_status";
 import type {Worksheet} from "./worksheet";
 
@@ -54,67 +54,87 @@ function listTicked({rows, ticked: {value: ticked}}: Worksheet): unknown[] | und
 
 const isDangerous = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
 
-async function openErasure({collection, ticked}: Worksheet): Promise<void> {
-  const keys = [...ticked.value];
+async function openErasure({collection, ticked}: Worksheet, keys: string[]): Promise<void> {
   const {EraseTickedSheet} = await import("../records/erase_ticked");
   showDialog(
     <EraseTickedSheet {...{collection, keys}} onErased={() => (ticked.value = new Set())} />,
   );
 }
 
-export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}): VNode | null {
-  const keys = [...sheet.ticked.value];
-  if (!keys.length) return null;
+/** Loads the code of certificates only when the action runs. */
+function findIssuing(collection: string): TickedAction | undefined {
+  const kind = findCertificateKind(collection);
+  if (!kind || !mayCall(kind.actions.issue)) return undefined;
+  const run = async (keys: string[]): Promise<void> =>
+    (await import("../certificates/issue_ticked")).showIssueSheet(kind, keys);
+  return {label: t.grid.issueCertificates, icon: "paper", run};
+}
+
+/** Returns the actions of the bar, and those of its menu. */
+function listActions(sheet: Worksheet, added: ListAdditions): TickedAction[][] {
+  const {collection, ticked} = sheet;
   // A signer must see each record.
-  const offers = listOffers(sheet.collection).filter(
+  const offers = listOffers(collection).filter(
     ({called, sign}) => !sign && isOffered(added, called.name),
   );
-  const show = (offer: Offer): VNode => (
-    <Button
-      class={isDangerous(offer) ? "danger" : undefined}
-      onClick={() =>
-        showWork(sheet.collection, t.batches.reading, () =>
-          openBulkAction(
-            offer,
-            sheet.collection,
-            {key: keys},
-            (refused) => (sheet.ticked.value = new Set(refused)),
-          ),
-        )
-      }
-    >
-      {offer.label}
-    </Button>
+  const toAction = (offer: Offer): TickedAction => ({
+    label: offer.label,
+    class: isDangerous(offer) ? "danger" : undefined,
+    run: (key) =>
+      showWork(collection, t.batches.reading, () =>
+        openBulkAction(offer, collection, {key}, (refused) => (ticked.value = new Set(refused))),
+      ),
+  });
+  const documents: TickedAction = {
+    label: t.navigation.documents,
+    icon: "print",
+    run: (keys) => openDocuments(collection, keys),
+  };
+  const erasure: TickedAction = {
+    label: t.erasing.withLinked,
+    class: "danger",
+    run: (keys) => openErasure(sheet, keys),
+  };
+  return [
+    [
+      ...(added.bulk?.(ticked.value.size) ?? []),
+      ...listStepOffers(collection, listTicked(sheet)).map(toAction),
+      ...offers.filter((offer) => !isDangerous(offer)).map(toAction),
+      hasDocuments(collection) && documents,
+    ],
+    [
+      ...listTickedOutputs(sheet.list),
+      findIssuing(collection),
+      ...offers.filter(isDangerous).map(toAction),
+      me.value && isDeclared(collection) && !added.offered && erasure,
+    ],
+  ].map((actions) => actions.flatMap((action) => action || []));
+}
+
+export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}): VNode | null {
+  const keys = sheet.ticked.value;
+  const loaded = sheet.rows.loaded.value;
+  if (!keys.size || !loaded) return null;
+  const ticked: TickedRows = {
+    collection: sheet.collection,
+    keys,
+    options: loaded.list.options,
+    groups: loaded.groups?.map(({where}) => where),
+  };
+  const [inBar, inMenu] = listActions(sheet, added).map((actions) =>
+    actions.map((action) => <TickedButton key={action.label} ticked={ticked} {...action} />),
   );
-  const total = sheet.rows.loaded.value?.total ?? 0;
   return (
     <div class="bulk">
-      <p role="status">{t.table.selected(keys.length)}</p>
-      {total > 0 && !isAllTicked(sheet) && (
+      <p role="status">{t.table.selected(keys.size)}</p>
+      {loaded.total > 0 && !isAllTicked(sheet) && (
         <Button class="quiet wide" onClick={() => tickAll(sheet)}>
-          {t.grid.selectAll(formatNumber(total))}
+          {t.grid.selectAll(formatNumber(loaded.total))}
         </Button>
       )}
-      {added.bulk?.(keys)}
-      {listStepOffers(sheet.collection, listTicked(sheet)).map(show)}
-      {offers.filter((offer) => !isDangerous(offer)).map(show)}
-      {hasDocuments(sheet.collection) && (
-        <Button icon="print" onClick={() => openDocuments(sheet.collection, keys)}>
-          {t.navigation.documents}
-        </Button>
-      )}
+      {inBar}
       <Menu label={t.grid.moreActions} icon="dots">
-        <ListOutput list={{...sheet.list, options: {key: keys, sort: sheet.list.options.sort}}} />
-        <IssueTickedButton table={sheet.collection} keys={keys} />
-        {offers.filter(isDangerous).map(show)}
-        {me.value && isDeclared(sheet.collection) && !added.offered && (
-          <Button
-            class="danger"
-            onClick={() => openErasure(sheet).catch(reportFailure(t.erasing.withLinked))}
-          >
-            {t.erasing.withLinked}
-          </Button>
-        )}
+        {inMenu}
       </Menu>
       <Button
         class="quiet"

@@ -8,7 +8,8 @@ import {DeletedSheet} from "../records/deleted";
 import {nameGenerated} from "../records/actions";
 import type {ExportFormat} from "../records/export";
 import {type PrintedGroup, Printout, readPrintedRows} from "../records/printout";
-import {ExportButtons, PrintButton} from "../records/record_table";
+import {ExportButtons, PrintButton, listTickedExports} from "../records/record_table";
+import type {TickedAction} from "../records/ticked";
 import {isRevision} from "../registers/members";
 import {describeCollection, isDeclared} from "../state/descriptions";
 import {readerOptions} from "../state/records";
@@ -158,17 +159,24 @@ export function usePrintMenu(sheet: Worksheet, totals?: Record<string, MemberTot
   }, [sheet, totals]);
 }
 
+export function listTickedOutputs(list: ShownList): TickedAction[] {
+  const narrow = (key: string[]): ShownList => ({...list, options: {key, sort: list.options.sort}});
+  return [
+    ...listTickedExports((keys, format) => exportList(narrow(keys), format)),
+    {label: t.common.print, icon: "print", class: "wide", run: (keys) => printList(narrow(keys))},
+  ];
+}
+
 export function ListOutput({list}: {list: ShownList}): VNode {
-  const {collection, members, options} = list;
+  const {collection, members} = list;
   const update = findUpdate(collection);
   const called = update && listFileMembers(update, members).length > 0 ? update : undefined;
-  const isWhole = !options.key;
-  useFolderDrop(list, isWhole ? called : undefined);
+  useFolderDrop(list, called);
   return (
     <>
       <ExportButtons run={(format) => exportList(list, format)} />
-      <PrintButton run={() => printList(list)} takesKeys={isWhole} />
-      {isWhole && called && (
+      <PrintButton run={() => printList(list)} />
+      {called && (
         <Button
           icon="paper"
           onClick={() => showDialog(<FolderSheet list={list} called={called} />)}
@@ -176,7 +184,7 @@ export function ListOutput({list}: {list: ShownList}): VNode {
           {t.folder.attach}
         </Button>
       )}
-      {isWhole && nameGenerated(collection, "delete") && !listReadRules(collection).length && (
+      {nameGenerated(collection, "delete") && !listReadRules(collection).length && (
         <Button icon="search" onClick={() => showDialog(<DeletedSheet collection={collection} />)}>
           {t.restore.deletedRecords}
         </Button>

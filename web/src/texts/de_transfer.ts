@@ -89,6 +89,13 @@ const texts: TransferTexts = {
     changedMeanwhile: "Jemand hat die Tabelle währenddessen geändert. Versuchen Sie es erneut.",
     allGroups: "Alle Gruppen",
     stopped: "Sie haben vor diesem Eintrag abgebrochen.",
+    hidden: {
+      title: (number) =>
+        `Die Tabelle zeigt ${formatNumber(number)} markierte ${number === 1 ? "Zeile" : "Zeilen"} gerade nicht an.`,
+      more: (number) => `und ${number} weitere`,
+      include: (number) => `Diese ${number === 1 ? "Zeile" : "Zeilen"} einbeziehen`,
+      goOn: (number) => `Weiter mit ${formatNumber(number)} ${number === 1 ? "Zeile" : "Zeilen"}`,
+    },
   },
 
   folder: {

@@ -86,6 +86,13 @@ const texts = {
     changedMeanwhile: "Somebody has changed the table while it was read. Try again.",
     allGroups: "All groups",
     stopped: "You have stopped before this record.",
+    hidden: {
+      title: (number: number): string =>
+        `The table does not show ${count(number, "ticked row")} at the moment.`,
+      more: (number: string): string => `and ${number} more`,
+      include: (number: number): string => `Include ${number === 1 ? "this row" : "these rows"}`,
+      goOn: (number: number): string => `Continue with ${count(number, "row")}`,
+    },
   },
 
   folder: {

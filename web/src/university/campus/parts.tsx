@@ -23,8 +23,10 @@ export const AddButton = ({to, ...props}: {to: keyof typeof KINDS; class?: strin
     {t.university.add[to]}
   </CallButton>;
 
+export const openEnrolment = async (students: string[]) =>
+  (await loadSheets()).enrol({collection: "courses", given: students});
+
 export const EnrolButton = ({students}: {students: string[]}) =>
-  <CallButton needs="enrol_student"
-    onClick={async () => (await loadSheets()).enrol({collection: "courses", given: students})}>
+  <CallButton needs="enrol_student" onClick={() => openEnrolment(students)}>
     {t.university.enrol}
   </CallButton>;

@@ -2,11 +2,14 @@
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {Value} from "../../widgets/untyped_value";
-import {IssueButton, OutdatedNote, StudentCertificates} from "../certificates/notices";
+import {
+  IssueButton, OutdatedNote, StudentCertificates, labelIssue, mayIssue,
+} from "../certificates/notices";
 import type {RecordAdditions} from "../../records/additions";
+import type {TickedAction} from "../../records/ticked";
 import {Records} from "../../table/records_page";
 import {mayCall, mayRead} from "../../state/network";
-import {type PageProps, linkToRecord} from "../../state/router";
+import {type PageProps, linkTo, linkToRecord, navigate} from "../../state/router";
 import {t} from "../../texts";
 import "../../texts/en_forms";
 import "../texts/en_pages";
@@ -14,7 +17,7 @@ import {Empty} from "../../ui/basics";
 import type {Column} from "../../ui/table";
 import {Loaded} from "../../widgets/loaded";
 import {type Entry, type Seat, readText, useSeats} from "./data";
-import {AddButton, CallButton, EnrolButton, ImportButton} from "./parts";
+import {AddButton, CallButton, EnrolButton, ImportButton, openEnrolment} from "./parts";
 import {HiddenSeatsNote, SeatTable, cancelColumns, gradeColumn, nameColumn} from "./seats";
 import {changeId} from "./sheets";
 
@@ -49,9 +52,15 @@ const addToRecord = (row: Row<Entry>): RecordAdditions => ({
   aside: <StudentCertificates student={row.key}/>,
 });
 
+const listTickedActions = (count: number): TickedAction[] => [
+  mayCall("enrol_student") && {label: t.university.enrol, run: openEnrolment},
+  mayIssue() && {label: labelIssue(count), icon: "paper",
+    run: (keys: string[]) => navigate(linkTo("issue", ...keys))},
+].flatMap((action) => action || []);
+
 export const StudentsPage = ({args: [id]}: PageProps): VNode =>
   <Records collection="students" id={id || undefined} record={addToRecord} list={{
     offered: [], omitted: ["born", "registered_by"],
     buttons: <><ImportButton name="register_student"/><AddButton to="students" class="main"/></>,
-    bulk: (keys) => <><EnrolButton students={keys}/><IssueButton students={keys}/></>,
+    bulk: listTickedActions,
   }}/>;

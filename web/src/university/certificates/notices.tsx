@@ -37,7 +37,9 @@ export function StudentCertificates({student}: {student: string}) {
   return module ? <module.CertificatesOf student={student}/> : null;
 }
 
+export const labelIssue = (count: number) => labelOf(count > 1 ? "certificates" : "certificate");
+
 export const IssueButton = ({students, ...rest}: {students: string[]; class?: string}) =>
   !mayIssue() ? null : <Button icon="paper" href={linkTo("issue", ...students)} {...rest}>
-    {labelOf(students.length > 1 ? "certificates" : "certificate")}
+    {labelIssue(students.length)}
   </Button>;
