@@ -132,14 +132,18 @@ const STEPS = {
   async "a ticked row that a search hides is named first, and the order is the table's"({office}) {
     const dialog = office.getByRole("dialog");
     const press = (within, name) => within.getByRole("button", {name, exact: true}).click();
-    async function tickAndSearch() {
-      await goTo(office, "records/licences?sort=-id");
-      for (const key of ["L057", "L058", "L060"])
+    async function tick(query, keys) {
+      await goTo(office, `records/licences?${query}`);
+      for (const key of keys)
         await office.locator("tr.record", {hasText: key}).getByRole("checkbox").check();
-      await office.getByRole("searchbox").fill("Taxi");
-      await expect(office.locator("tr.record", {hasText: "L058"})).toHaveCount(0);
     }
-    await tickAndSearch();
+    await tick("sort=-id&group=trade", ["L058", "L057"]);
+    await press(office.locator(".bulk"), "Documents");
+    await expect(findDocuments(office).locator("h2")).toHaveText(["Licence L057", "Licence L058"]);
+
+    await tick("sort=-id", ["L057", "L058", "L060"]);
+    await office.getByRole("searchbox").fill("Taxi");
+    await expect(office.locator("tr.record", {hasText: "L058"})).toHaveCount(0);
     for (const action of ["Export", "Print", "Delete", "Erase with all linked records"]) {
       await press(office.locator(".bulk"), "More actions");
       await press(office.locator(":popover-open"), action);
