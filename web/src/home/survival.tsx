@@ -72,12 +72,14 @@ function Opened({
   const labelColumns = (table: string): string[] =>
     isDeclared(table) ? opens[table].map((one) => labelIn(scopeOfCollection(table), [one])) : [];
   return (
-    <Note kind="warn" title={title}>
-      {Object.keys(opens)
-        .map((table) => [labelRole(`reads_${table}`), labelColumns(table).join(", ")])
-        .map(([table, columns]) => (columns ? `${table} (${columns})` : table))
-        .join("; ")}
-    </Note>
+    <div class="after">
+      <Note kind="warn" title={title}>
+        {Object.keys(opens)
+          .map((table) => [labelRole(`reads_${table}`), labelColumns(table).join(", ")])
+          .map(([table, columns]) => (columns ? `${table} (${columns})` : table))
+          .join("; ")}
+      </Note>
+    </div>
   );
 }
 
