@@ -49,6 +49,8 @@ std::vector<PublicText> list_public_texts(const ImportColumns& columns,
         }
         if (!samples.empty()) texts.push_back({field.path, std::move(samples)});
     }
+    std::ranges::sort(texts, {},
+                      [&](const PublicText& text) { return columns.columns_of(text.field)[0]; });
     return texts;
 }
 

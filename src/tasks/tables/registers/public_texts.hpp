@@ -15,8 +15,8 @@ struct PublicText {
     std::vector<std::string> samples;  // the first three different values, cut to 80 characters
 };
 
-/// Lists the public texts and lists that the unsaved rows take from the file, in the order of the
-/// fields.  Choices and references are left out, because their texts are public already.
+/// Lists the public texts and lists that the unsaved rows take from the file, in the order of its
+/// columns.  Choices and references are left out, because their texts are public already.
 std::vector<PublicText> list_public_texts(const ImportColumns& columns,
                                           const std::vector<ImportRow>& rows);
 
