@@ -18,6 +18,7 @@
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/declarations.hpp"
+#include "lang/registers/emptied_cells.hpp"
 #include "lang/registers/expansion.hpp"
 #include "lang/registers/faults.hpp"
 #include "lang/registers/readers.hpp"
@@ -276,6 +277,7 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     std::ranges::move(find_sign_off_gaps(contract->file), std::back_inserter(warnings));
     std::ranges::move(find_whole_quotients(contract->file), std::back_inserter(warnings));
     std::ranges::move(find_unbound_writes(contract->file), std::back_inserter(warnings));
+    std::ranges::move(find_tests_of_emptied_cells(contract->file), std::back_inserter(warnings));
     warnings = sorted(std::move(warnings));
     return contract;
 }
