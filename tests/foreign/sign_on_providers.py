@@ -57,6 +57,12 @@ def test_a_login_shows_claims_and_roles_and_is_renewed() -> None:
     assert attempt(refresh="none")["renewed"] is False
 
 
+def test_a_renewal_must_repeat_the_key_of_the_record() -> None:
+    options = *CLERKS, "--sign-on-record", "employee_id=people"
+    assert attempt(*options, refreshes_id_token=False)["name"] == "4711"
+    check_refused("the same record", *options, refreshes_id_token=False, userinfo={"employee_id": None})
+
+
 def test_an_account_without_a_role_is_refused_and_shows_its_claims() -> None:
     assert check_refused("in no group that has a role", login="guest")["claims"]["groups"] == []
 

@@ -29,6 +29,7 @@ class SignOnChecker {
         check_client();
         for (const auto& row : options.required_claims) add_required_claim(row);
         if (!options.record.empty()) set_record(options.record);
+        check_record_prefix();
         check_claims();
         for (const auto& row : options.roles) add_group(row);
         for (const auto& list : options.default_roles)
@@ -107,6 +108,19 @@ class SignOnChecker {
         settings_.record_table = row.substr(sign + 1);
     }
 
+    void check_record_prefix() const {
+        const auto& prefix = settings_.record_prefix;
+        if (prefix.empty()) return;
+        require(!settings_.record_claim.empty(), "--sign-on-record-prefix",
+                " needs --sign-on-record, which names its claim.");
+        require(oidc::is_printable(prefix) && !prefix.contains(' ') &&
+                    prefix.size() <= oidc::kIdBytesMax &&
+                    (!prefix.starts_with("urn:") || prefix.ends_with(':')),
+                "--sign-on-record-prefix",
+                " must be all that stands before the key, with the last colon of a URN. It can "
+                "have 255 ASCII characters, and no space.");
+    }
+
     void add_required_claim(const std::string& row) {
         const auto sign = row.find('=');
         require(sign != std::string::npos && sign > 0 && sign + 1 < row.size() &&
@@ -177,6 +191,17 @@ void add_sign_on_settings(cli::Command& command, SignOnOptions& options) {
         .add_text("--sign-on-record CLAIM=TABLE", options.record,
                   "give each person the record of this table whose key is in this claim")
         .if_wrong("A person who can edit the claim can take a record that has no account yet.");
+    command
+        .add_text("--sign-on-record-prefix TEXT", given.record_prefix,
+                  "text before the key in that claim, such as the beginning of a URN; any other "
+                  "value gives no record")
+        .if_wrong("People get no record.");
+    command
+        .add_flag("--sign-on-split-claims", given.splits_claims,
+                  "split the groups, required claims and the claim of the record at spaces, unless "
+                  "they are lists")
+        .if_off("Values that the provider joins with spaces, as Shibboleth does, match nothing.")
+        .if_on("The group `former admin` counts as the groups `former` and `admin`.");
     command
         .add_text("--sign-on-groups-claim CLAIM", given.groups_claim,
                   "claim with the groups; it can be a path such as realm_access.roles")

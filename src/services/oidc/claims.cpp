@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -45,10 +46,16 @@ std::string read_single(const base::Json& claims, std::string_view path) {
 }
 
 /// Groups are a list, one text, or the names of the members of an object.
-std::vector<std::string> read_values(const base::Json& claims, std::string_view path) {
+std::vector<std::string> read_values(const base::Json& claims, std::string_view path,
+                                     const Settings& settings) {
     const auto* claim = find_claim(claims, path);
     if (claim == nullptr) return {};
-    std::vector<std::string> values{to_text(*claim)};
+    std::vector<std::string> values;
+    if (const auto text = to_text(*claim); settings.splits_claims)
+        for (const auto part : std::views::split(text, ' '))
+            values.emplace_back(part.begin(), part.end());
+    else
+        values.push_back(text);
     for (const auto& item : base::loose::items_or_none(*claim)) values.push_back(to_text(item));
     for (const auto& member : base::loose::members_or_none(*claim)) values.push_back(member.name);
     std::erase(values, "");
@@ -85,7 +92,7 @@ Result<std::vector<std::string>> read_roles(const base::Json& claims, const Sett
             "The provider has left the groups out of the token, as Entra does for more than 200. "
             "The operator should use app roles, or only the groups assigned to the application.");
     auto roles = settings.default_roles;
-    for (const auto& group : read_values(claims, settings.groups_claim))
+    for (const auto& group : read_values(claims, settings.groups_claim, settings))
         if (const auto row = settings.roles_by_group.find(group);
             row != settings.roles_by_group.end())
             roles.insert(row->second.begin(), row->second.end());
@@ -97,10 +104,20 @@ Result<std::vector<std::string>> read_roles(const base::Json& claims, const Sett
 }
 
 /// Returns an empty text for a person without a record.
-Result<std::string> read_record_key(const base::Json& claims, const std::string& path) {
-    if (path.empty() || read_values(claims, path).empty()) return std::string{};
-    auto key = read_single(claims, path);
-    if (key.empty() || make_wallet_name(key) != key)
+Result<std::string> read_record_key(const base::Json& claims, const Settings& settings) {
+    const auto& path = settings.record_claim;
+    const auto& prefix = settings.record_prefix;
+    if (path.empty()) return std::string{};
+    auto values = read_values(claims, path, settings);
+    std::erase_if(values, [&](const std::string& value) { return !value.starts_with(prefix); });
+    if (values.empty()) return std::string{};
+    auto key = prefix.empty() ? read_single(claims, path) : values.front().substr(prefix.size());
+    // A URN has no spaces, and the values that follow it must not become a part of a public name.
+    if (!prefix.empty() && key.contains(' '))
+        return refuse_account("The claim " + quote(path) +
+                              " has several values with spaces between them. The operator should "
+                              "set sign_on_split_claims.");
+    if (values.size() > 1 || key.empty() || make_wallet_name(key) != key)
         return refuse_account(
             fmt::format("The claim {} must be the key of one record, with 1 to {} "
                         "visible characters. Ask the provider's admin to correct it.",
@@ -112,6 +129,10 @@ Result<std::string> read_record_key(const base::Json& claims, const std::string&
 
 bool has_groups(const base::Json& claims, const Settings& settings) {
     return !settings.roles_by_group.empty() && find_claim(claims, settings.groups_claim) != nullptr;
+}
+
+bool has_record(const base::Json& claims, const Settings& settings) {
+    return !settings.record_claim.empty() && find_claim(claims, settings.record_claim) != nullptr;
 }
 
 bool lacks_claims(const base::Json& claims, const Settings& settings) {
@@ -131,7 +152,7 @@ base::Json keep_used_claims(const base::Json& claims, const Settings& settings) 
 Result<Account> read_account(const base::Json& claims, const Settings& settings,
                              const std::string& former_name) {
     for (const auto& [path, allowed] : settings.required_claims) {
-        const auto values = read_values(claims, path);
+        const auto values = read_values(claims, path, settings);
         if (std::ranges::find_first_of(values, allowed) == values.end())
             return refuse_account("The account may not sign in here, because its claim " +
                                   quote(path) + " does not have a required value.");
@@ -141,7 +162,7 @@ Result<Account> read_account(const base::Json& claims, const Settings& settings,
         return refuse_account(fmt::format("The claim {} must be the account's id, with 1 to {} "
                                           "bytes of text. The operator should check the settings.",
                                           quote(settings.id_claim), kIdBytesMax));
-    auto record = read_record_key(claims, settings.record_claim);
+    auto record = read_record_key(claims, settings);
     if (!record) return std::unexpected{record.error()};
     auto name =
         record->empty() ? make_wallet_name(read_single(claims, settings.name_claim)) : *record;

@@ -10,6 +10,8 @@ namespace oidc {
 
 /// Returns whether roles depend on groups, and the claims have these.
 bool has_groups(const base::Json& claims, const Settings& settings);
+/// Returns whether people have records, and the claims have the claim for that.
+bool has_record(const base::Json& claims, const Settings& settings);
 
 /// Returns whether a claim that the settings use is missing, so that UserInfo must be asked.
 bool lacks_claims(const base::Json& claims, const Settings& settings);

@@ -47,6 +47,38 @@ TEST_F(Claims, the_key_of_a_record_names_the_wallet) {
                 FailsWith(refused, "1 to 64"));
 }
 
+TEST_F(Claims, only_the_setting_splits_a_text_and_nothing_splits_the_items_of_a_list) {
+    EXPECT_THAT(roles(R"({"groups":"former audit"})"), IsEmpty());
+    settings.required_claims = {{"affiliation", {"member"}}};
+    const auto* joined = R"({"groups":"clerks  audit ","affiliation":"student member"})";
+    EXPECT_THAT(read(joined), FailsWith(refused, "required value"));
+    settings.splits_claims = true;
+    EXPECT_THAT(roles(joined), ElementsAre("clerk", "reader"));
+    EXPECT_THAT(roles(R"({"groups":["former audit"],"affiliation":"member"})"), IsEmpty());
+    EXPECT_EQ(read(R"({"name":"Anna Berg","affiliation":"member"})").value().name, "Anna Berg");
+}
+
+TEST_F(Claims, only_a_value_with_the_whole_prefix_gives_a_record) {
+    const std::string own = "urn:schac:personalUniqueCode:de:uni.example:Matrikelnummer:";
+    const std::string other = "urn:schac:personalUniqueCode:de:other.example:Matrikelnummer:7";
+    const auto read_text = [&](const std::string& value) {
+        return read(R"({"code":")" + value + "\"}");
+    };
+    settings.record_claim = "code";
+    settings.record_prefix = own;
+    EXPECT_EQ(read_text(own + "0012345").value().name, "0012345");
+    EXPECT_EQ(read(R"({"code":[")" + other + R"(",")" + own + R"(1"]})").value().record, "1");
+    for (const auto& value : {other, std::string{"7"}, 'x' + own + '7'})
+        EXPECT_THAT(read_text(value).value().record, IsEmpty()) << value;
+    EXPECT_THAT(read_text(own), FailsWith(refused, "one record"));
+    EXPECT_THAT(read_text(own + "1 urn:a:b"), FailsWith(refused, "sign_on_split_claims"));
+    settings.splits_claims = true;
+    EXPECT_EQ(read_text(other + ' ' + own + "1 urn:a:b").value().record, "1");
+    EXPECT_THAT(read_text(own + "1 " + own + '2'), FailsWith(refused, "one record"));
+    settings.record_prefix.clear();
+    EXPECT_THAT(read_text("1 2"), FailsWith(refused, "one record"));
+}
+
 TEST_F(Claims, a_path_can_have_names_with_dots) {
     settings.groups_claim = "resource_access.ledger.example.org.roles";
     const auto claims =

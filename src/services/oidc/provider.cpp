@@ -108,6 +108,9 @@ class TokenReader {
         if (account && is_refresh_ && account->id != grant_.id)
             return fail(Failure::Kind::ended, "The account's id has changed. Sign in again.");
         if (account) account->auth_time = auth_time;
+        // The provider may have withdrawn a key that only an earlier ID token has stated.
+        if (account && uses_old_claims && has_record(grant_.claims, settings_))
+            account->record.clear();
         return account;
     }
 

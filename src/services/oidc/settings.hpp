@@ -30,6 +30,10 @@ struct Settings {
     /// The claim with the key of a person's own record, and its table.  Both or neither are empty.
     std::string record_claim;
     std::string record_table;
+    /// The key is what follows this text.  Values of the claim that lack it are ignored.
+    std::string record_prefix;
+    /// Spaces separate the values of groups, required claims and records, unless they are a list.
+    bool splits_claims = false;
 
     bool confirm = false;           // the node has no manager's key; a person confirms changes
     std::int64_t hours = 10;        // of a session in which the provider cannot be asked again

@@ -138,10 +138,9 @@ Decision Staff::admit(const Subject& subject, const base::WalletId& wallet,
     if (time.seconds - account.seen.seconds > kSeenSeconds) account.seen = time;
     if (claims != nullptr) {
         // A renewal without the key must not give a waiting wallet the name of its person.
-        if (is_sign_in || account.record.empty() || !claims->record.empty()) {
+        if (is_sign_in || !claims->record.empty() || node_.settings->record_claim.empty())
             account.name = claims->name;
-            account.record = claims->record;
-        }
+        account.record = claims->record;
         account.set_roles(claims->roles);
     }
     const bool has_wallet = ledger::find_wallet(now.view->tip->state, account.wallet).has_value();

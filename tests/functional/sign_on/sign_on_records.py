@@ -6,6 +6,7 @@ from harness import wait_for
 from readers_club import RECORD_OPTION, add_reader, claim_record, start_club
 from sign_on import reason_of
 from signin import call
+from skipped_time import skip_time
 
 office = start_club()
 node = office.node
@@ -23,6 +24,9 @@ def confirm_with_reason() -> None:
 def test_wrong_settings_are_explained() -> None:
     for value, words in [("readers", "CLAIM=TABLE"), ("email=readers", "cannot edit")]:
         assert words in node.cli("config", "check", *office.options, "--sign-on-record", value, code=2)
+    for options, words in [((), "needs --sign-on-record"), (RECORD_OPTION, "last colon")]:
+        assert words in node.cli("config", "check", *office.options, *options, "--sign-on-record-prefix", "urn:a",
+                                 code=2)
     office.start_again("--sign-on-record", "employee_id=samples")
     assert "no table samples with" in str(node.get("/v1/sign-on")["problems"])
 
@@ -75,13 +79,46 @@ def test_a_record_can_come_after_its_person() -> None:
     wait_for("the link", lambda: read_record("R6").get("account") == finn.id)
 
 
+def test_a_renewal_forgets_a_withdrawn_claim() -> None:
+    for key, has_id_token in ("R7", True), ("R8", False):
+        with office.provider.scripted(refreshes_id_token=has_id_token):
+            wrong = claim_record(office, f"wrong-{key}", key).sign_in()
+            office.provider.account(wrong.login, employee_id=None)
+            office.manage(add_reader(key, "Ida Roos"))
+            skip_time(61)
+            assert "access_token" in wrong.renew()[1]
+        # The node makes its changes in turn, so a link to the record would be there before this one.
+        claim_record(office, f"later-{key}", "none-" + key).sign_in()
+        assert "account" not in read_record(key), key
+
+
+def test_joined_groups_and_a_urn_give_a_role_and_a_record() -> None:
+    prefix = "urn:schac:personalUniqueCode:de:university.example.org:Matrikelnummer:"
+    office.manage(add_reader("R9", "Jon Vik"))
+    office.start_again(*RECORD_OPTION, "--sign-on-split-claims", "--sign-on-record-prefix", prefix)
+    with office.provider.scripted(claims={"groups": "members readers"}):
+        jon = claim_record(office, "jon", f"urn:schac:personalUniqueCode:int:esi:example.org:1 {prefix}R9").sign_in()
+        assert reason_of(claim_record(office, "guest", "R4").finish()) == ("sign_on_refused", "no_record")
+    assert office.wallet(jon.id)["name"] == "R9" and [row["name"] for row in jon.read_records("readers")] == ["Jon Vik"]
+
+
 def test_only_a_role_with_an_own_record_needs_the_claim() -> None:
     assert reason_of(office.person("gita", "readers").finish()) == ("sign_on_refused", "no_record")
     assert office.wallet(office.person("hans", "clerks").sign_in().id)["name"] == "Hans"
 
 
-def test_a_manager_who_confirms_each_person_fills_the_record_in_that_step() -> None:
+def test_a_waiting_wallet_never_gets_the_name_of_its_person_from_a_renewal() -> None:
     office.start_again(*RECORD_OPTION, "--sign-on-confirm")
+    kim = office.person("kim", "clerks", employee_id="K1")
+    assert kim.finish()[1]["waiting"] == "manager"
+    office.provider.account("kim", employee_id=None)
+    for _ in range(2):
+        skip_time(61)
+        assert kim.renew()[1]["name"] == "K1"
+    office.accept_waiting()
+
+
+def test_a_manager_who_confirms_each_person_fills_the_record_in_that_step() -> None:
     cem = claim_record(office, "cem", "R3")
     assert cem.finish()[1]["waiting"] == "manager"
     confirm_with_reason()

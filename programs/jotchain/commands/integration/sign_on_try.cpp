@@ -122,6 +122,10 @@ void test_sign_on(SignOnTestOptions& options) {
         if (renewed->roles != account->roles)
             throw client::RefusedError{"The login works, but its renewal gives other roles. Let "
                                        "the provider also put the groups into UserInfo."};
+        if (renewed->record != account->record)
+            throw client::RefusedError{
+                "The login works, but its renewal does not name the same "
+                "record. Let the provider also put that claim into UserInfo."};
     }
     print_tested_account(*account, settings, as_json);
 }
