@@ -58,9 +58,9 @@ def check_data_directories(files, facts):
         assert "Version 1 of the contract calibration has known faults" in notices and "ref(owner)" in notices, notices
     elif files.name == "62f6275":
         assert "calibration has known faults" in notices and "an earlier author can sign" in notices, notices
-        assert "membership" not in notices and "notary" not in notices, notices
+        assert "membership has known faults. The view" in notices and "notary" not in notices, notices
     else:
-        assert not notices, notices
+        assert notices.count("has known faults") == 1 and "membership has known faults. The view" in notices, notices
     alpha.cli("site", "site", "--no-record")
     alpha.cli("proof", "renew", "instrument.proof", "--vouchers", "--out", "renewed.proof")
     jotchain("verify", "renewed.proof", "--network", facts["network"], *VOUCHED)

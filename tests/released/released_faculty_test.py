@@ -2,10 +2,11 @@
 values.  Its transcript verifies, its wordings are there, and the term goes on.  The node's key has 3,072 bits."""
 import json
 import pathlib
+import subprocess
 
 import pytest
 
-from harness import Node, jotchain, wait_until_idle
+from harness import ENV, JOTCHAIN, Node, jotchain, wait_for, wait_until_idle
 from jotchain import RefusedError
 from key_limits import list_key_sizes
 from laboratories import sign_in
@@ -23,6 +24,11 @@ def read_grades(node: Node, reader: Wallet) -> dict[str, str]:
     """Returns the grades that this person may read."""
     rows = sign_in(node, reader).records("results", private=True)
     return {row["key"]: grade for row in rows if isinstance(grade := row["value"].get("grade"), str)}
+
+
+def read_notes(node: Node) -> str:
+    command = [JOTCHAIN, "status", "--home", node.home]
+    return subprocess.run(command, env=ENV, capture_output=True, text=True, check=False, timeout=120).stderr
 
 
 def test_everybody_gets_the_same_answers(recorded: Recorded) -> None:
@@ -78,3 +84,18 @@ def test_the_term_goes_on(recorded: Recorded) -> None:
     pathlib.Path("certificate.json").write_text(json.dumps(made))
     shown = run_certificate_script("show", ".")
     assert (shown["verdict"], shown["values"]["results"][-1]["grade"]) == ("genuine", "2.3"), shown
+
+
+def test_status_names_the_faulty_version_and_the_next_one_takes_an_emptied_grade_for_none(recorded: Recorded) -> None:
+    node = recorded[0]
+    wait_until_readable(node.start("--alone"), "results")
+    teacher = sign_in(node, SECOND)
+    teacher.update("results", OPEN_RESULT, {"grade": None})
+    grades = read_grades(node, STUDENT)
+    assert "Version 1 of the contract faculty has known faults" in read_notes(node)
+    node.cli("contract", "register", "faculty")
+    wait_for("the correction", lambda: "known faults" not in read_notes(node))
+    with pytest.raises(RefusedError, match="enter the grade before you release it"):
+        teacher.update("results", OPEN_RESULT, {"state": "final"})
+    node.cli("submit", "--final", "cancel_enrolment", f"result={OPEN_RESULT}")
+    assert OPEN_RESULT not in node.records("results") and read_grades(node, STUDENT) == grades

@@ -3,8 +3,6 @@
 
 #include <string_view>
 
-#include "templates/catalog.hpp"
-
 namespace templates {
 
 namespace {
@@ -47,6 +45,22 @@ std::optional<std::string> protect_prices(std::string source) {
     replace_in_source(source, R"(fails "this offer is still open")",
                       quote_custody(R"(fails "the offer must)", ";"));
     return source + '\n' + quote_custody("// Lets the seller", "\n\n") + '\n';
+}
+
+std::vector<KnownFault> find_inherited_faults(const std::string& contract,
+                                              const std::string& source, int generation) {
+    const auto* origin = find_built_in(contract);
+    if (origin == nullptr || generation < 3) return {};
+    std::vector<KnownFault> faults;
+    for (const auto& fault : origin->faults)
+        if (!fault.replacements.empty() && source.contains(fault.replacements.front().before))
+            faults.push_back(fault);
+    return faults;
+}
+
+std::string correct_inherited_fault(const KnownFault& fault, std::string source) {
+    for (const auto& [before, after] : fault.replacements) replace_in_source(source, before, after);
+    return source;
 }
 
 }  // namespace templates

@@ -4,6 +4,9 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
+
+#include "templates/catalog.hpp"
 
 namespace templates {
 
@@ -16,5 +19,12 @@ std::string avoid_taken_names(const std::string& contract, std::string source,
 
 /// Corrects a source that descends from version 1 of `custody`.  Returns nullopt for any other one.
 std::optional<std::string> protect_prices(std::string source);
+
+/// Returns the faults that a contract has from the template of its name.  The corrections need
+/// generation 3 of the compiler, so there are none for an earlier one.
+std::vector<KnownFault> find_inherited_faults(const std::string& contract,
+                                              const std::string& source, int generation);
+/// The result may not compile, if admins have changed what the correction uses.
+std::string correct_inherited_fault(const KnownFault& fault, std::string source);
 
 }  // namespace templates

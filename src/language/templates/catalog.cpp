@@ -27,6 +27,16 @@ std::vector<std::string> read_manifest_texts(const Json& object, std::string_vie
     return texts;
 }
 
+KnownFault read_known_fault(const Json& listed) {
+    KnownFault fault{read_manifest_texts(listed, "functions"),
+                     base::loose::number_or(listed, "version", 0),
+                     *listed.find("notice")->string()};
+    for (const Json& pair : read_manifest_list(listed, "replacements"))
+        fault.replacements.push_back(
+            {*pair.array()->at(0).string(), *pair.array()->at(1).string()});
+    return fault;
+}
+
 BuiltIn read_manifest(const std::string& name, const Json& manifest) {
     BuiltIn result{name, *manifest.find("title"), *manifest.find("summary")};
     for (const auto& path : read_manifest_texts(manifest, "sources"))
@@ -43,9 +53,7 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
     result.node_roles = read_manifest_texts(manifest, "node_roles");
     result.recognised_by = read_manifest_texts(manifest, "recognised_by");
     for (const Json& fault : read_manifest_list(manifest, "faults"))
-        result.faults.push_back({read_manifest_texts(fault, "functions"),
-                                 *fault.find("version")->integer(),
-                                 *fault.find("notice")->string()});
+        result.faults.push_back(read_known_fault(fault));
     return result;
 }
 

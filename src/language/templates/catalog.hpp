@@ -32,11 +32,19 @@ struct SampleTable {
     std::string organisation;
 };
 
+struct Replacement {
+    std::string before;
+    std::string after;
+};
+
 /// A fault of an earlier version, which networks may still have.
 struct KnownFault {
-    std::vector<std::string> functions;
+    std::vector<std::string> functions;  // single functions, which have the fault in `version`
     std::int64_t version = 0;
     std::string notice;
+    /// These correct the source of a contract, which has the fault if it has the text of the first
+    /// one.  Its version does not tell, because each change in the designer raises that.
+    std::vector<Replacement> replacements = {};
 };
 
 struct BuiltIn {

@@ -4,8 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
+#include "design/edited_collection.hpp"
 #include "design/file_survey.hpp"
 #include "design/source_edits.hpp"
 #include "design/source_text.hpp"
@@ -78,9 +80,26 @@ Sentence rename_ambiguous(std::string& source, const lang::RightsFault& fault) {
     return sentence;
 }
 
+/// A correction that does not fit the changed source must not prevent other changes.
+Sentence correct_template_fault(std::string& source, const templates::KnownFault& fault,
+                                int generation) {
+    const auto passage = source.find(fault.replacements.front().before);
+    const auto line =
+        static_cast<int>(1 + std::ranges::count(std::string_view{source}.substr(0, passage), '\n'));
+    auto corrected = templates::correct_inherited_fault(fault, source);
+    if (!lang::compile(corrected, generation))
+        return make_sentence({"correction.template_left",
+                              "Line {} has a fault of the template, which only a developer can "
+                              "correct in this register."},
+                             line);
+    source = std::move(corrected);
+    return make_sentence(
+        {"correction.template", "A fault of the template in line {} is corrected."}, line);
+}
+
 }  // namespace
 
-CorrectedSource correct_source(std::string source) {
+CorrectedSource correct_source(std::string source, int generation) {
     CorrectedSource result{std::move(source), {}};
     if (auto corrected = templates::protect_prices(result.source)) {
         result.source = std::move(*corrected);
@@ -98,6 +117,9 @@ CorrectedSource correct_source(std::string source) {
                                                                           : name_any_owner_role;
         result.sentences.push_back(correct(result.source, *fault));
     }
+    for (const auto& fault : templates::find_inherited_faults(
+             parse_edited_source(result.source).name, result.source, generation))
+        result.sentences.push_back(correct_template_fault(result.source, fault, generation));
     for (const auto& fault : lang::find_rights_faults(result.source, lang::kGeneration))
         if (fault.diagnostic.is_warning && result.sentences.size() < kEditsMax)
             result.sentences.push_back(

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Corrects what an earlier compiler has accepted and this one refuses, so that an office without a
-// developer can still change its register.
+// Corrects what an earlier compiler has accepted and this one refuses, and the known faults of a
+// template, so that an office without a developer can still change its register.
 #pragma once
 #include <string>
 #include <vector>
 
+#include "lang/syntax.hpp"
 #include "registers/sentence.hpp"
 
 namespace design {
@@ -15,7 +16,7 @@ struct CorrectedSource {
 };
 
 /// The source must have no syntax error.  Throws tables::ImportError.
-CorrectedSource correct_source(std::string source);
+CorrectedSource correct_source(std::string source, int generation = lang::kGeneration);
 
 /// Compiles the last version of a change in several steps, before its first step.  Throws
 /// tables::ImportError with this code and the lines that stand against it.

@@ -208,8 +208,9 @@ api::Response answer_compiler(const tables::TableCall& call) {
     for (auto& edit : edits)
         if (edit.verb == Edit::Verb::add_collection)
             edit.retired = request_retired_names(call.node);
-    const auto next =
-        edits.empty() ? CorrectedSource{source, {}} : correct_source(edit_source(source, edits));
+    const auto next = edits.empty() ? CorrectedSource{source, {}}
+                                    : correct_source(edit_source(source, edits),
+                                                     client::request_generation(call.node));
     tick();
     auto compiled = compile_draft(call.node, next.source, tick);
     if (compiled.find("draft") != nullptr)

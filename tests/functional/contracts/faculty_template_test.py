@@ -35,7 +35,7 @@ def test_the_rules_of_the_contract() -> None:
     """The labels make way for the cases, because a source has at most 32 KiB."""
     source = re.sub(r"(?ms)^labels .*?^}$", "", (ROOT / "contracts/faculty/faculty.jot").read_text())
     pathlib.Path("cases.jot").write_text(source + (TESTS / "contracts/faculty_cases.txt").read_text())
-    assert "7 passed, 0 failed" in jotchain("contract", "test", "cases.jot")
+    assert "8 passed, 0 failed" in jotchain("contract", "test", "cases.jot")
 
 
 def test_an_outsider_checks_a_result_and_its_ballots_offline() -> None:
@@ -99,3 +99,7 @@ def test_an_open_decision_of_membership_keeps_its_rules() -> None:
     assert "not on the roll" in submit(node, vote("new", "M2"), code=1)
     assert {key: (one["state"], one["yes"]) for key, one in node.records("decisions").items()} == {
         "old": ("accepted", 2), "new": ("open", 1)}
+    submit(node, {"action": "create_member", "record": {"number": "M3", "name": "A", "joined": "2999-01-01"}})
+    node.cli("submit", "--final", "update_member", "number=M1", "left=2999-01-01")
+    node.cli("submit", "--final", "update_member", "number=M2", "left=2020-01-02")
+    assert list(json.loads(node.cli("state", "members", "--view", "Current members"))) == ["M1"]

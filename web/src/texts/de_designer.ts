@@ -235,7 +235,7 @@ const texts: DesignerTexts = {
     differences: "Was sich ändert",
     isOld: "Eine frühere Version von jotchain hat dieses Register erstellt.",
     correctOld:
-      "Seine nächste Version behebt auch bekannte Fehler in seinen Rechten. Sie können " +
+      "Seine nächste Version behebt auch seine bekannten Fehler. Sie können " +
       "diese Version erstellen, ohne eine Spalte zu ändern.",
     recordsStay:
       "Die Einträge bleiben. Ihr Verlauf behält das Gespeicherte, auch aus einer " +

@@ -119,6 +119,9 @@ const texts: NodeSentences = {
   "correction.tests_caller":
     "Ein Recht, das sie mit einer anderen Spalte vergleicht, prüft jetzt, wer die Änderung " +
     "macht, und nicht mehr diese Spalte.",
+  "correction.template": "Ein Fehler der Vorlage in Zeile $1 wird korrigiert.",
+  "correction.template_left":
+    "Zeile $1 hat einen Fehler der Vorlage, der sich hier nur von Hand korrigieren lässt.",
   "correction.needs_developer":
     "Zeile $1 des Quelltexts lässt sich nur von Hand korrigieren („$2“).",
 

@@ -229,7 +229,7 @@ const texts = {
     differences: "What changes",
     isOld: "An earlier version of jotchain has made this register.",
     correctOld:
-      "Its next version also corrects known faults in its rights. You can make that " +
+      "Its next version also corrects its known faults. You can make that " +
       "version without changing a column.",
     recordsStay: "The records stay. Their history keeps what was stored, also of a removed column.",
     cannotChange: "This change is not possible here. A developer can make it in the source.",

@@ -69,6 +69,14 @@ std::string name_granting_organisations(const std::string& role, const ledger::S
     return fmt::format("{}", fmt::join(ids, ", "));
 }
 
+/// Each sentence of `faults` begins with a space.  Returns an empty text if there are none.
+std::string name_faulty_version(const Json& contract, const std::string& faults) {
+    if (faults.empty()) return {};
+    return fmt::format("Version {} of the contract {} has known faults.{}",
+                       registers::read_version(contract), loose::text_or_empty(contract, "name"),
+                       faults);
+}
+
 }  // namespace
 
 Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array& actions,
@@ -127,10 +135,7 @@ std::string describe_rights_faults(const Json& contract, const std::string& sour
         if (templates::protect_prices(source))
             text += " The seller alone can erase the price of a sale.";
     }
-    if (text.empty()) return {};
-    return fmt::format("Version {} of the contract {} has known faults.{}",
-                       registers::read_version(contract), loose::text_or_empty(contract, "name"),
-                       text);
+    return name_faulty_version(contract, text);
 }
 
 std::string describe_registered_faults(const Json& contract, const ledger::State& state) {
@@ -142,6 +147,17 @@ std::string describe_registered_faults(const Json& contract, const ledger::State
                                       : lang::Lineage{});
 }
 
+std::string describe_inherited_faults(const Json& contract, const ledger::State& state) {
+    const auto source =
+        ledger::find_contract_source(state, loose::text_or_empty(contract, "source"));
+    std::string text;
+    for (const auto& fault :
+         templates::find_inherited_faults(loose::text_or_empty(contract, "name"), source.value(),
+                                          lang::read_generation(contract)))
+        text += ' ' + fault.notice;
+    return name_faulty_version(contract, text);
+}
+
 std::vector<std::string> list_rights_notices(const ledger::State& state) {
     std::vector<std::string> notices;
     for (const Json& contract : registers::read_contract_records(state)) {
@@ -149,6 +165,9 @@ std::vector<std::string> list_rights_notices(const ledger::State& state) {
         if (const auto faults = describe_registered_faults(contract, state); !faults.empty())
             notices.push_back(faults + " An admin corrects them with a higher version: see "
                                        "\"Correcting rights\" in UPGRADING.md.");
+        if (const auto faults = describe_inherited_faults(contract, state); !faults.empty())
+            notices.push_back(faults + " An admin corrects them under \"Change the register\": see "
+                                       "\"Built-in contracts\" in UPGRADING.md.");
     }
     const auto organisations = ledger::organisation_ids(state);
     if (const auto roles = registers::list_unguarded_roles(state);

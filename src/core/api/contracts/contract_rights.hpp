@@ -21,6 +21,8 @@ std::string describe_rights_faults(const base::Json& contract, const std::string
                                    const lang::Lineage& lineage = {});
 /// Does the same for the record of a contract in this state.
 std::string describe_registered_faults(const base::Json& contract, const ledger::State& state);
+/// Says which faults of its template a registered contract has, or returns an empty text.
+std::string describe_inherited_faults(const base::Json& contract, const ledger::State& state);
 
 /// Returns a text for each registered contract with such faults, and one for unguarded roles.
 std::vector<std::string> list_rights_notices(const ledger::State& state);

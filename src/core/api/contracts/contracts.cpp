@@ -36,7 +36,9 @@ Response get_contract(const ChainRequest& request) {
     auto document = summarise_contract(*record);
     document.set("source",
                  ledger::find_contract_source(state, *record->find("source")->string()).value());
-    if (lang::read_generation(*record) == 3 && !describe_registered_faults(*record, state).empty())
+    if (!describe_inherited_faults(*record, state).empty() ||
+        (lang::read_generation(*record) == 3 &&
+         !describe_registered_faults(*record, state).empty()))
         document.set("needs_correction", true);
     return json_response(document);
 }

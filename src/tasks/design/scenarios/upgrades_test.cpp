@@ -8,6 +8,7 @@
 #include <ranges>
 #include <sstream>
 #include <string>
+#include <tuple>
 
 #include "api/contracts/contract_reviews.hpp"
 #include "api/contracts/contract_rights.hpp"
@@ -15,6 +16,8 @@
 #include "client/contracts/contract_registration.hpp"
 #include "client/errors.hpp"
 #include "design/corrections.hpp"
+#include "design/design_json.hpp"
+#include "design/source_edits.hpp"
 #include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
 #include "test_node/test_node.hpp"
@@ -34,7 +37,68 @@ collection tools keep history {{
     return {"", text, lang::compile(text, generation).value()};
 }
 
+std::string read_template_of_0_6_0(const std::string& name) {
+    std::istringstream lines{source_tree::read("tests/released/300bb13/sources.jsonl")};
+    for (std::string line; std::getline(lines, line);)
+        if (const auto released = base::parse_json(line).value();
+            client::text_of(released, "file").ends_with('/' + name + ".jot"))
+            return client::text_of(released, "source");
+    return {};
+}
+
+Edit make_new_column(const std::string& table, const std::string& label) {
+    return parse_edit(base::Json::object(
+        {{"verb", "add"}, {"collection", table}, {"label", label}, {"type", "string"}}));
+}
+
 }  // namespace
+
+TEST(Upgrades, the_corrections_of_a_template_give_its_present_source) {
+    const auto strip_tests = [](const std::string& source) {
+        return lang::with_version(source.substr(0, source.find("\ntest ")), 1);
+    };
+    for (const std::string name : {"faculty", "membership"}) {
+        const auto old = read_template_of_0_6_0(name);
+        const std::string present{templates::find_built_in(name)->sources.front().text};
+        EXPECT_EQ(strip_tests(correct_source(old).source), strip_tests(present));
+        EXPECT_THAT(correct_source(present).sentences, testing::IsEmpty());
+        EXPECT_THAT(correct_source(old, 2).sentences, testing::IsEmpty());
+    }
+}
+
+TEST(Upgrades, a_changed_register_keeps_the_notice_until_its_faults_are_corrected) {
+    for (const auto& [name, table, next_version] :
+         {std::tuple<std::string, std::string, int>{"faculty", "results", 2},
+          {"membership", "members", 5}}) {
+        const test_node::TestNode node{{.source = read_template_of_0_6_0(name), .users = {}}};
+        const auto& user = node.user("founder");
+        const auto read_notices = [&] {
+            return client::texts_of(user.node.get("/v1/network"), "contract_notices");
+        };
+        user.change_register(name, {make_new_column(table, "Remark")});
+        EXPECT_THAT(read_notices(),
+                    testing::ElementsAre(testing::StartsWith(fmt::format(
+                        "Version {} of the contract {} has known faults.", next_version, name))));
+        const auto contract = user.node.get("/v1/contracts/" + name);
+        EXPECT_TRUE(contract.find("needs_correction"));
+        const auto corrected = correct_source(
+            lang::with_version(client::text_of(contract, "source"), next_version + 1));
+        EXPECT_THAT(corrected.source, testing::HasSubstr("remark?:"));
+        user.register_source(corrected.source);
+        EXPECT_THAT(read_notices(), testing::IsEmpty());
+        EXPECT_FALSE(user.node.get("/v1/contracts/" + name).find("needs_correction"));
+    }
+}
+
+TEST(Upgrades, a_correction_that_does_not_fit_leaves_the_register_changeable) {
+    const auto edit = make_new_column("members", "Current");
+    const auto [source, sentences] =
+        correct_source(edit_source(read_template_of_0_6_0("membership"), {&edit, 1}));
+    EXPECT_TRUE(lang::compile(source));
+    ASSERT_EQ(sentences.size(), 2U);
+    EXPECT_THAT(sentences[0].text, testing::HasSubstr("only a developer"));
+    EXPECT_THAT(sentences[1].text, testing::HasSubstr("is corrected"));
+}
 
 TEST(Upgrades, a_register_keeps_its_authors_defaults_and_earlier_names) {
     const test_node::TestNode node;
