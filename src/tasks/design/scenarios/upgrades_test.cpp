@@ -91,7 +91,7 @@ TEST(Upgrades, a_changed_register_keeps_the_notice_until_its_faults_are_correcte
 }
 
 TEST(Upgrades, a_correction_that_does_not_fit_leaves_the_register_changeable) {
-    const auto edit = make_new_column("members", "Current");
+    const auto edit = make_new_column("members", "Is member today");
     const auto [source, sentences] =
         correct_source(edit_source(read_template_of_0_6_0("membership"), {&edit, 1}));
     EXPECT_TRUE(lang::compile(source));
