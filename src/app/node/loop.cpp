@@ -325,7 +325,7 @@ void Loop::update_circumstances() {
     const auto& sent = backups.sent;
     exchange_->set_circumstances({node_.disk.exists(store::kBackedUpFile), !abandoned_file_.empty(),
                                   read_backup_time(node_.options.home),
-                                  static_cast<std::uint64_t>(sent ? sent->private_bytes : 0),
+                                  sent ? sent->values : private_data::SentLog{},
                                   backups.copied_before});
 }
 

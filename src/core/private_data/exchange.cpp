@@ -438,7 +438,7 @@ void Exchange::sweep(CopyCheck& check, const Situation& situation) {
     const auto items = pace_.choose_items(
         {situation.tip->first_height(), situation.tip->last_transaction,
          situation.final->last_transaction, store_.revision(), readers_.revision(),
-         situation.members.size(), circumstances_.sent_bytes, circumstances_.has_backup,
+         situation.members.size(), store_.sent_bytes(), circumstances_.has_backup,
          circumstances_.has_abandoned_transactions, circumstances_.copied_before},
         situation.now, count + store_.totals().deposits);
     if (!next_swept_) values_.begin_sweep(situation);

@@ -62,7 +62,7 @@ class Exchange {
     void set_circumstances(const Circumstances& circumstances) {
         circumstances_ = circumstances;
         store_.count_since(circumstances.backup_time);
-        values_.confirm_sent(circumstances.sent_bytes);
+        values_.confirm_sent(circumstances.sent);
         values_.confirm_copied(circumstances.copied_before);
     }
     /// Sets how many bytes of deposits this node keeps for one wallet.

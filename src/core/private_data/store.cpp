@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/no_space.hpp"
 #include "private_data/fields.hpp"
 
 namespace private_data {
@@ -16,6 +17,8 @@ namespace {
 constexpr int kTicksPerSave = 5;
 constexpr std::size_t kLinesCheckedPerTick = 128;
 constexpr std::size_t kItemsCountedPerTick = 32'768;
+/// A compaction that removes less frees no block of the disk.
+constexpr std::uint64_t kErasedBytesMin = 4'096;
 
 }  // namespace
 
@@ -48,7 +51,7 @@ void Store::add_all(std::span<const Content> contents) {
         if (const auto old = before.find(item.key)) erase(*old);
         entries.emplace_back(item.key, make_entry(item));
     }
-    index_.put_all(std::move(entries));
+    index_->put_all(std::move(entries));
 }
 
 void Store::erase_key(const base::Hash& key) {
@@ -58,7 +61,7 @@ void Store::erase_key(const base::Hash& key) {
 void Store::update(const Item& before, const Item& after) {
     if (after == before) return;
     release(before);
-    index_.put(after.key, make_entry(after));
+    index_->put(after.key, make_entry(after));
 }
 
 /// Counts the item.  The caller puts the entry into the index.
@@ -76,7 +79,7 @@ void Store::release(const Item& item) {
 void Store::erase(const Item& item) {
     log_.erase(item.line);
     is_sealed_ = false;
-    index_.erase(item.key);
+    index_->erase(item.key);
     release(item);
 }
 
@@ -89,10 +92,18 @@ void Store::erase_with_note(const Item& item) {
 
 void Store::count(const Item& item, std::int64_t sign) {
     ++revision_;
+    if (compaction_) compaction_->note_change(item.key);
     totals_.add(item, sign);
     if (item.needs_copy && since_ && item.received >= *since_ &&
         (!next_counted_ || item.key < *next_counted_))
         need_copy_since_ += sign;
+}
+
+void Store::set_sent(const SentLog& sent) {
+    const Line seal{sent.seal_offset, sent.seal.size()};
+    const bool fits = !sent.seal.empty() && seal.offset + seal.length <= log_.size() &&
+                      log_.read(seal) == sent.seal;
+    sent_bytes_ = fits ? sent.bytes : 0;
 }
 
 void Store::count_since(std::optional<base::Time> time) {
@@ -117,22 +128,32 @@ void Store::tick() {
     ticks_since_save_ = std::min(ticks_since_save_ + 1, kTicksPerSave);
     continue_count();
     check_some_lines();
-    index_.check_next_part();
+    index_->check_next_part();
+    const bool is_wanted = is_mostly_erased() && count_erased_bytes() >= kErasedBytesMin;
+    ticks_mostly_erased_ = is_wanted && !compaction_ ? ticks_mostly_erased_ + 1 : 0;
+    is_compaction_step_due_ =
+        compaction_ || ticks_mostly_erased_ >= options_.ticks_before_compaction;
 }
 
 bool Store::is_save_due() const {
-    return index_.unsaved() > 0 &&
-           (ticks_since_save_ == kTicksPerSave || index_.unsaved() >= options_.unsaved_max);
+    return index_->unsaved() > 0 &&
+           (ticks_since_save_ == kTicksPerSave || index_->unsaved() >= options_.unsaved_max);
 }
 
 void Store::write() {
+    // The new lines need the space more than a compaction does.
+    if (compaction_ && !base::write_if_space([this] { log_.write(); })) drop_compaction();
     log_.write();
+    const bool takes_step = std::exchange(is_compaction_step_due_, false);
+    if (takes_step && !compaction_) begin_compaction();
+    if (compaction_) advance_compaction(takes_step ? (options_.unsaved_max / 4) + 1 : 0);
     if (is_save_due()) save();
 }
 
 void Store::close() {
+    if (compaction_) drop_compaction();
     log_.write();
-    if (index_.unsaved() > 0) save();
+    if (index_->unsaved() > 0) save();
 }
 
 }  // namespace private_data

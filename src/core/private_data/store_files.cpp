@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/no_space.hpp"
 #include "private_data/old_lines.hpp"
 #include "private_data/store.hpp"
 
@@ -11,6 +12,8 @@ namespace private_data {
 using base::Json;
 
 namespace {
+
+constexpr const char* kNewLogFile = "private.log.new";
 
 Json json_of(std::uint64_t number) { return static_cast<std::int64_t>(number); }
 
@@ -23,33 +26,40 @@ Store::Store(disk::Disk& disk, std::shared_ptr<const jose::DataKeys> keys,
       random_bytes_{std::move(random_bytes)},
       options_{std::move(options)},
       log_{disk, kLogFile},
-      index_{open_index(disk)} {
-    disk_.remove(std::string{kLogFile} + ".new");
+      index_{open_index(disk, "items")},
+      spare_index_{open_index(disk, "other")} {
+    // Each compaction exchanges the two.  Earlier releases know only the first.
+    if (index_->mark().empty() && !spare_index_->mark().empty()) std::swap(index_, spare_index_);
+    drop_compaction();
     const auto indexed_bytes = load_mark();
     if (!indexed_bytes) {
         require_key();
-        index_.clear();
+        index_->clear();
     }
     read_lines(indexed_bytes.value_or(0));
     check_some_lines();
-    const auto used = static_cast<std::uint64_t>(totals_.bytes);
     log_.write();
-    // The new index and its merges need space too.
-    if ((has_old_lines_ || log_.size() > 2 * used) && disk_.free_bytes() > 3 * used) compact();
+    if (has_old_lines_ || is_mostly_erased()) begin_compaction();
+    while (compaction_) {
+        advance_compaction(options_.unsaved_max);
+        options_.note_progress();
+    }
 }
 
-hash_index::Index Store::open_index(disk::Disk& disk) {
+std::unique_ptr<hash_index::Index> Store::open_index(disk::Disk& disk, std::string_view name) {
     const auto on_damage = [&disk](const std::string& path) {
         disk.remove(path);
         throw DamagedIndex{path};
     };
     disk.create_folder(kIndexFolder);
     // The index of data format 1 is larger than the new one, so even a full disk gets the space.
-    for (const auto& name : disk.list(kIndexFolder))
-        if (name.starts_with("run-")) disk.remove(disk::join(kIndexFolder, name));
+    for (const auto& file : disk.list(kIndexFolder))
+        if (file.starts_with("run-")) disk.remove(disk::join(kIndexFolder, file));
     for (;;) {
         try {
-            return {disk, {disk::join(kIndexFolder, "items"), on_damage}, Item::kEncodedBytes};
+            return std::make_unique<hash_index::Index>(
+                disk, ledger::DamageReporter{disk::join(kIndexFolder, name), on_damage},
+                Item::kEncodedBytes);
         } catch (const DamagedIndex&) {  // The runs before this one are still of use.
         }
     }
@@ -57,7 +67,7 @@ hash_index::Index Store::open_index(disk::Disk& disk) {
 
 /// Returns how many bytes of the log the index covers, or nullopt if it belongs to another log.
 std::optional<std::uint64_t> Store::load_mark() {
-    const auto mark = base::parse_json(index_.mark());
+    const auto mark = base::parse_json(index_->mark());
     if (!mark) return std::nullopt;
     const auto number = [&](const char* name) {
         return static_cast<std::uint64_t>(*mark->find(name)->integer());
@@ -106,13 +116,13 @@ void Store::read_lines(std::uint64_t offset) {
         if (content && content->kind) {
             const auto item = content->describe(line);
             erase_key(item.key);
-            index_.put(item.key, make_entry(item));
+            index_->put(item.key, make_entry(item));
             if (is_old_line(text)) has_old_lines_ = true;
         } else {
             if (!content && !text.starts_with(' ') && !text.ends_with(' ')) ++damaged_lines_;
             log_.erase(line);
         }
-        if (index_.unsaved() >= options_.unsaved_max) {
+        if (index_->unsaved() >= options_.unsaved_max) {
             add_seal();
             save_index(line.end());
         }
@@ -127,27 +137,54 @@ std::string Store::convert_line(std::string line) const {
                                     : std::move(line);
 }
 
-/// The saves in between have no mark, so a crash makes the next start read all lines.
-void Store::compact() {
-    const auto path = std::string{kLogFile} + ".new";
-    ErasableLog compacted{disk_, path};
-    const auto old = items();
-    index_.clear();
-    std::optional<base::Hash> next;
-    do {
-        for (auto item : old.list(next, options_.unsaved_max)) {
-            release(item);
-            item.line = compacted.append(convert_line(log_.read(item.line)));
-            index_.put(item.key, make_entry(item));
-        }
-        compacted.write();
-        if (next) index_.save("");
-        options_.note_progress();
-    } while (next);
-    disk_.rename(path, kLogFile);
+std::uint64_t Store::count_erased_bytes() const {
+    return log_.size() - std::min(log_.size(), static_cast<std::uint64_t>(totals_.bytes));
+}
+
+bool Store::is_mostly_erased() const { return 2 * count_erased_bytes() > log_.size(); }
+
+/// Does nothing if the disk lacks the space.  The new index and its merges need some too.
+void Store::begin_compaction() {
+    ticks_mostly_erased_ = 0;
+    if (disk_.free_bytes() <= 3 * static_cast<std::uint64_t>(totals_.bytes)) return;
+    base::write_if_space(
+        [this] { compaction_ = std::make_unique<Compaction>(disk_, kNewLogFile, *spare_index_); });
+}
+
+/// Requires: the log has no changes that wait.  A full disk ends the compaction.
+void Store::advance_compaction(std::size_t keys_max) {
+    const auto read_line = [this](const Item& item) { return convert_line(log_.read(item.line)); };
+    const bool has_space = base::write_if_space([&] {
+        compaction_->advance(items(), read_line, keys_max);
+        if (compaction_->is_complete())
+            disk_.rename(kNewLogFile, kLogFile);
+        else if (spare_index_->unsaved() >= options_.unsaved_max)
+            spare_index_->save("");  // without a mark, so no start uses it
+    });
+    if (!has_space)
+        drop_compaction();
+    else if (compaction_->is_complete())
+        adopt_compaction();
+}
+
+/// Until its last save, a crash makes the next start read all lines.
+void Store::adopt_compaction() {
     log_ = ErasableLog{disk_, kLogFile};
+    parties_ = compaction_->parties();
+    totals_ = compaction_->totals();
+    std::swap(index_, spare_index_);
     is_sealed_ = has_old_lines_ = false;
-    save();
+    sent_bytes_ = 0;
+    ++compactions_;
+    drop_compaction();
+    base::write_if_space([this] { save(); });
+}
+
+void Store::drop_compaction() {
+    compaction_.reset();
+    is_compaction_step_due_ = false;
+    disk_.remove(kNewLogFile);
+    spare_index_->clear();
 }
 
 void Store::add_seal() {
@@ -158,13 +195,13 @@ void Store::add_seal() {
 }
 
 void Store::save_index(std::uint64_t indexed_bytes) {
-    index_.save(base::write_json(Json::object({{"indexed", json_of(indexed_bytes)},
-                                               {"old_lines", has_old_lines_},
-                                               {"parties", parties_.to_json()},
-                                               {"seal", hash_seal()},
-                                               {"seal_length", json_of(seal_.length)},
-                                               {"seal_offset", json_of(seal_.offset)},
-                                               {"totals", totals_.to_json()}})));
+    index_->save(base::write_json(Json::object({{"indexed", json_of(indexed_bytes)},
+                                                {"old_lines", has_old_lines_},
+                                                {"parties", parties_.to_json()},
+                                                {"seal", hash_seal()},
+                                                {"seal_length", json_of(seal_.length)},
+                                                {"seal_offset", json_of(seal_.offset)},
+                                                {"totals", totals_.to_json()}})));
 }
 
 void Store::save() {

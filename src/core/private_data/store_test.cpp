@@ -16,12 +16,14 @@ namespace {
 using Texts = std::map<base::ValueId, std::string>;
 
 struct PrivateStore : testing::Test {
+    static constexpr int kWaitSeconds = 10;
+
     PrivateStore() { open(); }
 
     void open(char key = 'k') {
         store.reset();
         lines_read = 0;
-        store.emplace(open_test_store(disk, {8, [this] { ++lines_read; }}, key));
+        store.emplace(open_test_store(disk, {8, [this] { ++lines_read; }, kWaitSeconds}, key));
     }
     static base::ValueId id_of(std::uint64_t number) {
         return {base::sha256(std::to_string(number))};
@@ -84,6 +86,27 @@ struct PrivateStore : testing::Test {
             return true;
         });
         return texts;
+    }
+
+    void run_second() {
+        store->tick();
+        if (store->needs_write()) store->write();
+    }
+    /// Leaves the values from 100 to 139, and stops before the first step of a compaction.
+    void erase_most() {
+        fill(140);
+        for (std::uint64_t number = 0; number < 100; ++number) erase(number);
+        for (int second = 1; second < kWaitSeconds; ++second) run_second();
+    }
+    std::string read_copy() {
+        return disk::read_file(disk, "private.log.new", SIZE_MAX).value_or("");
+    }
+    void copy_some_lines() {
+        for (int second = 0; second < 100 && read_copy().size() < 1'000; ++second) run_second();
+        ASSERT_FALSE(read_copy().empty());
+    }
+    void finish_compaction() {
+        for (int second = 0; second < 100 && store->compactions() == 0; ++second) run_second();
     }
 
     disk::MemoryDisk disk{0};
@@ -232,6 +255,109 @@ TEST_F(PrivateStore, removes_erased_lines_at_a_start_if_they_are_half_of_the_fil
     open();
     EXPECT_EQ(store->totals().need_copy, 19);
     EXPECT_EQ(read_index(), model);
+}
+
+TEST_F(PrivateStore, frees_the_disk_of_erased_lines_while_it_runs) {
+    erase_most();
+    confirm(139);
+    const auto bytes = log().size();
+    const auto earlier = store->items();
+    finish_compaction();
+    EXPECT_LT(log().size(), bytes / 3);
+    EXPECT_EQ(store->totals().need_copy, 39);
+    EXPECT_EQ(earlier.read_disclosure(id_of(100)), "value 100") << "Another thread can have it.";
+    open();
+    EXPECT_LT(lines_read, 5);
+    EXPECT_EQ(store->items().find_value(id_of(139))->copy->confirmed, base::Time{77});
+    EXPECT_EQ(read_index(), model);
+}
+
+// Threat: deleted-value, lost-values
+TEST_F(PrivateStore, follows_the_changes_during_a_compaction) {
+    erase_most();
+    std::uint64_t number = 100;
+    for (; number < 120 && store->compactions() == 0; ++number) {
+        erase(number);
+        add(number + 20, "replaced");
+        add(number + 100, "new");
+        confirm(number + 100);
+        store->write();
+        EXPECT_FALSE(read_copy().contains(id_of(number).hex().substr(0, kNameDigits)));
+        run_second();
+    }
+    finish_compaction();
+    EXPECT_GT(number, 110U) << "No step may take long.";
+    ASSERT_EQ(store->compactions(), 1);
+    EXPECT_EQ(store->totals().need_copy, 140 - static_cast<std::int64_t>(number));
+    EXPECT_EQ(read_index(), model);
+    EXPECT_EQ(read_log(), model);
+}
+
+// Threat: deleted-value, lost-values
+TEST_F(PrivateStore, compacts_although_the_power_fails_or_it_is_killed_at_any_write) {
+    std::mt19937_64 random{1};
+    const auto choose = [&](std::uint64_t bound) { return random() % bound; };
+    bool is_complete = false;
+    for (std::uint64_t round = 0; !is_complete; ++round) {
+        fill(20);
+        add(20, std::string(20'000, 'x'));
+        erase(20);
+        copy_some_lines();
+        erase(round % 20);
+        store->write();
+        const auto compactions = store->compactions();
+        disk.cut_power_after(round / 2);
+        try {
+            for (int second = 0; store->compactions() == compactions; ++second) {
+                ASSERT_LT(second, 100);
+                run_second();
+            }
+            is_complete = true;
+        } catch (const disk::PowerCut&) {
+            ASSERT_LT(round, 1'000U);
+        }
+        round % 2 == 0 ? disk.restart(choose) : disk.restart_process();
+        open();
+        ASSERT_FALSE(disk.exists("private.log.new"));
+        ASSERT_EQ(store->damaged_lines(), 0);
+        ASSERT_EQ(read_index(), model);
+        ASSERT_EQ(read_log(), model);
+    }
+}
+
+TEST_F(PrivateStore, gives_up_a_compaction_on_a_full_disk_and_tries_again) {
+    erase_most();
+    const auto run_on_full_disk = [this] {
+        disk.set_capacity(disk.used_bytes());
+        for (int second = 0; second < 3 * kWaitSeconds; ++second) run_second();
+        EXPECT_FALSE(disk.exists("private.log.new"));
+        EXPECT_EQ(read_log(), model);
+        disk.set_capacity(SIZE_MAX);
+    };
+    run_on_full_disk();
+    copy_some_lines();
+    run_on_full_disk();
+    copy_some_lines();
+    add(0, "It gets the space of the copy.");
+    run_on_full_disk();
+    finish_compaction();
+    EXPECT_EQ(store->compactions(), 1);
+    EXPECT_EQ(read_index(), model);
+}
+
+// Threat: lost-values
+TEST_F(PrivateStore, counts_nothing_as_sent_by_an_offset_in_the_log_before_a_compaction) {
+    erase_most();
+    const auto text = log();
+    const auto seal = text.rfind(kSealPrefix);
+    const SentLog sent{text.size(), seal, text.substr(seal)};
+    store->set_sent(sent);
+    EXPECT_EQ(store->sent_bytes(), text.size());
+    finish_compaction();
+    EXPECT_EQ(store->sent_bytes(), 0U);
+    fill(300);
+    store->set_sent(sent);
+    EXPECT_EQ(store->sent_bytes(), 0U);
 }
 
 // Threat: deleted-value

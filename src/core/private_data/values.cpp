@@ -84,8 +84,10 @@ void Values::confirm(const Item& value, const Copy& copy, bool counts) {
 }
 
 /// A sweep of many values takes minutes, so it does not wait for one.
-void Values::confirm_sent(std::uint64_t bytes) {
-    if (std::exchange(sent_bytes_, bytes) >= bytes) return;
+void Values::confirm_sent(const SentLog& sent) {
+    const auto before = store_.sent_bytes();
+    store_.set_sent(sent);
+    if (before >= store_.sent_bytes()) return;
     std::erase_if(due_, [this](const ValueId& id) {
         const auto value = find(id);
         if (!value || !value->needs_copy || !is_sent(*value)) return false;

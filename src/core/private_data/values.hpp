@@ -21,7 +21,7 @@ struct Circumstances {
     /// It has left a chain whose transactions are not all submitted again.  They need their values.
     bool has_abandoned_transactions = false;
     std::optional<base::Time> backup_time = {};  // the last backup has all earlier values
-    std::uint64_t sent_bytes = 0;   // of the log, which the place of the backups has confirmed
+    SentLog sent = {};
     base::Time copied_before = {};  // a backup that a person has confirmed has all earlier values
 
     /// Returns true if the value must stay, whatever `must_delete` says.
@@ -51,7 +51,7 @@ class Values {
     /// Takes a new confirmation, unless the node relies on another copy that is as good.
     void confirm(const Item& value, const Copy& copy, bool counts);
     /// The values in these first bytes of the log have their second copy at the place of backups.
-    void confirm_sent(std::uint64_t bytes);
+    void confirm_sent(const SentLog& sent);
     /// From the next sweep on, the values that were received before this time count as copied.
     /// Nobody checks that copy again, so the node still hands them to other members.
     void confirm_copied(base::Time before) { copied_before_ = before; }
@@ -88,7 +88,9 @@ class Values {
         const Item& value, const std::optional<ledger::PrivateValue>& known) const;
     void check_copy(const Item& value, const std::optional<ledger::PrivateValue>& used,
                     base::Time now, CopyCheck& check);
-    [[nodiscard]] bool is_sent(const Item& value) const { return value.line.end() <= sent_bytes_; }
+    [[nodiscard]] bool is_sent(const Item& value) const {
+        return value.line.end() <= store_.sent_bytes();
+    }
     [[nodiscard]] bool is_in_backup(const Item& value) const {
         return is_sent(value) || value.received < copied_before_;
     }
@@ -99,7 +101,6 @@ class Values {
     void set_due(const ValueId& id, bool is_due);
 
     Store& store_;
-    std::uint64_t sent_bytes_ = 0;
     base::Time copied_before_;
     std::set<ValueId> due_;  // some of them
     ValueId last_taken_;

@@ -80,7 +80,11 @@ void ContinuousBackup::follow_base() {
     }
     if (writer_) {
         const auto position = writer_->find_confirmed();
-        progress_.sent = api::SentChanges{position.time, position.height, position.values.end};
+        const auto& [end, seal_offset, seal] = position.values;
+        progress_.sent = api::SentChanges{
+            position.time,
+            position.height,
+            {static_cast<std::uint64_t>(end), static_cast<std::uint64_t>(seal_offset), seal}};
         progress_.files = writer_->files();
     }
     publish();

@@ -23,8 +23,7 @@ PrivateFile::PrivateFile(const Options& options, disk::Disk& disk, jose::RandomB
              options.data_keys,
              std::move(random_bytes),
              {.note_progress = std::move(note_progress)}} {
-    using std::filesystem::perms;
-    std::filesystem::permissions(path_, perms::owner_read | perms::owner_write);
+    restrict_access();
     log_damage();
 } catch (const private_data::WrongKey&) {
     throw StartupError{
@@ -34,8 +33,15 @@ PrivateFile::PrivateFile(const Options& options, disk::Disk& disk, jose::RandomB
 }
 
 void PrivateFile::write() {
+    const auto compactions = store_.compactions();
     store_.write();
+    if (store_.compactions() != compactions) restrict_access();
     log_damage();
+}
+
+void PrivateFile::restrict_access() const {
+    using std::filesystem::perms;
+    std::filesystem::permissions(path_, perms::owner_read | perms::owner_write);
 }
 
 void PrivateFile::log_damage() {

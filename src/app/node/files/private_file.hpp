@@ -26,6 +26,7 @@ class PrivateFile {
     void write();
 
   private:
+    void restrict_access() const;
     void log_damage();
 
     std::string path_;

@@ -9,6 +9,7 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "private_data/sent_log.hpp"
 
 namespace api {
 
@@ -32,7 +33,7 @@ struct NodeInfo;
 struct SentChanges {
     base::Time time = {};
     base::Height height = {};
-    std::int64_t private_bytes = 0;  // of private.log
+    private_data::SentLog values = {};
 };
 
 struct BackupInfo {
