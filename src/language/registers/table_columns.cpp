@@ -132,6 +132,7 @@ std::optional<Json> read_in_type(const Json& value, const MemberType& type) {
     const auto text = value.string() != nullptr ? *value.string() : base::write_json(value);
     if (type.is(kDecimalType)) return respell_decimal(text, type.decimals);
     if (type.is(kDateType) && !contract::parse_date(text)) return std::nullopt;
+    if (type.is(kInstantType) && !contract::parse_instant(text)) return std::nullopt;
     if (!type.is(kIntegerType) && !type.is(kBooleanType)) return value;
     auto parsed = base::parse_json(text).value_or(Json{});
     if (type.is(kIntegerType) ? parsed.integer() == nullptr : parsed.boolean() == nullptr)

@@ -7,6 +7,7 @@
 
 #include "csv/table.hpp"
 #include "published/words.hpp"
+#include "registers/cell.hpp"
 #include "registers/labels.hpp"
 
 namespace published {
@@ -69,7 +70,11 @@ std::string Listing::write_csv() const {
     std::vector<std::string> header(columns_.size());
     std::ranges::transform(columns_, header.begin(), &Column::label);
     auto text = std::string{csv::kByteOrderMark} + csv::write_row(header);
-    for (const Row* row : matches_.rows) text += csv::write_row(write_cells(*row));
+    for (const Row* row : matches_.rows) {
+        auto cells = write_cells(*row);
+        for (auto& cell : cells) cell = registers::escape_mark(std::move(cell));
+        text += csv::write_row(cells);
+    }
     return text;
 }
 

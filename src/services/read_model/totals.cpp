@@ -5,6 +5,9 @@
 //
 // The sort key of a private member says only that the record has a value.  The value comes from the
 // private terms, or is counted as lacking.
+//
+// During a change of type, a record that is not converted has its value in the replaced member.  It
+// counts if the new type reads it without doubt, as it does in an export and in a formula.
 #include "read_model/totals.hpp"
 
 #include <algorithm>
@@ -12,6 +15,8 @@
 #include <set>
 #include <utility>
 
+#include "contract/disclosure.hpp"
+#include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/tally.hpp"
@@ -56,6 +61,35 @@ RecordIds list_incomplete(const Collection& collection, const std::string& membe
                : missing;
 }
 
+/// Sort keys in the new type, by record.  nullopt means that a private value cannot be read.
+using UnconvertedValues = std::map<std::int64_t, std::optional<std::string>>;
+
+UnconvertedValues read_unconverted(const Collection& collection, const std::string& member,
+                                   const std::optional<RecordIds>& selected) {
+    const auto& table = collection.description;
+    const auto old = table.find_replaced(member);
+    if (old.empty()) return {};
+    UnconvertedValues values;
+    const PrivateColumn column{collection, old};
+    for (const auto record : intersect(selected, collection.list_missing(member))) {
+        const auto stored = collection.read_record(record);
+        if (registers::resolve_cell(table, stored, read_erased_names(collection.database, record),
+                                    member) != registers::Cause::not_converted)
+            continue;
+        std::optional<base::Json> value{*stored.find(old)};
+        if (contract::digest_in(*value) != nullptr) {
+            const auto key =
+                column.find(static_cast<std::size_t>(record - collection.first_record()));
+            if (!key) values[record] = std::nullopt;
+            value = key ? restore_value(*key, table.type_of(old)) : std::nullopt;
+        }
+        const auto& type = table.type_of(member);
+        if (const auto read = value ? registers::read_in_type(*value, type) : std::nullopt)
+            values[record] = sort_key_of(&*read, type.kind);
+    }
+    return values;
+}
+
 class TotalsReader {
   public:
     /// Only the constructor uses private terms.  `members` are all that `query` groups and adds up.
@@ -72,7 +106,10 @@ class TotalsReader {
                 derived_[member] = collection.derived->compute_column(member, selected_);
         reads_records_ = derived_.empty() && selected_ && selected_->size() <= kParsedRecordsMax &&
                          std::ssize(*selected_) * kSortKeysPerRecord <= collection.count_records();
-        for (const auto& member : query.of) missing_.push_back(list_incomplete(collection, member));
+        for (const auto& member : query.of) {
+            missing_.push_back(list_incomplete(collection, member));
+            unconverted_.push_back(read_unconverted(collection, member, selected_));
+        }
         if (query.group && !derived_.contains(query.group->member))
             tally_.add_ungrouped(std::ranges::count_if(
                 collection.list_missing(query.group->member), [this](std::int64_t record) {
@@ -137,10 +174,8 @@ class TotalsReader {
             };
             const auto group =
                 tally_.add_records(find(query_.group ? query_.group->member : ""), record);
-            for (std::size_t i = 0; i < query_.of.size(); ++i) {
-                tally_.add_value(group, i, find(query_.of[i]));
-                if (std::ranges::binary_search(missing_[i], record)) tally_.add_missing(group, i);
-            }
+            for (std::size_t i = 0; i < query_.of.size(); ++i)
+                add_stored(record, group, i, find(query_.of[i]));
         }
     }
 
@@ -171,10 +206,17 @@ class TotalsReader {
             else if (member_ids_.contains(query_.of[i]))
                 scan(query_.of[i],
                      [this, i](std::int64_t record, std::uint32_t group, Tally::SortKey value) {
-                         tally_.add_value(group, i, value);
-                         if (std::ranges::binary_search(missing_[i], record))
-                             tally_.add_missing(group, i);
+                         add_stored(record, group, i, value);
                      });
+    }
+
+    /// `member` is an index into `of`.
+    void add_stored(std::int64_t record, std::uint32_t group, std::size_t member,
+                    Tally::SortKey value) {
+        if (const auto old = unconverted_[member].find(record); old != unconverted_[member].end())
+            return tally_.add_value(group, member, old->second);
+        tally_.add_value(group, member, value);
+        if (std::ranges::binary_search(missing_[member], record)) tally_.add_missing(group, member);
     }
 
     /// `member` is an index into `of`.
@@ -212,8 +254,9 @@ class TotalsReader {
     std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
     std::map<std::string, PrivateColumn> private_columns_;
     std::map<std::string, std::vector<DerivedCells::Result>> derived_;
-    std::vector<RecordIds> missing_;     // in the order of `of`
-    std::vector<std::uint32_t> groups_;  // by the number of the record
+    std::vector<RecordIds> missing_;              // in the order of `of`
+    std::vector<UnconvertedValues> unconverted_;  // likewise
+    std::vector<std::uint32_t> groups_;           // by the number of the record
 };
 
 }  // namespace

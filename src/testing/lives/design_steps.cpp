@@ -279,6 +279,7 @@ bool run_convert(const Step& step) {
             cell.is_skipped = !cell.is_erased;
             continue;
         }
+        check_changing_total(step.world, model.declared.column(old->id));
         if (old->type == Type::integer && next->type == Type::decimal) text += ".00";
         const auto act = draw_act_with_reason(step, record);
         const Values values{{old->id, text}};

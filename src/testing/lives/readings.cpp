@@ -111,14 +111,30 @@ Table decode_report(const Product& product, Table table, const Json& report) {
     return table;
 }
 
+std::string request_published(const Product& product, const std::string& view, const char* query) {
+    auto response =
+        product.node().send({"GET", "/published/items/" + view, query, "", "", "localhost"});
+    if (response.status != 200) throw std::runtime_error{response.body};
+    return std::move(response.body);
+}
+
 }  // namespace
+
+std::vector<std::string> read_published_cells(const Product& product, const std::string& view) {
+    const auto text = request_published(product, view, "format=csv");
+    std::vector<std::string> cells(1);
+    for (const char c : text)  // No value of a life has a separator.
+        if (c == ',' || c == '\n')
+            cells.emplace_back();
+        else if (c != '\r' && c != '"')
+            cells.back() += c;
+    return cells;
+}
 
 Table read_published(const Product& product, const std::string& view) {
     product.publish_views();
-    const auto response = product.node().send(
-        {"GET", "/published/items/" + view, "format=json&limit=1000", "", "", "localhost"});
-    if (response.status != 200) throw std::runtime_error{response.body};
-    const auto answer = base::parse_json(response.body).value();
+    const auto answer =
+        base::parse_json(request_published(product, view, "format=json&limit=1000")).value();
     Table table{"a published view"};
     for (const Json& record : client::list_of(answer, "records"))
         table.rows[decode_value(client::member_of(record, "id"))] = decode_row(record);

@@ -72,6 +72,8 @@ struct Statement {
 Table read_list(const Product& product, const Register& declared, int today);
 /// Switches the view on, and reads it as a stranger.
 Table read_published(const Product& product, const std::string& view);
+/// Returns all cells of the CSV file of a view that is on.
+std::vector<std::string> read_published_cells(const Product& product, const std::string& view);
 Table read_export(const Product& product, int day, bool is_earlier,
                   const std::string& user = "founder");
 /// Returns those of all keys that the model knows.

@@ -380,6 +380,8 @@ bool run_change_tool(const Step& step) {
     if (!record || !model.declared.has_tools) return false;
     const Act act{"alice", "alpha", record->cell("tool").text};
     auto serial = fmt::format("S{}", step.number);
+    if (model.serials.at(act.key) != "#erased" && step.dice.chance("looks like a mark", 50))
+        serial = "#erased";
     if (model.declared.has_paths && step.dice.chance("changes rights", 70))
         serial = model.serials.at(act.key) == "1" ? "2" : "1";
     tell(step, act, "gives the serial " + serial + " to");

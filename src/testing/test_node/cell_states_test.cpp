@@ -241,6 +241,29 @@ TEST_F(CellStates, the_end_of_a_change_of_type_warns_of_records_that_are_not_con
     EXPECT_THAT(client::describe_unconverted(clerk.node, last), testing::IsEmpty());
 }
 
+TEST_F(CellStates, totals_and_exports_agree_during_a_change_of_type) {
+    clerk.import_table("meters", "id,district,tenant,deposit\nM4,south,Di,much\nM5,south,Ed,100");
+    erase("M5", "deposit");
+    begin_conversion("deposit");
+    update(clerk, "M1", R"("deposit":[],"deposit_2":7)");
+    const std::string path = "totals/meters/private?of=deposit_2";
+    EXPECT_THAT(get("alice", path), HasSubstr(R"({"count":3,"lacking":0,"max":9,"mean":"8.00",)"
+                                              R"("min":7,"missing":2,"sum":24})"));
+    EXPECT_THAT(get("alice", path + "&group=district"),
+                HasSubstr(R"({"count":2,"lacking":0,"max":8,"mean":"7.50","min":7,"sum":15})"));
+    EXPECT_THAT(get("alice", path + "&key=M2"), HasSubstr(R"("min":8,"sum":8})"));
+    EXPECT_THAT(get("alice", "totals/meters/private?group=deposit_2"),
+                HasSubstr(R"("missing":4,"value":null)"));
+    EXPECT_THAT(get("bob", path), HasSubstr(R"({"count":0,"lacking":2,"sum":0})"));
+    for (const char* order : {"key", "tenant"}) {
+        const auto request = Json::object(
+            {{"collection", "meters"}, {"of", Json::Array{"deposit_2"}}, {"sort", order}});
+        const auto totals = tables::read_list_report(clerk.node, request, {}).totals.value();
+        EXPECT_THAT(totals.write_csv(',', csv::Formulas::kept),
+                    HasSubstr("Total,5,3,2,24,8.00,7,9"));
+    }
+}
+
 TEST_F(CellStates, the_group_without_a_value_counts_its_erased_cells) {
     update(clerk, "M1", R"("tariff":[])");
     erase("M2", "tariff");

@@ -112,6 +112,13 @@ struct PublishedViews : PublishingNode {
     }
 };
 
+TEST_F(PublishedViews, escape_a_text_that_looks_like_a_mark_only_in_the_csv_file) {
+    create(R"("id":"K9","trade":"bus","name":"#erased","town":"Kiel")");
+    set(true);
+    EXPECT_THAT(visit("format=csv").body, HasSubstr("bus,'#erased,"));
+    EXPECT_THAT(visit().body, HasSubstr(">#erased<"));
+}
+
 // Threat: majority-publishes
 TEST_F(PublishedViews, are_on_only_as_the_manager_has_seen_them) {
     const auto expect_unknown = [&](const std::string& view) {

@@ -63,13 +63,24 @@ Json reveal_group_value(const GroupTotals& group, const std::string& collection,
     return value.array() != nullptr ? Json{} : value;
 }
 
+/// A total also has the values that wait for their conversion.
+std::vector<std::string> add_replaced_members(std::vector<std::string> members,
+                                              const registers::Table& description) {
+    for (const auto& [column, old] : description.replaced)
+        if (std::ranges::count(members, column) > 0 && std::ranges::count(members, old) == 0)
+            members.push_back(old);
+    return members;
+}
+
 /// Returns the members of which the totals show more than a count.
-std::vector<std::string> list_shown_members(const TotalsQuery& query, const Totals& totals) {
+std::vector<std::string> list_shown_members(const TotalsQuery& query, const Totals& totals,
+                                            const registers::Table& description) {
     std::vector<std::string> members;
     for (std::size_t i = 0; i < query.of.size(); ++i)
         if (const auto& one = totals.all.members.at(i);
             one.count > 0 && !(one.sum.is_null() && one.min.is_null()))
             members.push_back(query.of[i]);
+    members = add_replaced_members(std::move(members), description);
     const auto has_value = [](const GroupTotals& group) { return !group.value.is_null(); };
     if (query.group && std::ranges::any_of(totals.groups, has_value))
         members.push_back(query.group->member);
@@ -96,12 +107,13 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
         const bool reads_table =
             reader != nullptr ||
             !ReadRights{view, request.caller, collection, nullptr, request.person}.find_obstacle();
-        sources.emplace(query.records, named, reads_table, queries);
+        sources.emplace(query.records, add_replaced_members(named, description), reads_table,
+ queries);
     }
     const auto totals = queries.compute_totals(query);
     if (!totals) return totals.error().to_response();
     if (sources)
-        for (const auto& member : list_shown_members(query, *totals))
+        for (const auto& member : list_shown_members(query, *totals, description))
             sources->note(member, *request.caller.reads);
     auto answer = describe_group(totals->all, query.of);
     Json::Array groups;

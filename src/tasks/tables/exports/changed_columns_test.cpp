@@ -96,7 +96,7 @@ TEST(ChangedColumns, keep_their_private_values_through_a_conversion) {
     const std::string next = R"(fee_2?: private decimal(2) label "Fee";)";
     dues.change(next + R"(fee?: private string(1..9) replaced by fee_2 label "Old fee";)");
     dues.user().import_table("update_due", "id,fee_2,fee\nC,7.00,");
-    EXPECT_EQ(dues.total("fee_2"), "7.00, lacking 0, missing 2");
+    EXPECT_EQ(dues.total("fee_2"), "19.50, lacking 0, missing 1");
     EXPECT_THAT(
         dues.report(dues.height(), R"("sort":"key")"),
         HasSubstr("ID;Fee;Old fee;Note;revision\nA;12.50;12,5;;1\nB;much;much;;1\nC;7.00;;;2\n"));

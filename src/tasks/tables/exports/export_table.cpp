@@ -144,6 +144,9 @@ void ExportTable::add(const ListedRecord& record) {
     for (const auto& [name, cell, is_private, is_erased_in_part] : cells.stored_columns()) {
         if (cell)
             add_value(row, name, *cell);
+        else if (const auto& old = cells.column(description_.find_replaced(name)).cell;
+                 cell.error().cause == Cause::not_converted && old)
+            add_value(row, name, *old);
         else
             add_missing(row, name, cell.error());
         if (is_erased_in_part) row.set(kMissingPrefix + name, true);

@@ -91,6 +91,19 @@ void check_totals(const Model& model, const Table& table) {
     }
 }
 
+void check_changing_total(const World& world, const Column& column) {
+    const auto& [model, story, product] = world;
+    if (!column.is_number()) return;
+    const auto list = read_list(product, model.declared, model.today);
+    std::int64_t cents = 0;
+    for (const auto& [key, row] : read_export(product, model.today, false).rows)
+        cents += parse_cents(find_text(row.texts, column.name));
+    if (const auto& sum = list.totals.at(column.name).sum; parse_cents(sum) != cents)
+        throw BrokenPromise{"a total differs from the export during a change of type",
+                            fmt::format("{} is {}, and not {} cents", column.name, sum, cents)};
+    check_total(model, list, column);
+}
+
 void check_workbook_choices(const Model& model, const Statement& statement) {
     if (!model.declared.has_labels) return;
     for (const auto& record : list_expected(model, statement.table))

@@ -54,6 +54,8 @@ void check_read_log(World& world, const Dice& dice);
 std::int64_t parse_cents(std::string text);
 void check_rows(const Model& model, const Table& table);
 void check_totals(const Model& model, const Table& table);
+/// While the type of this column changes, its total must have each value that the export has.
+void check_changing_total(const World& world, const Column& column);
 void check_workbook_choices(const Model& model, const Statement& statement);
 
 // cell_states.cpp: each way of reading says rightly whether a cell is empty, erased or withheld.

@@ -2,6 +2,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstddef>
+#include <map>
+#include <ranges>
 #include <string>
 
 #include "lives/checks/checks.hpp"
@@ -38,9 +41,21 @@ void check_published_row(const Model& model, const Column& viewed, const Version
         throw BrokenPromise{"a published view has a further column", row.texts.begin()->first};
 }
 
+/// In a file of rows, `#erased` says that a value is missing, so such a text needs an apostrophe.
+void check_published_file(const World& world, const Column& viewed,
+                          const std::map<std::string, Row>& rows) {
+    std::ptrdiff_t count = 0;
+    for (const auto& [key, row] : rows)
+        count += std::ranges::count(row.texts | std::views::values, "#erased");
+    if (count > 0 &&
+        std::ranges::count(read_published_cells(world.product, viewed.id), "'#erased") != count)
+        throw BrokenPromise{"a published file has a text that looks like a mark", viewed.id};
+}
+
 void check_published_view(const World& world, const Column& viewed) {
     const auto& model = world.model;
     auto rows = read_published(world.product, viewed.id).rows;
+    check_published_file(world, viewed, rows);
     for (const auto& record : model.list_records(model.today)) {
         if (record.owner != "alpha" || !is_in_view(model, viewed, record)) continue;
         if (const auto row = rows.extract(record.key))
