@@ -251,6 +251,29 @@ test("the grid saves what was entered", async ({office, usualRegister: node}) =>
     await expectSaved("boat", {8: "K70"});
   });
 
+  await test.step("the zone of the register replaces that of the user", async () => {
+    await office.goto(`${node.url}/#design/harbour`);
+    await office.getByLabel("Time zone").selectOption("Europe/Berlin");
+    await expect(office.locator(".sentences").first()).toContainText("time zone Europe/Berlin");
+    await office.getByRole("button", {name: "Apply the change"}).click();
+    await expect(office.getByRole("main")).toContainText("Version 4");
+    await office.goto(`${node.url}/#records/outings?sort=key`);
+    await select(2, "Start");
+    await keyboard.type("2026-08-01 00:30\n2026-10-25 02:30\n");
+    await expectSaved("start", {2: "2026-07-31T22:30:00Z", 3: "2026-10-25T00:30:00Z"});
+    await expect(await cell(2, "Start")).toContainText(/[01][02]:30.*GMT\+2/);
+    await keyboard.type("2026-03-29 02:30\n");
+    await expect(office.locator(".bubble")).toContainText("(Europe/Berlin)");
+    await office.getByRole("button", {name: "Discard"}).click();
+    await office.goto(`${node.url}/#records/outings?sort=key&group=month:start`);
+    await expect(office.locator("tr.group th, tr.record th a")).toContainText([
+      "March 2026 1",
+      "1",
+      "August 2026 1",
+      "2",
+    ]);
+  });
+
   await test.step("the browser's menu prints whole words", async () => {
     await office.goto(`${node.url}/#records/members`);
     await expect(await findCell(office, "M001", "Street")).toHaveText("1 Harbour Road");

@@ -38,7 +38,7 @@ struct ZoneOption {
 inline void add_zone_of_groups(cli::Command& command, std::string& name) {
     command.add_text("--time-zone ZONE", name,
                      "zone in which times are grouped by month or year, with its summer time, such "
-                     "as Europe/Berlin (default: the fixed offset of --utc-offset)");
+                     "as Europe/Berlin (default: --utc-offset, or else the zone of the contract)");
 }
 
 /// `--at` and `--utc-offset`.

@@ -6,6 +6,7 @@
 #include "base/loose_json.hpp"
 #include "registers/labels.hpp"
 #include "registers/schema.hpp"
+#include "registers/time_zone.hpp"
 
 namespace registers {
 
@@ -75,7 +76,7 @@ void ActionDescription::add_labels(const std::string& subject, FieldDescription&
 }
 
 FieldDescription ActionDescription::describe_field(const std::string& path) const {
-    FieldDescription field;
+    FieldDescription field{.time_zone = read_time_zone(*contract_)};
     if (verb_.empty()) {
         field.position = find_described_position(
             loose::part_or_null(*contract_, {"description", "actions", action_, "order"}), path);

@@ -31,6 +31,7 @@ struct FieldDescription {
     std::vector<std::string> labels = {};        // in all languages
     std::vector<std::string> former_names = {};  // the newest first
     std::vector<std::pair<std::string, std::string>> choice_labels = {};  // label and value
+    std::string time_zone = {};  // of the contract, if it names one
 };
 
 class ActionDescription {

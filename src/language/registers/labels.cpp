@@ -9,6 +9,7 @@
 #include "base/percent.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "registers/table.hpp"
+#include "registers/time_zone.hpp"
 
 namespace registers {
 
@@ -62,7 +63,9 @@ std::vector<Label> list_labels(const base::Json& contract, const std::string& pr
                 labels.push_back(
                     {language, base::percent_decode(escaped).value_or(""), *text.string()});
             };
-            if (text.string() == nullptr || language == kColourLanguage) continue;
+            if (text.string() == nullptr || language == kColourLanguage ||
+                language == kZoneLanguage)
+                continue;
             if (subject.starts_with(prefix)) add(subject);
             for (const auto& [own, source] : lookups)
                 if (subject.starts_with(source)) add(own + subject.substr(source.size()));

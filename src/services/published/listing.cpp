@@ -9,6 +9,8 @@
 #include "published/words.hpp"
 #include "registers/cell.hpp"
 #include "registers/labels.hpp"
+#include "registers/time_zone.hpp"
+#include "registers/types/instant.hpp"
 
 namespace published {
 
@@ -32,8 +34,8 @@ Listing::Listing(const Publication& publication, const Extract& extract, const S
                  const Matches& matches)
     : selection_{selection},
       matches_{matches},
-
-      title_{publication.view.name} {
+      title_{publication.view.name},
+      zone_{text::find_time_zone(registers::read_time_zone(*publication.contract))} {
     const auto titles =
         registers::choose_labels(*publication.contract, "view:", selection.language);
     if (titles.contains(title_)) title_ = titles.at(title_);
@@ -55,6 +57,8 @@ std::string Listing::write_cell(const Column& column, const Json& value) const {
     if (const auto* flag = value.boolean()) return std::string{*flag ? words.yes : words.no};
     if (const auto* number = value.integer()) return std::to_string(*number);
     if (value.string() == nullptr) return {};
+    if (column.kind == &registers::kInstantType)
+        return registers::write_in_zone(*value.string(), zone_);
     const auto choice = column.choices.find(*value.string());
     return choice == column.choices.end() ? *value.string() : choice->second;
 }

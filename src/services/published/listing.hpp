@@ -6,6 +6,7 @@
 
 #include "base/json.hpp"
 #include "published/selection.hpp"
+#include "text/time_zones.hpp"
 
 namespace published {
 
@@ -42,6 +43,7 @@ class Listing {
     const Selection& selection_;
     const Matches& matches_;
     std::string title_;
+    text::TimeZone zone_;  // empty unless the contract names one
     std::vector<Column> columns_;
 };
 

@@ -11,6 +11,7 @@
 #include "client/errors.hpp"
 #include "client/user_files.hpp"
 #include "log/notes.hpp"
+#include "registers/time_zone.hpp"
 #include "text/saved_text.hpp"
 #include "workbench/testing.hpp"
 #include "workbench/trace.hpp"
@@ -49,6 +50,15 @@ std::string find_mismatch_in(int generation, lang::OperandOrder order, const Jso
     return {};
 }
 
+/// The compiler takes any label.
+void warn_of_unknown_zone(const Source& source) {
+    for (const auto& label : source.contract.file.labels)
+        if (label.language == registers::kZoneLanguage && !registers::is_zone_name(label.text))
+            logging::write_note(fmt::format("warning: {} names the unknown time zone {}, which has "
+                                            "no effect. Write a name such as Europe/Berlin.",
+                                            source.file, base::quote_json(label.text)));
+}
+
 Source compile_user_file(const std::string& file, int generation, bool may_be_old) {
     const auto bytes = read_bytes(file, text::kContractLimit);
     Source source{file, text::decode_source(bytes, text::Syntax::contract), {}};
@@ -59,6 +69,7 @@ Source compile_user_file(const std::string& file, int generation, bool may_be_ol
         source.contract = std::move(*contract);
         for (const auto& warning : source.contract.warnings)
             logging::write_note(lang::format_diagnostic(warning, source.text, file));
+        warn_of_unknown_zone(source);
         return source;
     }
     std::string errors;

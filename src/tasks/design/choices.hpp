@@ -87,6 +87,7 @@ struct Choices {
     std::string add_to = {};  // a contract of the register that gets the sheets
     StatedChoices stated = {};
     RetiredNames retired = {};
+    std::string time_zone = {};  // of the user, such as Europe/Berlin
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

@@ -209,13 +209,14 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
     const OptionalMembers all{json,
                               {"add_to", "drop_downs", "encoding", "erase_role", "history",
                                "history_years", "number_label", "reasons", "role", "sheets", "sign",
-                               "title", "utc_offset"}};
+                               "time_zone", "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
     choices.has_protocol_3 = has_protocol_3;
     choices.takes_drop_downs = all.flag("drop_downs") == true;
     if (!make_label(all.text("number_label")).empty())
         choices.number_label = all.text("number_label");
     choices.add_to = all.text("add_to");
+    choices.time_zone = all.text("time_zone");
     choices.stated = {all.has("role"), all.has("history") || all.has("history_years"),
                       all.has("erase_role"), all.has("reasons")};
     auto& audit = choices.audit;

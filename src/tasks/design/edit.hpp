@@ -86,6 +86,7 @@ struct Edit {
         close_collection,   // see retiring/table_edits.hpp
         close_contract,     // the same
         remove_collection,  // the same
+        set_time_zone,      // `value` is its name, or empty
     };
     Verb verb = Verb::rename;
     std::string collection = {};
@@ -108,7 +109,7 @@ struct Edit {
     std::string introduction = {};
 };
 
-inline constexpr std::array<std::string_view, 32> kEditVerbNames{
+inline constexpr std::array<std::string_view, 33> kEditVerbNames{
     "rename",          "add",
     "remove",          "correct",
     "add_choice",      "compute",
@@ -124,6 +125,7 @@ inline constexpr std::array<std::string_view, 32> kEditVerbNames{
     "change_form",     "remove_form",
     "require",         "make_optional",
     "colour_choice",   "close_collection",
-    "close_contract",  "remove_collection"};
+    "close_contract",  "remove_collection",
+    "set_time_zone"};
 
 }  // namespace design

@@ -365,6 +365,19 @@ TEST(Proposal, declares_the_day_of_its_user) {
                 HasSubstr("version 1;\nutc_offset \"-08:00\";\n"));
 }
 
+TEST(Proposal, declares_the_zone_of_its_user_if_that_is_a_place) {
+    const auto write = [](const char* zone) {
+        return propose_for("Id\nT1\n",
+                           {.title = "Tools", .has_protocol_3 = true, .time_zone = zone})
+            .source;
+    };
+    const auto source = write("America/Denver");
+    EXPECT_THAT(source, HasSubstr("labels \"x-zone\" {\n    tools: \"America/Denver\";\n}\n"));
+    EXPECT_TRUE(lang::compile(source).has_value());
+    for (const char* zone : {"UTC", "Etc/UTC", "Europe/Nowhere", ""})
+        EXPECT_FALSE(write(zone).contains("x-zone")) << zone;
+}
+
 TEST(Proposal, never_writes_the_values_of_a_private_column_into_the_source) {
     const std::vector<std::string> cells{"flu", "gout", "flu", "gout", "flu", "flu"};
     EXPECT_EQ(declare("A", cells, {.type = "choice"}), "a?: private string(1..100);");

@@ -8,6 +8,7 @@
 
 #include "contract/contract.hpp"
 #include "design/names.hpp"
+#include "design/zone_declaration.hpp"
 #include "lang/cursor.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "text/latin_name.hpp"
@@ -134,6 +135,10 @@ std::string write_source(const std::string& name, const std::string& constants,
                               choices.utc_offset.write_declaration(), constants);
     for (const auto sheet : included)
         source += '\n' + write_collection(proposal.sheets[sheet], choices) + '\n';
+    // Without protocol version 3, there are no times.
+    if (choices.has_protocol_3 && !included.empty())
+        source +=
+            propose_time_zone(proposal.sheets[included.front()].collection, choices.time_zone);
     return source;
 }
 

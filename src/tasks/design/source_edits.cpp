@@ -16,6 +16,7 @@
 #include "design/rights/right_edits.hpp"
 #include "design/rule_edits.hpp"
 #include "design/text_length.hpp"
+#include "design/zone_declaration.hpp"
 #include "lang/compiler.hpp"
 
 namespace design {
@@ -23,12 +24,14 @@ namespace design {
 std::string apply_edit(const std::string& source, const Edit& edit) {
     using enum Edit::Verb;
     if (edit.verb == correct) return source;
+    if (edit.verb == set_time_zone) return declare_time_zone(source, edit.value);
     EditedCollection edited{source, edit.collection};
     switch (edit.verb) {
         case rename: rename_member(edited, edit); break;
         case add: add_member(edited, edit); break;
         case remove: remove_member(edited, edit.member.name); break;
-        case correct: break;
+        case correct:
+        case set_time_zone: break;
         case add_choice: add_choices(edited, edit.member); break;
         case compute: set_formula(edited, edit); break;
         case convert: return begin_conversion(edited, edit);
@@ -56,7 +59,10 @@ std::string apply_edit(const std::string& source, const Edit& edit) {
         case colour_choice: set_choice_colour(edited, edit); break;
         case close_collection: return close_table(source, edit.collection);
         case close_contract: return close_all_tables(source);
-        case remove_collection: remove_closed_table(edited); break;
+        case remove_collection:
+            remove_closed_table(edited);
+            // The zone may have been a label of that table.
+            return declare_time_zone(edited.text().finish(), read_declared_zone(edited.file()));
     }
     return edited.text().finish();
 }

@@ -68,6 +68,10 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
       empties_misfits_{settings.empties_misfits} {
     // Without a format, the name or the description of a field can say that it is a date.
     if (kind_ == Kind::string && field.is_date()) kind_ = Kind::date;
+    if (!settings.is_zone_chosen && !field.about.time_zone.empty()) {
+        zone_ = text::find_time_zone(field.about.time_zone);
+        proposed_zone_.clear();
+    }
 
     const auto& name = field.steps.back();
     const Json* limit = field.schema.find("maxLength");

@@ -34,6 +34,7 @@ class FieldReader {
         std::string proposed_zone = {};  // the name of `zone`, unless the user has chosen it
         bool rounds = false;             // see ImportChoices for these two
         bool empties_misfits = false;
+        bool is_zone_chosen = false;  // otherwise that of the field's contract replaces `zone`
     };
     /// The field must outlive the reader.
     FieldReader(const client::ArgumentField& field, const Settings& settings);

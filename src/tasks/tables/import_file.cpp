@@ -74,6 +74,7 @@ Remark describe_invalid_cell(const FieldReader& reader, bool is_blank, std::stri
 void choose_time_zone(const ImportChoices& choices, FieldReader::Settings& settings) {
     const bool is_chosen = !choices.time_zone.empty();
     settings.zone = text::find_time_zone(is_chosen ? choices.time_zone : choices.own_time_zone);
+    settings.is_zone_chosen = is_chosen;
     if (!is_chosen && settings.zone) settings.proposed_zone = choices.own_time_zone;
     if (is_chosen && !settings.zone)
         throw ImportError{{"bad_choice",

@@ -2,6 +2,7 @@
 // Collects the words of the screen, with which the node writes the export of the change log.
 import {type Member, findMember, listMembers} from "../registers/members";
 import {scopeOfCollection} from "../registers/scope";
+import {findOwnZone} from "../registers/time_zone";
 import {PRESUMED_DATE_TYPE} from "../registers/types/date";
 import {describeCollection} from "../state/descriptions";
 import {collections} from "../state/network";
@@ -75,7 +76,7 @@ export function collectLogWording(): object {
     members.map((member) => [`${member.scope.name}.${member.name}`, read(member)]);
   return {
     language: language.value,
-    time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
+    time_zone: findOwnZone(),
     words: toGlossary(listWords()),
     labels: toGlossary([
       ...Object.entries(t.labels),

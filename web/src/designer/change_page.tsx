@@ -21,10 +21,12 @@ import {Button, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Approval, useOpenChange} from "./approval";
 import {CollectionForm, type Edits, NewCollections} from "./collection_form";
+import {hasProtocol3} from "./columns";
 import {isCompleteEdit} from "./edit_forms";
 import {Applied, type Sent, useNextVersion} from "./next_version";
 import {RetireButton} from "./retiring/buttons";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
+import {TimeZoneField} from "./time_zone_field";
 
 type Props = {contract: Contract; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
 
@@ -77,6 +79,7 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
         <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
       ))}
       <NewCollections collection={describeCollection(names[0])} {...shared} />
+      {hasProtocol3() && <TimeZoneField contract={contract} {...shared} />}
       {next.summary}
       <Submit
         name={contract.name}

@@ -22,7 +22,7 @@ export type Edits = Map<string, Edit>;
 
 type Props = {collection: Description; edits: Edits; onChange: (edits: Edits) => void};
 
-function withEdit(edits: Edits, id: string, edit?: Edit): Edits {
+export function withEdit(edits: Edits, id: string, edit?: Edit): Edits {
   const changed = new Map(edits);
   if (edit) changed.set(id, edit);
   else changed.delete(id);

@@ -4,6 +4,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import type {ChosenFile} from "../import/file_drop";
 import {describeFailure} from "../import/remarks";
+import {findOwnZone} from "../registers/time_zone";
 import {contracts} from "../state/descriptions";
 import {attention} from "../state/network";
 import {listParts} from "../state/registers";
@@ -178,6 +179,7 @@ export function DesignStep(props: Props): JSX.Element {
     sheets: [],
     drop_downs: true,
     utc_offset: -new Date().getTimezoneOffset(),
+    time_zone: findOwnZone(),
     number_label: t.designer.numberLabel,
   });
   const sent = addTo ? {...chosen, add_to: addTo} : addDefaults(chosen);

@@ -52,6 +52,7 @@ export type Choices = {
   encoding?: string;
   sheets: SheetChoices[];
   utc_offset: number;
+  time_zone: string;
   /** These need protocol version 3.  Without years, the history stays until it is erased. */
   history?: boolean;
   history_years?: number;
@@ -155,7 +156,8 @@ export type Edit = {
     | "take_right"
     | "set_step"
     | "remove_step"
-    | "set_first_state";
+    | "set_first_state"
+    | "set_time_zone";
   collection: string;
   member?: string;
   label?: string;

@@ -6,7 +6,7 @@ import {withoutNumber} from "../registers/columns";
 import {findHolder, findMark} from "../registers/derived_values";
 import type {Member} from "../registers/members";
 import {findLabel, inWords} from "../registers/places";
-import {findLookedUp} from "../registers/scope";
+import {findLookedUp, zoneOf} from "../registers/scope";
 import {showKey, showValue} from "../registers/titles";
 import {contracts, describeCollection, memberOf, textOf} from "../state/descriptions";
 import {missingValues} from "../state/records";
@@ -49,7 +49,8 @@ function writeValue(locale: string, member: Member, value: unknown): string {
   if (target) return showKey(target, value);
   const [format] = String(schema.format).split(":");
   if (format === "date") return writeDate(locale, value);
-  if (format === "instant") return formatInstantIn(withLatinDigits(locale), value);
+  if (format === "instant")
+    return formatInstantIn(withLatinDigits(locale), value, zoneOf(scope.name));
   if (format === "decimal") return formatDecimalIn(withLatinDigits(locale), value);
   if (isOwner || member.type.show) return showValue(member, value);
   return findLabelIn(locale, scope.name, `${findLookedUp(scope.name, name)}=${value}`) ?? value;

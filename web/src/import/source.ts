@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {signal} from "@preact/signals";
 import type {LedgerFunction} from "jotchain/types";
+import {findOwnZone} from "../registers/time_zone";
 import {staySignedIn} from "../state/activity";
 import {type Field, listFields} from "./field";
 import {type Layout, type Options, type Question, requestPreview} from "./preview";
@@ -50,8 +51,7 @@ export class Source {
       if (path && columns.length > 1) joins.push(`${columns.join("+")}=${path}`);
       else maps.push(...columns.map((column) => `${column}=${path}`));
     }
-    const {timeZone} = new Intl.DateTimeFormat().resolvedOptions();
-    return {own_time_zone: timeZone, ...this.#options, maps, joins};
+    return {own_time_zone: findOwnZone(), ...this.#options, maps, joins};
   }
 
   findField(path: unknown): Field | undefined {

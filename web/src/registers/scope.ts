@@ -15,6 +15,7 @@ import {givenLabels, inWords, labelOf} from "../texts/format";
 import {type Colour, findColour} from "./choice_colours";
 import {withoutNumber} from "./columns";
 import {propertyOf, targetOf} from "./properties";
+import {readTimeZone} from "./time_zone";
 
 /** The members of a collection, or the arguments of an action. */
 export type Scope = {
@@ -40,6 +41,16 @@ export function scopeOf({name}: LedgerFunction): Scope {
   const action = describeAction(name);
   if (action?.verb) return {...scopeOfCollection(action.collection), verb: action.verb};
   return {name, order: action?.order ?? [], isDescribed: !!action};
+}
+
+/** Returns the time zone that the contract of a collection or an action names, if it does. */
+export function zoneOf(name: string): string | undefined {
+  const owner = describeCollection(name).contract;
+  return readTimeZone(
+    contracts.value.find((one) =>
+      owner ? one.name === owner : !one.retired && one.functions.includes(name),
+    ),
+  );
 }
 
 /** `path` has the names of the members from the top, without the indexes of lists. */

@@ -4,6 +4,7 @@ import type {GroupTotals, ListOptions, Totals} from "jotchain/types";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {type Member, isRevision, isSignOff} from "../registers/members";
+import {zoneOf} from "../registers/scope";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {readerOptions} from "../state/records";
 import {client} from "../state/session";
@@ -75,7 +76,7 @@ export function labelGroup({member, period}: Grouping, value: unknown, titles?: 
 function findBounds({member}: Grouping, value: string): object {
   const isTime = member.schema.format === "instant";
   const [begin, end] = findMidnights(value).map(
-    (day) => day.getTime() - (isTime ? findOffsetOn(day) * 60_000 : 0),
+    (day) => day.getTime() - (isTime ? findOffsetOn(day, zoneOf(member.scope.name)) * 60_000 : 0),
   );
   function write(time: number): string | undefined {
     const text = new Date(time).toJSON();
@@ -122,7 +123,7 @@ export async function readGroups(
   }
   const groups =
     by.period && by.member.schema.format === "instant"
-      ? await regroupLocally(counted, findOffset(), {readAll, readOne})
+      ? await regroupLocally(counted, findOffset(), {readAll, readOne}, zoneOf(list.collection))
       : counted;
   const titles = await readTitles(
     [by.member],

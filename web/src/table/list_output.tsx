@@ -11,6 +11,8 @@ import {type PrintedGroup, Printout, readPrintedRows} from "../records/printout"
 import {ExportButtons, PrintButton, listTickedExports} from "../records/record_table";
 import type {TickedAction} from "../records/ticked";
 import {isRevision} from "../registers/members";
+import {zoneOf} from "../registers/scope";
+import {findOwnZone} from "../registers/time_zone";
 import {describeCollection, isDeclared} from "../state/descriptions";
 import {readerOptions} from "../state/records";
 import {listReadRules} from "../state/rights";
@@ -46,7 +48,7 @@ async function exportList(list: ShownList, format: ExportFormat): Promise<void> 
         of: [...totals.keys()],
         today: writeToday(),
         utc_offset: -new Date().getTimezoneOffset() || 0,
-        time_zone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
+        time_zone: zoneOf(collection) ?? findOwnZone(),
       },
     });
   // An import needs the key and the revision.

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-// The months and years of times in the reader's zone.  The node groups with one offset from UTC,
-// but summer time gives a zone several.  So each period is taken from the answer for its own offset.
+// The months and years of times in the zone of their register or of the reader.  The node groups
+// with one offset from UTC, but summer time gives a zone several.  So each period is taken from the
+// answer for its own offset.
 import type {GroupTotals} from "jotchain/types";
+import {findInstant} from "../registers/time_zone";
 
 const MINUTE_MS = 60_000;
 
@@ -13,15 +15,13 @@ export function findMidnights(period: string): Date[] {
   return [begin, end];
 }
 
-/** Returns the minutes by which this day begins earlier for the reader than in UTC. */
-export function findOffsetOn(midnight: Date): number {
-  const local = Date.parse(midnight.toJSON()?.replace("Z", ""));
+/** Returns the minutes by which this day begins earlier in the zone than in UTC. */
+export function findOffsetOn(midnight: Date, zone?: string): number {
+  const local = findInstant(midnight.getTime(), zone);
   const minutes = (midnight.getTime() - local) / MINUTE_MS || 0;
   // The solar times of past centuries become offsets that zones have today.
   return Math.max(-12 * 60, Math.min(14 * 60, Math.round(minutes / 15) * 15)) || 0;
 }
-
-const listOffsets = (period: string): number[] => findMidnights(period).map(findOffsetOn);
 
 const listPeriods = (groups: GroupTotals[]): string[] =>
   groups.flatMap(({value}) => (value === null ? [] : String(value)));
@@ -41,7 +41,10 @@ export async function regroupLocally(
   groups: GroupTotals[],
   offset: number,
   {readAll, readOne}: PeriodReader,
+  zone?: string,
 ): Promise<GroupTotals[]> {
+  const listOffsets = (period: string): number[] =>
+    findMidnights(period).map((midnight) => findOffsetOn(midnight, zone));
   const answers = new Map([[offset, groups]]);
   // This loop also visits the answers that it adds.
   for (const answer of answers.values()) {

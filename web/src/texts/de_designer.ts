@@ -288,6 +288,11 @@ const texts: DesignerTexts = {
       add_collection: "Neue Tabelle",
     },
     discard: "Verwerfen",
+    timeZone: "Zeitzone",
+    noTimeZone: "Keine: jeweils die eigene",
+    timeZoneAdvice:
+      "Alle schreiben und lesen die Uhrzeiten dieses Registers in ihr, samt Sommerzeit. " +
+      "Gespeicherte Zeiten behalten ihren Zeitpunkt, und Tage ändern sich nicht.",
     viewsAndChecks: "Ansichten und Prüfungen",
     removeView: "Ansicht entfernen:",
     removeCheck: "Prüfung entfernen:",
@@ -354,6 +359,7 @@ const texts: DesignerTexts = {
       private_condition: "Eine Prüfung kann nur öffentliche Spalten verwenden.",
       private_literal:
         "Eine Ansicht für alle bleibt öffentlich und darf keinen privaten Wert nennen. Entfernen Sie diesen Filter, oder speichern Sie die Ansicht nur für sich.",
+      bad_time_zone: "Der Knoten kennt diese Zeitzone nicht. Wählen Sie einen Ort in der Nähe.",
       no_choice: "Die Spalte hat diesen Wert nicht mehr.",
       choice_taken: "Ein anderer Wert heißt oder hieß so. Wählen Sie einen anderen Namen.",
       last_choice: "Mindestens ein Wert muss zur Auswahl bleiben.",

@@ -102,6 +102,8 @@ const texts: NodeSentences = {
   "contract.new": "Den Vertrag $1 in Version $2 registrieren.",
   "contract.replaces": "Den Vertrag $1 in Version $2 registrieren, die Version $3 ersetzt.",
   "contract.labels": "Die Beschriftungen ändern sich.",
+  "contract.time_zone": "Uhrzeiten werden in der Zeitzone $1 eingegeben und angezeigt.",
+  "contract.no_time_zone": "Der Vertrag nennt keine Zeitzone mehr.",
   "contract.utc_offset": "Der Tag des Vertrags richtet sich nach UTC$1 statt nach UTC$2.",
 
   "correction.any_owner":

@@ -279,6 +279,11 @@ const texts = {
       add_collection: "New table",
     },
     discard: "Discard",
+    timeZone: "Time zone",
+    noTimeZone: "None: each user's own",
+    timeZoneAdvice:
+      "Everyone types and reads the times of this register in it, with its summer time. " +
+      "Saved times keep their moment, and days do not change.",
     viewsAndChecks: "Views and checks",
     removeView: "Remove the view",
     removeCheck: "Remove the check",
@@ -339,6 +344,7 @@ const texts = {
       private_condition: "A check can use only public columns.",
       private_literal:
         "A view for everyone is public permanently, so it cannot name a private value. Remove that filter, or save the view only for yourself.",
+      bad_time_zone: "The node does not know this time zone. Choose a place nearby.",
       no_choice: "The column no longer has this choice.",
       choice_taken: "Another choice has or had this name. Choose another one.",
       last_choice: "At least one choice must remain.",

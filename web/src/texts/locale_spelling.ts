@@ -7,15 +7,15 @@ export const isExistingDay = (date: string): boolean =>
   looksLikeDate(date) && date >= "0001" && !!new Date(date).toJSON()?.startsWith(date);
 
 /** Making a format takes far longer than using it, and a table has hundreds of cells. */
-function keepByKey<T>(make: (key: string) => T): (key: string) => T {
-  const kept = new Map<string, T>();
+export function keepByKey<K, T>(make: (key: K) => T): (key: K) => T {
+  const kept = new Map<K, T>();
   return (key) => kept.get(key) ?? kept.set(key, make(key)).get(key)!;
 }
 
 const dayFormat = keepByKey(
-  (locale) => new Intl.DateTimeFormat(locale, {dateStyle: "medium", timeZone: "UTC"}),
+  (locale: string) => new Intl.DateTimeFormat(locale, {dateStyle: "medium", timeZone: "UTC"}),
 );
-const numberFormat = keepByKey((locale) => new Intl.NumberFormat(locale));
+const numberFormat = keepByKey((locale: string) => new Intl.NumberFormat(locale));
 
 /** A year before 1000 keeps its zeros, so that `parseDate` can read every result. */
 export const formatDateIn = (locale: string, date: string): string =>
@@ -48,6 +48,6 @@ export function formatInstantIn(locale: string, instant: string, timeZone?: stri
     minute: "2-digit",
     second: instant.endsWith(":00Z") ? undefined : "2-digit",
     timeZone,
-    timeZoneName: timeZone ? "short" : "shortOffset",
+    timeZoneName: timeZone === "UTC" ? "short" : "shortOffset",
   });
 }

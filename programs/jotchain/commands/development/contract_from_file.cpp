@@ -22,6 +22,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/development/import_command.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
+#include "tables/registers/local_times.hpp"
 
 namespace programs {
 
@@ -112,6 +113,7 @@ class ProposalCommand {
         choices_.title = name.empty() ? name_file() : name;
         if (!options.role.empty()) choices_.role = options.role;
         choices_.utc_offset = find_utc_offset();
+        choices_.time_zone = tables::name_machine_zone();
         choices_.audit = choose_audit(options);
         choices_.encoding = options.encoding;
         // A script that answers the question has not seen the lists that it would publish.

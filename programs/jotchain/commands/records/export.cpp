@@ -127,9 +127,9 @@ tables::ReportLayout choose_layout(const TableExportOptions& options, ExportForm
     if (options.has_labels()) layout.language = options.language.empty() ? "en" : options.language;
     auto& totals = layout.totals;
     if (totals.group) {
-        const auto zone = options.at.zone.parse();
-        totals.zone = zone ? *zone : tables::request_utc_offset(node, records.collection);
         totals.time_zone = options.time_zone;
+        totals.choose_zone(options.at.zone.parse(), list_of(node.get("/v1/contracts"), "contracts"),
+                           records.collection);
     }
     if (format != ExportFormat::xlsx) return layout;
     if (totals.group && totals.of.empty())

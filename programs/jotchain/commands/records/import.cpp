@@ -236,7 +236,8 @@ void add_import(cli::CommandLine& line) {
         "--empty-misfits FIELD", options.choices.emptied,
         "in this field, an error value or a word in place of a number or a date counts as empty");
     command.add_text("--time-zone ZONE", options.choices.time_zone,
-                     "zone of the times that name none, such as Europe/Berlin, UTC or +01:00");
+                     "zone of the times that name none, such as Europe/Berlin, UTC or +01:00 "
+                     "(default: that of the contract, if it names one)");
     command.add_text(
         "--header-row NUMBER", options.header_row,
         "row that names the columns, or none (default: the first that names the fields)");

@@ -10,13 +10,14 @@
 #include "api/records/list_answers.hpp"
 #include "api/records/record_filters.hpp"
 #include "api/records/record_request.hpp"
-#include "api/records/time_parameters.hpp"
 #include "api/records/totals_query.hpp"
 #include "api/rights/read_rights.hpp"
 #include "api/rights/totals_sources.hpp"
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/period.hpp"
 #include "registers/table.hpp"
+#include "registers/time_zone.hpp"
 
 namespace api {
 
@@ -100,7 +101,8 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
         if (auto mistake = find_member_mistake(collection, member, description))
             return bad_request(*mistake);
     const bool has_periods = query.group && query.group->period != Grouping::Period::none;
-    if (has_periods) query.zone = choose_zone(request.zone, state, {collection});
+    if (has_periods)
+        query.choose_zone(request.zone, registers::read_contract_records(state), collection);
     query.records = request.query;
     std::optional<TotalsSources> sources;
     if (request.caller.reads && query.records.find_reader) {
@@ -108,7 +110,7 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
             reader != nullptr ||
             !ReadRights{view, request.caller, collection, nullptr, request.person}.find_obstacle();
         sources.emplace(query.records, add_replaced_members(named, description), reads_table,
- queries);
+                        queries);
     }
     const auto totals = queries.compute_totals(query);
     if (!totals) return totals.error().to_response();
@@ -142,6 +144,12 @@ Outcome query_totals(const NodeRequest& request, bool is_private) {
 }
 
 }  // namespace
+
+void TotalsQuery::choose_zone(std::optional<lang::UtcOffset> named, const Json::Array& contracts,
+                              const std::string& collection) {
+    zone = named.value_or(registers::choose_utc_offset(contracts, {collection}));
+    if (!named && time_zone.empty()) time_zone = registers::find_time_zone(contracts, collection);
+}
 
 Outcome get_totals(const NodeRequest& request) { return query_totals(request, false); }
 Outcome get_private_totals(const NodeRequest& request) { return query_totals(request, true); }

@@ -37,6 +37,11 @@ struct TotalsQuery {
     std::vector<std::string> of = {};
     lang::UtcOffset zone = {};   // in which a time belongs to a month or a year
     std::string time_zone = {};  // a name such as Europe/Berlin, which replaces `zone`
+
+    /// Sets `zone`.  If the user names neither an offset nor `time_zone`, both are those of the
+    /// contract.  `contracts` has the records of all.
+    void choose_zone(std::optional<lang::UtcOffset> named, const base::Json::Array& contracts,
+                     const std::string& collection);
 };
 
 struct MemberTotals {

@@ -17,6 +17,7 @@
 #include "registers/reader_sources.hpp"
 #include "registers/schema.hpp"
 #include "registers/table.hpp"
+#include "registers/time_zone.hpp"
 
 namespace registers {
 
@@ -473,6 +474,23 @@ void describe_action_readers(const std::string& action, const Json& before, cons
         result.new_readers.insert(result.new_readers.end(), added.begin(), added.end());
 }
 
+/// Returns the other labels of a description.
+Json omit_zone(const Json& description) {
+    auto labels = member_or_null(description, "labels");
+    if (labels.find(kZoneLanguage) == nullptr) return labels;
+    labels.erase(kZoneLanguage);
+    return labels.members()->empty() ? Json{} : labels;
+}
+
+void describe_time_zone(const Json& before, const Json& after, ContractDifference& result) {
+    const auto zone = read_time_zone(Json::object({{"description", after}}));
+    if (zone == read_time_zone(Json::object({{"description", before}}))) return;
+    if (zone.empty())
+        result.say({"contract.no_time_zone", "The contract no longer names a time zone."});
+    else
+        result.say({"contract.time_zone", "Times are typed and shown in the time zone {}."}, zone);
+}
+
 void describe_views_and_labels(const Json& before, const Json& after, ContractDifference& result) {
     const auto say = [&](const std::string& view, Wording wording) {
         result.say(wording, base::quote_json(view));
@@ -494,8 +512,9 @@ void describe_views_and_labels(const Json& before, const Json& after, ContractDi
     };
     if (said == result.sentences.size() && differs("views"))
         result.say({"view.order", "The order of the views changes."});
-    if (!before.is_null() && differs("labels"))
+    if (!before.is_null() && omit_zone(before) != omit_zone(after))
         result.say({"contract.labels", "The labels change."});
+    if (!before.is_null()) describe_time_zone(before, after, result);
     if (!before.is_null() && differs("utc_offset")) {
         const auto name_offset = [](const Json& description) {
             return lang::read_utc_offset(Json::object({{"description", description}})).write();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A cell of a workbook has no time zone, so an exported time stays a text in UTC.
+// A cell of a workbook has no time zone, so an exported time stays a text.
 #include "registers/types/instant.hpp"
 
 #include <algorithm>
@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "lang/utc_offset.hpp"
 #include "registers/types/value_type.hpp"
 
 namespace registers {
@@ -68,6 +69,21 @@ std::optional<std::int64_t> parse_rfc3339(std::string text) {
 std::optional<std::int64_t> parse_queried_time(std::string text) {
     if (const auto at = text.find(' ', kTimeFractionAt); at != std::string::npos) text[at] = '+';
     return parse_rfc3339(std::move(text));
+}
+
+std::optional<std::int64_t> parse_local_time(std::string text) {
+    if (text.size() == kTimeSecondAt - 1) text += ":00";
+    return text.size() == kTimeFractionAt ? parse_rfc3339(text + 'Z') : std::nullopt;
+}
+
+std::string write_in_zone(const std::string& stored, const text::TimeZone& zone) {
+    const auto seconds = zone ? contract::parse_instant(stored) : std::nullopt;
+    if (!seconds) return stored;
+    const auto offset = zone(*seconds);
+    auto local = contract::write_instant(*seconds + offset);
+    if (!local || offset % 60 != 0) return stored;  // The solar times of old had seconds.
+    (*local)[kTimeSeparatorAt] = ' ';
+    return local->substr(0, kTimeFractionAt) + lang::UtcOffset{offset / 60}.write();
 }
 
 constinit const ValueType kInstantType{

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The times that programs write.  The ledger has only whole seconds in UTC.
+// The times that programs and people write.  The ledger has only whole seconds in UTC.
 #pragma once
 #include <cstdint>
 #include <optional>
 #include <string>
+
+#include "text/time_zones.hpp"
 
 namespace registers {
 
@@ -13,5 +15,11 @@ namespace registers {
 std::optional<std::int64_t> parse_rfc3339(std::string text);
 /// Does the same for the value in a query, where a `+` that was not encoded has become a space.
 std::optional<std::int64_t> parse_queried_time(std::string text);
+
+/// Takes `2027-07-01T09:30`, with or without seconds.  Returns what text::list_instants takes.
+std::optional<std::int64_t> parse_local_time(std::string text);
+/// Returns a stored time as in `2027-07-01 09:30:00+02:00`, which follows RFC 3339.  Returns the
+/// text itself if the zone is empty, or if that form cannot have it.
+std::string write_in_zone(const std::string& stored, const text::TimeZone& zone);
 
 }  // namespace registers

@@ -7,9 +7,11 @@
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "lang/utc_offset.hpp"
 #include "registers/labels.hpp"
 #include "registers/schema.hpp"
 #include "registers/table.hpp"
+#include "registers/time_zone.hpp"
 
 namespace published {
 
@@ -73,6 +75,9 @@ Questionnaire Questionnaire::make(const Json& contract, const registers::Form& f
     const auto labels = list_labels(form.collection + '.');
     Questionnaire result{find_label(list_labels("view:"), form.name, form.name),
                          find_label(list_labels("comment:view:"), form.name, form.introduction)};
+    auto zone_name = registers::read_time_zone(contract);
+    if (zone_name.empty()) zone_name = "UTC" + lang::read_utc_offset(contract).write();
+    const auto zone = text::find_time_zone(zone_name);
     for (const auto& column : form.columns) {
         const Json& stored = loose::part_or_null(entry, {"schema", "properties", column});
         const auto plain = contract::plain_schema(stored).value_or(stored);
@@ -81,7 +86,8 @@ Questionnaire Questionnaire::make(const Json& contract, const registers::Form& f
                     .control = choose_control(table.type_of(column), plain),
                     .is_required = needs_answer(entry, table, column),
                     .type = table.type_of(column),
-                    .zone = lang::read_utc_offset(contract)};
+                    .zone_name = zone_name,
+                    .zone = zone};
         // With a malformed schema, the field accepts no answer.
         if (auto parsed = contract::Schema::parse(plain)) field.schema = std::move(*parsed);
         field.choices = list_choices(field, entry, labels, *words.common);

@@ -9,10 +9,10 @@
 
 #include "base/json.hpp"
 #include "contract/schema.hpp"
-#include "lang/utc_offset.hpp"
 #include "published/forms/form_words.hpp"
 #include "registers/form.hpp"
 #include "registers/types/value_type.hpp"
+#include "text/time_zones.hpp"
 
 namespace published {
 
@@ -32,7 +32,9 @@ struct Field {
     std::vector<Choice> choices = {};
     registers::MemberType type = {};
     contract::Schema schema = {};  // of the plain value
-    lang::UtcOffset zone = {};     // in which a time is typed
+    /// A time is typed in this zone, such as `Europe/Berlin` or `UTC+01:00`.
+    std::string zone_name = {};
+    text::TimeZone zone = {};
 
     /// Returns null for an optional field that is empty.  The error is a sentence for the sender.
     [[nodiscard]] std::expected<base::Json, std::string> read(const std::string& typed,

@@ -47,7 +47,7 @@ std::string write_field(const Field& field, const FormState& state, bool is_rece
     auto attributes = fmt::format(R"(id="field-{0}" name="{0}")", name);
     if (is_received) attributes += " disabled";
     if (field.control == Control::time)
-        label += fmt::format(" <span>(UTC{})</span>", field.zone.write());
+        label += fmt::format(" <span>({})</span>", escape_html(field.zone_name));
     if (field.is_required)
         attributes += R"( aria-required="true")";
     else

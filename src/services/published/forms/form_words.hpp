@@ -17,6 +17,7 @@ struct FormWords {
     // These are shown beside a field.
     std::string_view missing, bad_characters, too_short, too_long, too_many_bytes, bad_choice;
     std::string_view bad_integer, bad_decimal, minimum, maximum, bad_date, bad_time;
+    std::string_view skipped_time;
 };
 
 inline constexpr FormWords kEnglishForm{
@@ -53,6 +54,7 @@ inline constexpr FormWords kEnglishForm{
     .maximum = "The maximum is {}.",
     .bad_date = "Enter a date that exists, such as 2027-03-31.",
     .bad_time = "Enter a date and a time, such as 2027-03-31 09:30.",
+    .skipped_time = "This time does not exist, because the clocks are put forward on that day.",
 };
 
 inline constexpr FormWords kGermanForm{
@@ -93,6 +95,7 @@ inline constexpr FormWords kGermanForm{
     .maximum = "Der größte Wert ist {}.",
     .bad_date = "Geben Sie ein gültiges Datum ein, etwa 31.03.2027.",
     .bad_time = "Geben Sie Datum und Uhrzeit ein, etwa 2027-03-31 09:30.",
+    .skipped_time = "Diese Uhrzeit gibt es nicht, weil die Uhren an dem Tag vorgestellt werden.",
 };
 
 inline const FormWords& choose_form_words(std::string_view language) {

@@ -8,6 +8,7 @@
 #include "base/loose_json.hpp"
 #include "ledger/private_values/digests.hpp"
 #include "registers/closed_tables.hpp"
+#include "registers/time_zone.hpp"
 
 namespace published {
 
@@ -36,7 +37,8 @@ OfferedForm::OfferedForm(const std::shared_ptr<const Json>& record, const regist
       english{Questionnaire::make(*record, form, kEnglishForm)},
       german{Questionnaire::make(*record, form, kGermanForm)},
       fingerprint{base::hex(base::sha256(base::write_json(english.describe()) +
-                                         base::write_json(german.describe())))},
+                                         base::write_json(german.describe()) +
+                                         registers::read_time_zone(*record)))},
       takes_records{can_create_records(*record, form.collection)} {}
 
 std::optional<std::string> OfferedForm::find_obstacle(const engine::View& node) const {

@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "contract/decimal_range.hpp"
+#include "contract/formats.hpp"
 #include "published/forms/fields.hpp"
 #include "registers/table.hpp"
+#include "registers/types/instant.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -34,10 +36,19 @@ std::string respell_date(const std::string& date) {
                        date.substr(first + 1, last - first - 1), date.substr(0, first));
 }
 
-/// A browser sends a time without its seconds and its zone.
-std::string complete_time(const std::string& time, lang::UtcOffset zone) {
-    constexpr std::size_t kUpToMinutes = std::string_view{"2027-03-01T09:30"}.size();
-    return time.size() == kUpToMinutes ? time + ":00" + zone.write() : time;
+/// A browser sends a time without its zone.  If the clocks show it twice, it means the earlier one,
+/// as in an import.  If they skip it, it stays as it is.
+std::string complete_time(const std::string& time, const text::TimeZone& zone) {
+    const auto local = registers::parse_local_time(time);
+    if (!local) return time;
+    const auto instants = text::list_instants(zone, *local);
+    return instants.empty() ? time : contract::write_instant(instants.front()).value_or(time);
+}
+
+std::string advise_time(const Field& field, const std::string& answer, const FormWords& words) {
+    const auto local = registers::parse_local_time(answer);
+    const bool is_skipped = local && text::list_instants(field.zone, *local).empty();
+    return std::string{is_skipped ? words.skipped_time : words.bad_time};
 }
 
 /// Returns null, or something else that the schema refuses, if the answer is no value of the type.
@@ -95,7 +106,7 @@ std::string advise(const Field& field, const std::string& answer, const FormWord
         case Control::integer:
         case Control::decimal: return advise_number(field, words);
         case Control::date: return std::string{words.bad_date};
-        case Control::time: return std::string{words.bad_time};
+        case Control::time: return advise_time(field, answer, words);
     }
     std::unreachable();
 }

@@ -12,8 +12,10 @@
 
 #include "base/loose_json.hpp"
 #include "client/organisations/party_names.hpp"
+#include "registers/types/instant.hpp"
 #include "tables/exports/titles.hpp"
 #include "tables/record_comparison.hpp"
+#include "text/time_zones.hpp"
 
 namespace tables {
 
@@ -98,17 +100,20 @@ bool add_labels(ExportSheet& sheet, const client::Node& node, const std::string&
         description.key, [&](const auto& name) { return std::ranges::count(paths, name) > 0; });
     sheet.numbers.resize(paths.size());
     client::PartyNames parties{node};
+    const auto zone = text::find_time_zone(collection.time_zone());
     std::vector<LabelledColumn> columns;
     std::set<std::string> titled;  // a column that is repeated in a request gets its titles once
     for (std::size_t i = 0; i < paths.size(); ++i) {
         const auto& path = paths[i];
         if (path == "key" && has_key_members) continue;
         const auto& type = description.type_of(path);
-        auto make = [&parties, kind = type.kind,
+        auto make = [&parties, &zone, kind = type.kind,
                      choices = collection.label_choices(path)](const Json& cell) -> Json {
             if (cell.string() == nullptr) return cell;
             if (kind == &registers::kOrganisationType || kind == &registers::kWalletType)
                 return parties.show(kind->format.value(), *cell.string());
+            if (kind == &registers::kInstantType)
+                return registers::write_in_zone(*cell.string(), zone);
             return find_or_keep(choices, *cell.string());
         };
         LabelledColumn column{find_or_keep(labels, path), i, std::move(make), sheet.numbers[i]};

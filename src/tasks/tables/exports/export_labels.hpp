@@ -16,7 +16,8 @@ namespace tables {
 /// `key` is left out if the members of the key have columns.  Before a reference stands a column
 /// with the titles of its records as of block `at`, such as `Tool (Maker, Serial no.)`.
 ///
-/// An organisation or a wallet gets its name, if no other one has it.
+/// An organisation or a wallet gets its name, if no other one has it.  A time is written in the
+/// zone of the contract, if that names one.
 ///
 /// Returns true if a title has a private value.  Throws as the requests of client::Node do.
 bool add_labels(ExportSheet& sheet, const client::Node& node, const std::string& language,

@@ -10,7 +10,6 @@
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "log/notes.hpp"
-#include "registers/period.hpp"
 #include "tables/exports/export_table.hpp"
 #include "tables/record_comparison.hpp"
 
@@ -98,11 +97,6 @@ ExportTable read_export_table(const Node& node, const ExportSelection& options,
         reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
     if (!reader.note().empty()) logging::write_note("note: " + reader.note());
     return table;
-}
-
-lang::UtcOffset request_utc_offset(const Node& node, const std::string& collection) {
-    const auto answer = node.get("/v1/contracts");
-    return registers::choose_utc_offset(list_of(answer, "contracts"), {collection});
 }
 
 }  // namespace tables

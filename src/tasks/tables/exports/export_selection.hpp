@@ -8,7 +8,6 @@
 
 #include "client/changes/as_of.hpp"
 #include "client/node.hpp"
-#include "lang/utc_offset.hpp"
 #include "tables/exports/export_table.hpp"
 
 namespace tables {
@@ -26,8 +25,5 @@ struct ExportSelection {
 /// Returns the chosen records as they were after this block.
 ExportTable read_export_table(const client::Node& node, const ExportSelection& options,
                               std::int64_t height);
-
-/// Returns the time zone of the contract that declares the collection.
-lang::UtcOffset request_utc_offset(const client::Node& node, const std::string& collection);
 
 }  // namespace tables

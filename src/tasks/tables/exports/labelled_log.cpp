@@ -110,8 +110,8 @@ class LabelledWording final : public LogWording {
         : words_{read_glossary(wording, "words")},
           labels_{read_glossary(wording, "labels")},
           formats_{read_glossary(wording, "formats")},
-          local_{loose::text_or_empty(wording, "language") == "de" ? "de" : "en_GB",
-                 loose::text_or_empty(wording, "time_zone")},
+          locale_{loose::text_or_empty(wording, "language") == "de" ? "de" : "en_GB"},
+          local_{locale_, loose::text_or_empty(wording, "time_zone")},
           parties_{node},
           reader_{node,
                   {.language = loose::text_or_empty(wording, "language"),
@@ -278,7 +278,7 @@ class LabelledWording final : public LogWording {
         // The reader does not mark the `[]` of a private member that has been replaced.
         if (registers::is_removed_value(value, type_of(collection, member))) return {};
         if (value.string() == nullptr)
-            return value.boolean() != nullptr ? spell({}, value) : write_parts(member, value);
+            return value.boolean() != nullptr ? spell({}, value, {}) : write_parts(member, value);
         // The log has hashes in place of these members of the protocol.  Their beginning is enough.
         static const std::set<std::string> kHashed{"collections", "description", "jwk", "source"};
         const auto& stored = *value.string();
@@ -287,11 +287,12 @@ class LabelledWording final : public LogWording {
         const auto type = type_of(collection, member);
         if (!type.target.empty()) return find_or_keep(referred_titles_[type.target], stored);
         if (!type.choices.empty()) return reader_.describe(collection).label_choice(member, stored);
-        return spell(type, value);
+        return spell(type, value, reader_.describe(collection).time_zone());
     }
 
     /// Writes a text, a number or a truth value.  An old version may lack the present type.
-    std::string spell(const registers::MemberType& type, const Json& value) {
+    std::string spell(const registers::MemberType& type, const Json& value,
+                      const std::string& time_zone) {
         auto stored = write_cell(value);
         if (value.boolean() != nullptr) return word("value", stored);
         if (type.is(registers::kOrganisationType) || type.is(registers::kWalletType))
@@ -302,8 +303,14 @@ class LabelledWording final : public LogWording {
             return local_.write_date(*days);
         if (const auto seconds = contract::parse_instant(stored);
             seconds && type.is(registers::kInstantType))
-            return local_.write_time(*seconds);
+            return find_formats(time_zone).write_time(*seconds);
         return stored;
+    }
+
+    /// Without a zone, they have that of the user.
+    const text::LocalFormats& find_formats(const std::string& time_zone) {
+        if (time_zone.empty()) return local_;
+        return zoned_.try_emplace(time_zone, locale_, time_zone).first->second;
     }
 
     /// An object becomes `address.street: Elm Row, address.town: Ostervik`.
@@ -337,7 +344,9 @@ class LabelledWording final : public LogWording {
     TextMap words_;
     TextMap labels_;
     TextMap formats_;
+    const char* locale_;
     text::LocalFormats local_;
+    std::map<std::string, text::LocalFormats> zoned_;
     client::PartyNames parties_;
     TitleReader reader_;
     TextMap changed_titles_;                          // by the id of a change

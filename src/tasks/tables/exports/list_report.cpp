@@ -131,13 +131,15 @@ Report read_list_report(const client::Node& node, const Json& request, const Exp
     const bool is_of_view = !request.find("sort") && !selection.view.empty();
     if (is_of_view) layout.sort = client::request_view(node, name, selection.view).sort;
     if (request.find("labels")) layout.language = loose::text_or_empty(request, "labels");
-    layout.totals.zone = request.find("utc_offset")
-                             ? lang::UtcOffset{loose::number_or(request, "utc_offset", 0)}
-                             : request_utc_offset(node, name);
     // A browser can know a newer zone than the node, so it also sends its offset.
     if (const auto zone = loose::text_or_empty(request, "time_zone");
         text::find_time_zone(zone) || !request.find("utc_offset"))
         layout.totals.time_zone = zone;
+    std::optional<lang::UtcOffset> offset;
+    if (request.find("utc_offset"))
+        offset = lang::UtcOffset{loose::number_or(request, "utc_offset", 0)};
+    layout.totals.choose_zone(offset, client::list_of(node.get("/v1/contracts"), "contracts"),
+                              name);
     auto table = read_sorted_list(node, name, selection, layout.sort, is_of_view, limit);
     layout.columns = choose_list_columns(table, request);
     limit.check(table.size() * layout.columns.size(), 0);

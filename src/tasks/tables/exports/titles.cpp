@@ -16,6 +16,7 @@
 #include "registers/action_description.hpp"
 #include "registers/labels.hpp"
 #include "registers/table.hpp"
+#include "registers/time_zone.hpp"
 #include "tables/column_names.hpp"
 #include "tables/record_comparison.hpp"
 #include "text/spellings.hpp"
@@ -74,6 +75,7 @@ LabelledCollection::LabelledCollection(const Json& contracts, const std::string&
         if (entry == nullptr || (contract.find("retired") && !entry_.is_null())) continue;
         entry_ = *entry;
         labels_ = registers::choose_labels(contract, name + '.', language);
+        time_zone_ = registers::read_time_zone(contract);
     }
     description_ = registers::Table::parse_listed(entry_);
 }
@@ -173,7 +175,8 @@ TextMap TitleReader::make_titles(const std::string& collection,
             const Json& value = record.cells.value(member);
             if (value.is_null() || value.members() || value.array()) continue;
             values[record.key][member] = find_or_keep(
-                words, settings_.spell ? settings_.spell(type, value) : write_cell(value));
+                words, settings_.spell ? settings_.spell(type, value, described.time_zone())
+                                       : write_cell(value));
             if (record.cells.column(member).is_private) has_private_values_ = true;
         }
     }

@@ -28,6 +28,8 @@ class LabelledCollection {
                        const std::string& language);
 
     [[nodiscard]] const registers::Table& description() const { return description_; }
+    /// It is empty unless the contract names one.
+    [[nodiscard]] const std::string& time_zone() const { return time_zone_; }
     /// A member without a label has its name in words.
     [[nodiscard]] std::string label(const std::string& path) const;
     [[nodiscard]] std::string label_choice(const std::string& path,
@@ -43,6 +45,7 @@ class LabelledCollection {
     base::Json entry_;
     registers::Table description_;
     TextMap labels_;  // by the path of a member, and by PATH=CHOICE
+    std::string time_zone_;
 };
 
 /// Reads titles as web/src/registers/titles.ts does.  It throws as the requests of its node do.
@@ -54,7 +57,9 @@ class TitleReader {
         /// For a collection that is not declared.  The default is `name` or `title`.
         TextMap title_members = {};
         /// Without it, dates and decimals keep their stored form.
-        std::function<std::string(const registers::MemberType&, const base::Json&)> spell = {};
+        std::function<std::string(const registers::MemberType&, const base::Json&,
+                                  const std::string& time_zone)>
+            spell = {};
     };
     TitleReader(client::Node node, Settings settings);
 

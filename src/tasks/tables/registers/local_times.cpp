@@ -6,7 +6,10 @@
 #include <algorithm>
 #include <cctype>
 #include <cstddef>
+#include <cstdlib>
 #include <ctime>
+#include <filesystem>
+#include <system_error>
 
 #include "text/spellings.hpp"
 
@@ -165,6 +168,18 @@ text::TimeZone find_machine_zone() {
         std::tm local{};
         return ::localtime_r(&time, &local) != nullptr ? local.tm_gmtoff : 0;
     };
+}
+
+std::string name_machine_zone() {
+    constexpr std::string_view kFolder = "zoneinfo/";
+    std::error_code ignored;
+    const char* variable = std::getenv("TZ");
+    auto name = variable != nullptr
+                    ? std::string{variable}
+                    : std::filesystem::read_symlink("/etc/localtime", ignored).string();
+    if (name.starts_with(':')) name.erase(0, 1);
+    const auto folder = name.find(kFolder);
+    return folder == std::string::npos ? name : name.substr(folder + kFolder.size());
 }
 
 }  // namespace tables

@@ -33,5 +33,7 @@ std::expected<LocalTime, TimeFault> split_local_time(std::string_view cell);
 
 /// The zone that this machine is set to.
 text::TimeZone find_machine_zone();
+/// Returns its name, such as Europe/Berlin.  Without one, the result is no name of a zone.
+std::string name_machine_zone();
 
 }  // namespace tables

@@ -2,10 +2,10 @@
 // The types of simple values.  A new type is a file of this folder, and a line in `typeOf`.
 import type {Schema} from "jotchain/types";
 import {isPresumedDate} from "../schema";
-import type {Scope} from "../scope";
+import {type Scope, zoneOf} from "../scope";
 import {DATE_TYPE, PRESUMED_DATE_TYPE} from "./date";
 import {makeDecimalType} from "./decimal";
-import {INSTANT_TYPE} from "./instant";
+import {findInstantType} from "./instant";
 import {makeIntegerType} from "./integer";
 import {ORGANISATION_TYPE, WALLET_TYPE} from "./parties";
 import {makeTextType} from "./text";
@@ -16,7 +16,7 @@ export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
   const [format, detail] = String(schema.format).split(":");
   if (schema.type === "integer") return makeIntegerType(schema);
   if (format === "date") return DATE_TYPE;
-  if (format === "instant") return INSTANT_TYPE;
+  if (format === "instant") return findInstantType(zoneOf(scope.name));
   if (format === "organisation") return ORGANISATION_TYPE;
   if (format === "wallet") return WALLET_TYPE;
   if (format === "decimal" && /^[1-9]$/.test(detail))

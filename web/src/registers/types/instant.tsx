@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Times in the user's time zone.  The ledger has texts in UTC, such as "2027-01-25T13:30:00Z".
+// Times in the zone of their register, or else in that of the user.  The ledger has texts in UTC,
+// such as "2027-01-25T13:30:00Z".
 import {findFormatMismatch} from "jotchain/formats";
 import type {VNode} from "preact";
 import {t} from "../../texts";
 import "../../texts/en_register";
-import {formatInstantIn} from "../../texts/locale_spelling";
+import {formatInstantIn, keepByKey} from "../../texts/locale_spelling";
+import {findInstant, findOffset} from "../time_zone";
 import {formatDate, parseDate} from "./date";
 import {type InputProps, type ValueType, makeAttributes} from "./value_type";
 
@@ -23,22 +25,24 @@ export const formatInstant = (time: number): string =>
     timeZoneName: "longOffset",
   });
 
-/** Returns the user's local time with its offset, such as "2027-01-25 14:30:00 +01:00". */
-function writeWithOffset(stored: string): string {
-  const minutes = -new Date(stored).getTimezoneOffset();
+/** Returns the local time with its offset, such as "2027-01-25 14:30:00 +01:00". */
+function writeWithOffset(stored: string, zone?: string): string {
+  const minutes = findOffset(Date.parse(stored), zone);
   const local = writeInstant(new Date(Date.parse(stored) + minutes * 60_000));
   const offset = writeInstant(new Date(Math.abs(minutes) * 60_000)).slice(11, 16);
   return `${local.slice(0, 10)} ${local.slice(11, 19)} ${minutes < 0 ? "-" : "+"}${offset}`;
 }
 
-/** Without an offset, it is the user's local time.  Any other text is returned as it is. */
-function read(text: string): string {
-  const [, day = "", clock = "", seconds = ":00", zone = ""] =
+/** Without an offset, it is a local time.  Any other text is returned as it is. */
+function read(text: string, zone?: string): string {
+  const [, day = "", clock = "", seconds = ":00", offset = ""] =
     /^(.+?),?[ T](\d?\d:\d\d)(:\d\d)? ?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
   const time = `${parseDate(day)}T${clock.padStart(5, "0")}${seconds}`;
-  const instant = isInstant(`${time}Z`) && writeInstant(new Date(time + zone));
-  // The browser would move a time that the clocks skip in spring.
-  return instant && (zone || writeWithOffset(instant).startsWith(time.replace("T", " ")))
+  const instant =
+    isInstant(`${time}Z`) &&
+    writeInstant(new Date(offset ? time + offset : findInstant(Date.parse(`${time}Z`), zone)));
+  // A time that the clocks skip in spring has moved.
+  return instant && (offset || writeWithOffset(instant, zone).startsWith(time.replace("T", " ")))
     ? instant
     : text;
 }
@@ -47,27 +51,36 @@ function read(text: string): string {
  * An offset would stay when the user changes the month.  So the text has one only for the second
  * occurrence of a local time, in autumn.
  */
-function edit(stored: string): string {
+function edit(stored: string, zone?: string): string {
   if (!isInstant(stored)) return stored;
-  const exact = writeWithOffset(stored);
-  return [exact.slice(0, 16), exact.slice(0, 19)].find((text) => read(text) === stored) ?? exact;
+  const exact = writeWithOffset(stored, zone);
+  const texts = [exact.slice(0, 16), exact.slice(0, 19)];
+  return texts.find((text) => read(text, zone) === stored) ?? exact;
 }
 
-/** The new spelling shows how the text was understood. */
-function Input(props: InputProps): VNode {
-  const respell = (stored = read(props.value.trim())): unknown =>
-    isInstant(stored) && edit(stored) !== props.value && props.onChange(edit(stored));
-  return <input {...makeAttributes(props)} onBlur={() => respell()} />;
+function makeInstantType(zone?: string): ValueType {
+  /** The new spelling shows how the text was understood. */
+  function Input(props: InputProps): VNode {
+    function respell(): void {
+      const stored = read(props.value.trim(), zone);
+      if (isInstant(stored) && edit(stored, zone) !== props.value)
+        props.onChange(edit(stored, zone));
+    }
+    return <input {...makeAttributes(props)} onBlur={respell} />;
+  }
+  return {
+    edit: (stored) => edit(stored, zone),
+    read: (text) => read(text, zone),
+    Input,
+    condition: "range",
+    cellClass: "whole",
+    show: (stored) => formatInstantIn(t.locale, stored, zone),
+    describeLimits: () =>
+      t.register.instant(`${formatDate("2027-12-31")} 14:30`) + (zone ? ` (${zone})` : ""),
+    findFault: (value, label, limits) =>
+      isInstant(String(value)) ? "" : t.forms.mustBe(label, limits),
+  };
 }
 
-export const INSTANT_TYPE: ValueType = {
-  edit,
-  read,
-  Input,
-  condition: "range",
-  cellClass: "whole",
-  show: (stored) => formatInstantIn(t.locale, stored),
-  describeLimits: () => t.register.instant(`${formatDate("2027-12-31")} 14:30`),
-  findFault: (value, label, limits) =>
-    isInstant(String(value)) ? "" : t.forms.mustBe(label, limits),
-};
+/** A field would lose the focus if its component were made again. */
+export const findInstantType: (zone?: string) => ValueType = keepByKey(makeInstantType);

@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+import assert from "node:assert/strict";
+import {test} from "node:test";
+import {findInstant, findOffset, readTimeZone} from "../src/registers/time_zone";
+
+const HALF_HOUR_MS = 1_800_000;
+
+for (const zone of ["America/St_Johns", "Europe/Berlin", "Australia/Lord_Howe", "UTC"]) {
+  test(`a user elsewhere gets the times of a user in ${zone}, also skipped and repeated ones`, () => {
+    const times = ["03-14", "03-28", "04-04", "07-01", "10-03", "10-31", "11-07"].flatMap((day) =>
+      Array.from({length: 12}, (_, step) => Date.parse(`2027-${day}`) + step * HALF_HOUR_MS),
+    );
+    const convert = (named) =>
+      times.map((time) => [findOffset(time, named) || 0, findInstant(time, named)]);
+    process.env.TZ = zone;
+    const local = convert();
+    process.env.TZ = "Asia/Tokyo";
+    assert.deepEqual(convert(zone), local);
+  });
+}
+
+const read = (labels) => readTimeZone({description: {labels: {"x-zone": labels}}});
+
+test("a contract names a zone only if the browser knows it", () => {
+  assert.equal(read({visits: "Europe/Berlin"}), "Europe/Berlin");
+  for (const labels of [{visits: "Europe/Nowhere"}, {visits: "CET"}, {visits: 1}, null, "UTC"])
+    assert.equal(read(labels), undefined);
+});
