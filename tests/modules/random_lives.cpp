@@ -16,13 +16,16 @@
 
 #include "lives/life.hpp"
 #include "lives/shrink.hpp"
+#include "lives/worlds/plain_answers.hpp"
+#include "test_node/local_api.hpp"
 
 namespace {
 
-constexpr const char* kUsage = R"(Usage: random_lives FIRST_SEED COUNT [--whole] [--two-worlds]
+constexpr const char* kUsage = R"(Usage: random_lives FIRST_SEED COUNT [--whole] [--two-worlds] [--answers]
 Prints a short story for the first failure of each kind, and counts the failures and the steps.
 With --whole, it does not shrink the stories.
 With --two-worlds, it checks that hidden values change no answer.
+With --answers, it also prints each request with its answer, for scripts/record-answers.
 )";
 
 constexpr std::uint64_t kLivesForShare = 10;  // of which one may end at a limit
@@ -31,6 +34,14 @@ std::optional<std::uint64_t> parse_number(std::string_view text) {
     std::uint64_t number = 0;
     const auto [end, error] = std::from_chars(text.begin(), text.end(), number);
     return error == std::errc{} && end == text.end() ? std::optional{number} : std::nullopt;
+}
+
+/// Salts and ids are random, so both sides are printed without hashes.
+void print_answer(base::Height height, const api::Request& request, const api::Response& response) {
+    const auto asked = fmt::format("{} {} {}?{} {}", height.value, request.method, request.path,
+                                   request.query, request.body);
+    const auto answer = fmt::format("{} {}", response.status, lives::make_plain(response.body));
+    fmt::print("answer\t{:?}\t{:?}\n", lives::make_plain(asked), answer);
 }
 
 bool run_lives(std::uint64_t first, std::uint64_t count, bool shrinks, bool compares) {
@@ -74,6 +85,8 @@ int main(int argc, char** argv) {
     std::vector<std::string_view> arguments(argv + 1, argv + argc);
     const bool shrinks = std::erase(arguments, std::string_view{"--whole"}) == 0;
     const bool compares = std::erase(arguments, std::string_view{"--two-worlds"}) > 0;
+    if (std::erase(arguments, std::string_view{"--answers"}) > 0)
+        test_node::observe_answers(print_answer);
     if (arguments.size() == 2) {
         const auto first = parse_number(arguments[0]);
         const auto count = parse_number(arguments[1]);

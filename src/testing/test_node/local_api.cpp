@@ -60,6 +60,11 @@ api::Response read_stream(const http::Reply& reply) {
     return response;
 }
 
+AnswerObserver& answer_observer() {
+    static AnswerObserver observer;
+    return observer;
+}
+
 }  // namespace
 
 LocalApi::LocalApi(const std::string& home, const chain::Chain& first_blocks, jose::Signer& key)
@@ -101,8 +106,11 @@ void LocalApi::publish(std::shared_ptr<const engine::View> next) {
 
 /// A client would wait for the read model on the clock of the test.  The load of the machine would
 /// then change the times and the heights of blocks.
+void observe_answers(AnswerObserver observer) { answer_observer() = std::move(observer); }
+
 api::Response LocalApi::answer(const api::Request& request) {
     constexpr int kAttemptsMax = 60;
+    const auto height = view()->tip->height();
     if (request.route.policy().subject == api::Subject::dry_run) {
         const auto body = base::parse_json(request.body).value_or(base::Json{});
         tried_actions_ +=
@@ -111,8 +119,10 @@ api::Response LocalApi::answer(const api::Request& request) {
     for (int attempt = 1;; ++attempt) {
         auto response = answer_once(request);
         if (response.status != 503 || !response.body.contains("read model") ||
-            attempt == kAttemptsMax)
+            attempt == kAttemptsMax) {
+            if (answer_observer()) answer_observer()(height, request, response);
             return response;
+        }
         std::this_thread::sleep_for(kWaitStep);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <functional>
 #include <future>
 #include <memory>
 #include <optional>
@@ -21,6 +22,12 @@ namespace test_node {
 
 /// Logins name this origin.  No machine can have its name (RFC 6761).
 inline constexpr const char* kOrigin = "https://node.invalid:8443";
+
+/// Gets each answer of each LocalApi, with the height of the chain before the request.
+using AnswerObserver =
+    std::function<void(base::Height height, const api::Request&, const api::Response&)>;
+/// Requires: no LocalApi exists yet.
+void observe_answers(AnswerObserver observer);
 
 /// Takes the place of node::ApiServer: it connects the node's own dispatcher and read model with a
 /// LoneHost.  Their threads are real, but a request returns only when it has its response.
