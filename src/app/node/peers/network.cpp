@@ -127,7 +127,7 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     info.magnet = links_.link();
     info.magnet_is_local = wire::works_only_locally(links_.magnet);
     info.v1_magnet = links_.v1_link(apis);
-    info.listens_locally = wire::is_loopback(http::addresses_of(options_.listen).front() + ":1");
+    info.listens_locally = http::is_loopback_host(options_.listen);
     info.has_faulty_libtorrent = swarm::describe_library().trusts_hash_messages();
     // The first node misses no peer until it has met one.  --alone would outlast that time.
     info.alone = info.alone || (view != nullptr && view->is_only_miner && known_peers_.is_empty() &&

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "http/addresses.hpp"
 #include "wire/magnet.hpp"
 
 namespace node {
@@ -19,7 +20,7 @@ bool is_local_tracker(const std::string& url) {
 }  // namespace
 
 std::string describe_loopback_conflict(const Options& options) {
-    if (options.listen != "::1" && !wire::is_loopback(options.listen + ':')) return {};
+    if (!http::is_loopback_host(options.listen)) return {};
     std::string names;
     for (const auto& [name, is_used] :
          {std::pair{"--tracker", !std::ranges::all_of(options.trackers, is_local_tracker)},
