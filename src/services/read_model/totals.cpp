@@ -15,12 +15,12 @@
 #include <set>
 #include <utility>
 
-#include "contract/disclosure.hpp"
 #include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/tally.hpp"
 #include "read_model/terms.hpp"
+#include "registers/cell_history.hpp"
 #include "registers/table.hpp"
 
 namespace read_model {
@@ -77,7 +77,7 @@ UnconvertedValues read_unconverted(const Collection& collection, const std::stri
                                     member) != registers::Cause::not_converted)
             continue;
         std::optional<base::Json> value{*stored.find(old)};
-        if (contract::digest_in(*value) != nullptr) {
+        if (registers::count_digests(*value) > 0) {
             const auto key =
                 column.find(static_cast<std::size_t>(record - collection.first_record()));
             if (!key) values[record] = std::nullopt;

@@ -5,7 +5,7 @@
 #include <span>
 #include <string>
 
-#include "design/cell_formulas.hpp"
+#include "design/formulas/cell_formulas.hpp"
 #include "registers/derived/evaluator.hpp"
 
 namespace design {

@@ -18,6 +18,7 @@
 #include "design/corrections.hpp"
 #include "design/design_json.hpp"
 #include "design/source_edits.hpp"
+#include "lang/description.hpp"
 #include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
 #include "test_node/test_node.hpp"
@@ -98,6 +99,19 @@ TEST(Upgrades, a_correction_that_does_not_fit_leaves_the_register_changeable) {
     ASSERT_EQ(sentences.size(), 2U);
     EXPECT_THAT(sentences[0].text, testing::HasSubstr("only a developer"));
     EXPECT_THAT(sentences[1].text, testing::HasSubstr("is corrected"));
+}
+
+TEST(Upgrades, a_full_register_keeps_its_generation_rather_than_get_a_correction) {
+    auto source = read_template_of_0_6_0("faculty");
+    const auto room = lang::compile(source).value();
+    const auto spare = lang::find_description_limit(room.file) -
+                       lang::measure_description(room.collections, room.description);
+    // A comment above a table is a part of its description.
+    source.insert(source.find("collection students"), "// " + std::string(spare - 30, 'x') + '\n');
+    ASSERT_EQ(lang::compile(source).value().file.generation, 4);
+    const auto corrected = correct_source(source);
+    EXPECT_EQ(lang::compile(corrected.source).value().file.generation, 4);
+    EXPECT_THAT(corrected.sentences.at(0).text, testing::HasSubstr("only a developer"));
 }
 
 TEST(Upgrades, a_register_keeps_its_authors_defaults_and_earlier_names) {

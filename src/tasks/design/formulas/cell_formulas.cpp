@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/cell_formulas.hpp"
+#include "design/formulas/cell_formulas.hpp"
 
 #include <fmt/format.h>
 

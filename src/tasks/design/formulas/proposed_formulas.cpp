@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/proposed_formulas.hpp"
+#include "design/formulas/proposed_formulas.hpp"
 
 #include <fmt/format.h>
 
@@ -14,9 +14,9 @@
 #include <utility>
 #include <vector>
 
-#include "design/cell_formulas.hpp"
 #include "design/formula.hpp"
 #include "design/formula_results.hpp"
+#include "design/formulas/cell_formulas.hpp"
 #include "design/names.hpp"
 
 namespace design {
