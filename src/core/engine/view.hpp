@@ -90,7 +90,8 @@ struct View {
         base::BlockId head;        // the last block that it has announced
         base::Height height = {};  // of this block
     };
-    std::map<wire::PeerId, Member> members;  // those of them that have proved a wallet
+    std::map<wire::PeerId, Member> members;           // those of them that have proved a wallet
+    std::map<base::WalletId, base::Time> departures;  // when a member's connection last ended
 
     chain::ValidBlockPtr final;       // the last final block
     chain::ValidBlockPtr justified;   // the highest justified checkpoint

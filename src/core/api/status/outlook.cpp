@@ -62,7 +62,12 @@ bool may_be_voting(const engine::View& view, const NodeInfo& info, const base::K
     const auto own = own_key ? find_key_owner(view.tip->state, *own_key) : std::nullopt;
     if (own && own->id == wallet->id && view.witness != engine::WitnessStatus::none)
         return view.witness != engine::WitnessStatus::no_vote_history;
-    return is_connected_member(view, wallet->id) || has_voted_lately(view, key);
+    if (is_connected_member(view, wallet->id)) return true;
+    // The last votes of a node that has just been stopped are still recent.
+    const auto left = view.departures.find(wallet->id);
+    return (left == view.departures.end() ||
+            view.now.seconds - left->second.seconds > kRecentVoteSeconds) &&
+           has_voted_lately(view, key);
 }
 
 }  // namespace
@@ -108,7 +113,8 @@ std::string Outlook::explain_finality_stop(const Outlook& before, const engine::
             "Without the votes of {}, no block can become final. An admin must first take the "
             "role with `jotchain roles NAME --take witness`. Its node must continue to vote "
             "until `jotchain wallet list` no longer shows it in the list of witnesses. If that "
-            "cannot wait, add --force. An admin then runs `jotchain finality recover`.",
+            "cannot wait, add --force. When `jotchain status` reports the stall, an admin runs "
+            "`jotchain finality recover NAME`.",
             join_names(after, false));
     const IsRunning runs = [&](const base::KeyId& key) { return may_be_voting(view, info, key); };
     const auto after = find_shortfall(runs);

@@ -110,6 +110,13 @@ TEST_F(StopGuardTest, allows_these_steps_while_all_witnesses_run) {
     expect_allowed();
 }
 
+TEST_F(StopGuardTest, does_not_count_the_last_votes_of_a_node_that_has_just_left) {
+    view.now = view.departures[id("bob")] = view.tip->header().iat;
+    EXPECT_THAT(submit(sign_one("founder", revoke("alice"))), testing::HasSubstr(kBobIsOff));
+    connect("bob");
+    EXPECT_EQ(submit(sign_one("founder", revoke("alice"))), "");
+}
+
 TEST_F(StopGuardTest, allows_the_removal_of_the_witness_that_is_off) {
     for (const auto& action : {take("bob", "witness"), revoke("bob"), net.set_key("bob", "carol")})
         EXPECT_EQ(submit(sign_one("founder", action)), "") << base::write_json(action);

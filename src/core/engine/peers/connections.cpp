@@ -41,6 +41,7 @@ void Connections::on(const PeerUp& event) {
 }
 
 void Connections::on(const PeerDown& event) {
+    if (const auto wallet = wallets_.wallet_of(event.peer)) departures_[*wallet] = now_;
     peers_.remove(event.peer);
     wallets_.remove_peer(event.peer);
     sync_.remove_peer(event.peer);
@@ -250,6 +251,11 @@ std::vector<wire::PeerId> Connections::push_targets(const base::BlockId& head) c
 void Connections::describe(View& view) {
     base::Height of_members;
     base::Height of_strangers;
+    constexpr std::int64_t kDepartureSeconds = 300;
+    std::erase_if(departures_, [this](const auto& one) {
+        return now_.seconds - one.second.seconds > kDepartureSeconds;
+    });
+    view.departures = departures_;
     for (const auto peer : peers_.ready()) {
         const auto& hello = *peers_.hello(peer);
         const auto wallet = wallets_.wallet_of(peer);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -89,6 +90,7 @@ class Connections : public Handler {
     PeerWallets wallets_;
     PeerProgress progress_;
     NewerChains newer_chains_;
+    std::map<base::WalletId, base::Time> departures_;  // of the last five minutes
     bool is_closed_;
     std::optional<base::KeyId> wallet_key_;
     std::string link_token_;  // empty if this node has no wallet

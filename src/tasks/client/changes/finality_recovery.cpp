@@ -86,8 +86,10 @@ std::vector<Json> plan_recovery(const FinalitySituation& now,
                                 const std::string& name) {
     if (!now.is_stalled)
         throw RefusedError{fmt::format(
-            "Blocks become final: the last final block is {}, and the chain has {}. So there is "
-            "nothing to recover. To remove a witness, run `jotchain roles {} --take witness`.",
+            "The last final block is {}, and the chain has {}. That is no stall, so there is "
+            "nothing to recover. If a witness has only just stopped, try again when `jotchain "
+            "status` reports a stall. While blocks become final, `jotchain roles {} --take "
+            "witness` removes a witness.",
             now.final, now.height, name)};
     std::vector<Json> actions;
     if (std::ranges::count(witnesses, id) > 0) {
