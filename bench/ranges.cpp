@@ -64,9 +64,9 @@ double time_first_page(const std::string& path, std::int64_t size, std::int64_t 
     const auto date = [](std::int64_t day) { return contract::write_date(day).value(); };
     const api::RecordQuery query{
         .collection = "calibrations",
-        .filters = {{"valid_until", date(kFirstDay), api::FilterOperator::ge},
-                    {"valid_until", date(kFirstDay + (matches * kDays / size)),
-                     api::FilterOperator::lt}},
+        .filters = {{"valid_until", registers::Operator::ge, date(kFirstDay)},
+                    {"valid_until", registers::Operator::lt,
+                     date(kFirstDay + (matches * kDays / size))}},
         .sort = sort};
     const auto start = std::clock();
     Database database{path, Database::Mode::read};

@@ -29,7 +29,7 @@
 namespace {
 
 using namespace read_model;
-using Filters = std::vector<api::RecordQuery::Filter>;
+using Filters = registers::Conditions;
 
 constexpr std::size_t kRounds = 7;
 constexpr double kRatioMax = 2;
@@ -191,7 +191,7 @@ int main(int count, char** arguments) {
     std::filesystem::create_directory(folder);
     const Files files{folder / "read_model.db", folder / "plain.db"};
     fill(files, size);
-    const Filters recent{{"day", "2026-04-01", api::FilterOperator::ge}};  // about half
+    const Filters recent{{"day", registers::Operator::ge, "2026-04-01"}};  // about half
     fmt::print("{} records, in ms\n{:10}{:>8}{:>9}  {:22}{:>8}{:>8}{:>9}{:>7}\n", size, "group",
                "groups", "members", "filter", "node", "plain", "current", "ratio");
     double worst = 0;

@@ -21,7 +21,7 @@ IMPURE = set(
 PURE_LAYERS = {"foundation", "protocol", "language", "core"}
 EXEMPT = {"src/foundation/base/assert.cpp"}  # ends the process with a message
 # Pure code that starts no threads, but that several threads call.  It may include these headers.
-THREAD_SAFE = "chain_store hash_index/run ledger/checked_bytes base/latest base/work_counter"
+THREAD_SAFE = "chain_store hash_index/run ledger/checked_bytes base/latest base/work_counter registers/catalog"
 LOCKS = {"atomic", "mutex"}
 # The only places that may include the headers of a third-party library.
 FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/store_tasks",
@@ -54,6 +54,16 @@ KNOWS_PRIVATE_SHAPE = (
     "registers/library_types lang/cursor workbench/private_values records/read_notes records/totals "
     "read_model/record_index linked/cell_reader attachments/file_value own_views/originals client/argument_fields "
     "registers/correction tables/dry_runner node/action_log")
+# Only the compiler, the protocol and the parser read the description of a contract.  Answers of the API have some of its
+# keys too, so these are the ones that none has, the ways into it, and the text of a check.
+DESCRIPTION_KEY = re.compile(
+    r'\b(find|\w+_or_(null|none|empty)|number_or|list_texts|\w+_of)\([^;]*?"(any_owner|checks|computed|create_defaults|'
+    r'defaults|hints|initial|not_author|predecessors|replaced|rights|signs|singular|unique|verb|was)"|'
+    r'\bpart_or_null\([^;]*\{"(collections|description)",|\bmembers_or_none\([^;]*"collections"|'
+    r'\bread_(utc_offset|generation)\(|\$\.(signs|was|defaults)|"exists\(|\|\| revision > 1')
+# A verifier reads a description as SPEC says.  The designer writes checks into a source, and a report has `collections`.
+READS_DESCRIPTIONS = "lang statements/versions design/conversion design/member_edits lives/readings"
+KEEPS_STATE = "registers/catalog"  # It remembers the results of a pure function.
 PRINTS_DOTS = "cli/man_page records/state"  # in a text for people
 TOPICS_MAX = 32  # in one folder; a header, its source and its test are one topic
 MEANINGLESS = {"util", "utils", "common", "misc", "helpers"}
@@ -67,7 +77,7 @@ TEMPLATE_FOLDERS = ("src/tasks/certificates/", "src/testing/sim/", "programs/sim
                     "src/language/registers/differences/document_difference.")
 # Names in templates that also have a general meaning.
 GENERAL_NAMES = set(
-    "account after amount average began block by candidates certificate changed_by changes checked choice closed "
+    "account after amount average began block by candidates certificate changed_by changes checked choice closed closes "
     "count credential day description due email ended file foreign from height held id issue joined key kid kind left "
     "left_out location manufacturer member members metadata missing name new_id no number office owner parts pins "
     "position proposal proposals proven published quorum reason record remarks replaces result results root serial "
@@ -222,7 +232,10 @@ def check(root):
             if (not test and layer != "protocol" and PRIVATE_SHAPE.search(line.partition("// ")[0])
                     and not is_in(name, module, f"{KNOWS_PRIVATE_SHAPE} {PRINTS_DOTS}")):
                 out.append(f"{name}:{number}: do not decide by the shape of a private value. Use registers/cell.hpp.")
-            if pure and not test and STATE.match(line):
+            if (not test and layer != "protocol" and "/registers/parser/" not in name
+                    and DESCRIPTION_KEY.search(line.partition("// ")[0]) and not is_in(name, module, READS_DESCRIPTIONS)):
+                out.append(f"{name}:{number}: only registers/parser reads a description. Use registers/register.hpp.")
+            if pure and not test and STATE.match(line) and not is_in(name, module, KEEPS_STATE):
                 out.append(f"{name}:{number}: {module} is pure and cannot keep state: {line.strip()}")
     for module, (_, uses, _) in modules.items():
         for unused in sorted(uses - {b for a, b in used if a == module}):
@@ -280,6 +293,9 @@ def self_test():
         "src/app/node/r.cpp": ['if (member == "isbn") return;', "only a template may know isbn"],
         "src/app/node/shape.cpp": ['if (cell.find("...")) return;', "the shape of a private value"],
         "src/app/node/shape_too.cpp": ["return contract::digest_in(cell);", "the shape of a private value"],
+        "src/app/node/key.cpp": ['if (entry.find("signs")) return;', "only registers/parser reads a description"],
+        "src/app/node/path.cpp": ['part_or_null(contract, {"collections", name});', "only registers/parser reads"],
+        "src/app/node/check.cpp": ["""return check == "exists(" + name + ')';""", "only registers/parser reads"],
         "src/app/node/closes.cpp": ["::close(file);", "only os may call ::close"],
         "src/app/node/closes_too.cpp": ["close(descriptor_);", "only os may call close"],
         "src/app/node/syncs.cpp": ["check(fdatasync(file));", "only os may call fdatasync"],

@@ -35,6 +35,7 @@ jot_test(register_versions_test SOURCES modules/register_versions_test.cpp USES 
 jot_test(json_schema_suite_test SOURCES modules/json_schema_suite_test.cpp USES contract)
 jot_test(released_sources_test SOURCES modules/released_sources_test.cpp modules/current_forms_test.cpp
     USES api workbench)
+jot_test(damaged_descriptions_test SOURCES modules/damaged_descriptions_test.cpp USES api LINKS fmt::fmt)
 
 add_executable(compiler_keeps_stores modules/compiler_keeps_stores.cpp)  # optimised as the program is
 jot_check(compiler_keeps_stores compiler_keeps_stores)

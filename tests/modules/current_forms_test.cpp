@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "lang/compiler.hpp"
-#include "registers/table.hpp"
+#include "registers/parser/parser.hpp"
 #include "tests/source_tree.hpp"
 #include "workbench/session.hpp"
 
@@ -12,14 +12,14 @@ TEST(CurrentForm, is_the_same_in_the_description_and_in_generated_code) {
     const auto vectors =
         base::parse_json(source_tree::read("tests/modules/current_forms.json")).value();
     const auto contract = lang::compile(*vectors.find("source")->string()).value();
-    const auto description = registers::Table::parse(*contract.collections.find("things"));
+    const auto lineage = registers::parse_register(contract)->table("things").lineage;
     const auto functions = workbench::make_functions(contract);
     workbench::Session session{contract, functions};
     ASSERT_FALSE(vectors.find("cases")->array()->empty());
     for (const Json& one : *vectors.find("cases")->array()) {
         const Json& stored = *one.find("stored");
         const auto current = base::write_json(*one.find("current"));
-        EXPECT_EQ(base::write_json(description.current_form(stored)), current);
+        EXPECT_EQ(base::write_json(lineage.current_form(stored)), current);
         const auto& id = *stored.find("id")->string();
         session.records.apply({{{"things", id}, base::write_json(stored)}});
         const auto made = session.call({"copy", Json::object({{"id", id}}), "ann", "", {}});

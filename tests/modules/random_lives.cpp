@@ -21,7 +21,8 @@
 
 namespace {
 
-constexpr const char* kUsage = R"(Usage: random_lives FIRST_SEED COUNT [--whole] [--two-worlds] [--answers]
+constexpr const char* kUsage =
+    R"(Usage: random_lives FIRST_SEED COUNT [--whole] [--two-worlds] [--answers]
 Prints a short story for the first failure of each kind, and counts the failures and the steps.
 With --whole, it does not shrink the stories.
 With --two-worlds, it checks that hidden values change no answer.

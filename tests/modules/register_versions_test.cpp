@@ -10,7 +10,7 @@
 #include <map>
 
 #include "registers/differences/offline_registry.hpp"
-#include "registers/table.hpp"
+#include "registers/parser/parser.hpp"
 #include "workbench/calls.hpp"
 
 namespace register_versions {
@@ -65,7 +65,7 @@ class Series {
     int check_records() {
         const Json& entry = *contract_.collections.find("items");
         const auto schema = contract::Schema::parse(*entry.find("schema")).value();
-        const auto description = registers::Table::parse(entry);
+        const auto lineage = registers::parse_table("items", entry).lineage;
         int old = 0;
         for (const auto& [key, record] : model_) {
             const auto stored = base::parse_json(records_.get({"items", key}).value()).value();
@@ -75,8 +75,8 @@ class Series {
             EXPECT_EQ(read.refusal.empty() ? base::write_json(read.result.events.at(0).data)
                                            : read.refusal,
                       expected);
-            EXPECT_EQ(base::write_json(description.current_form(stored)), expected);
-            EXPECT_TRUE(schema.check(description.current_form(stored)).has_value());
+            EXPECT_EQ(base::write_json(lineage.current_form(stored)), expected);
+            EXPECT_TRUE(schema.check(lineage.current_form(stored)).has_value());
             old += record.version < register_.version ? 1 : 0;
         }
         return old;

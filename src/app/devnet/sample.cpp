@@ -49,7 +49,7 @@ std::string import_sample(const Node& node, jose::Signer& signer, const template
             continue;
         }
         tables::ImportSettings settings{.action = action, .prints_warning = false};
-        if (file.columns().fields().description().verb() == "update")
+        if (file.columns().fields().description().verb() == registers::Verb::update)
             settings.reason = "Sample data";
         tables::Import job{node, settings, file, {}};
         job.check(signer, {});

@@ -16,6 +16,7 @@
 #include "api/access/read_log_access.hpp"
 #include "api/batch_limits.hpp"
 #include "api/contracts/contracts.hpp"
+#include "api/contracts/parsed_registers.hpp"
 #include "api/contracts/unerased_values.hpp"
 #include "api/error_pages.hpp"
 #include "api/events/changes.hpp"
@@ -514,6 +515,13 @@ constexpr std::array kEndpoints{
              "Lists the contracts with their functions and collections."},
     Endpoint{"GET", "/v1/contracts/{contract}", get_contract, anyone,
              "Returns a contract with its source."},
+    Endpoint{"GET", "/v1/registers", list_parsed_registers, anyone,
+             "Lists the contracts with their tables, columns, rights, views and forms."},
+    Endpoint{"GET", "/v1/registers/{contract}", get_parsed_register, anyone,
+             "Returns the tables, columns, rights, views and forms of a contract."},
+    Endpoint{"POST", "/v1/registers", ask_service<WorkerRequest::parse_register>, anyone,
+             "Returns the same for a draft, a proposal or an earlier version of a contract.",
+             "application/json"},
     Endpoint{"GET", "/v1/organisations", list_organisations, anyone, "Lists the organisations."},
     Endpoint{"GET", "/v1/organisations/{organisation}", get_organisation, anyone,
              "Returns an organisation with its staff."},

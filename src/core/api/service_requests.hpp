@@ -15,9 +15,10 @@ struct FunctionRequest {
     std::int64_t version = 0;              // 0: the current one
 };
 
-/// A request that executes actions or waits for the disk, so an HTTP thread must not handle it.
+/// A request that can compute for long or waits for the disk, so an HTTP thread must not handle it.
 enum class WorkerRequest : std::uint8_t {
     dry_run,
+    parse_register,
     attention,
     list_join_requests,
     add_join_request,

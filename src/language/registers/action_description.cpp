@@ -2,118 +2,66 @@
 #include "registers/action_description.hpp"
 
 #include <algorithm>
-
-#include "base/loose_json.hpp"
-#include "registers/labels.hpp"
-#include "registers/schema.hpp"
-#include "registers/time_zone.hpp"
+#include <iterator>
+#include <ranges>
 
 namespace registers {
 
-namespace loose = base::loose;
-using base::Json;
-
 namespace {
 
-std::size_t find_described_position(const Json& list, const std::string& name) {
-    const auto texts = loose::list_texts(list);
-    const auto found = std::ranges::find(texts, name);
-    return found == texts.end() ? SIZE_MAX : static_cast<std::size_t>(found - texts.begin());
+std::size_t find_described_position(const std::vector<std::string>& paths,
+                                    const std::string& path) {
+    const auto found = std::ranges::find(paths, path);
+    return found == paths.end() ? SIZE_MAX : static_cast<std::size_t>(found - paths.begin());
 }
 
-/// Until a conversion ends, its check also accepts a record that is not converted.
-bool is_required_by_check(const Json& entry, const Table& table, const std::string& member) {
-    const auto required = "exists(" + member + ')';
-    const auto old = table.find_replaced(member);
-    return std::ranges::any_of(loose::list_texts(entry, "checks"), [&](const std::string& check) {
-        return check == required ||
-               (!old.empty() && (check == required + " || exists(" + old + ')' ||
-                                 check == required + " || revision > 1"));
-    });
+void add_field_labels(const Labels& labels, const std::vector<Choice>& choices,
+                      FieldDescription& field) {
+    std::ranges::copy(labels.by_language | std::views::values, std::back_inserter(field.labels));
+    for (const auto& choice : choices)
+        for (const auto& text : choice.labels.by_language | std::views::values)
+            field.choice_labels.emplace_back(text, choice.value);
 }
 
 }  // namespace
 
-ActionDescription::ActionDescription(Json contract, std::string action)
-    : contract_{std::make_shared<const Json>(std::move(contract))}, action_{std::move(action)} {
-    const Json& described = loose::part_or_null(*contract_, {"description", "actions", action_});
-    collection_ = loose::text_or_empty(described, "collection");
-    if (key().empty())
-        collection_.clear();
-    else
-        verb_ = loose::text_or_empty(described, "verb");
-    table_ = std::make_shared<const Table>(Table::parse(collection_entry()));
-}
-
-const Json& ActionDescription::entry(const std::string& collection) const {
-    return loose::part_or_null(*contract_, {"collections", collection});
-}
-
-std::vector<std::string> ActionDescription::key() const {
-    return loose::list_texts(loose::part_or_null(entry(collection_), {"key"}));
+ActionDescription::ActionDescription(SharedRegister contract, const std::string& action)
+    : contract_{std::move(contract)}, action_{&contract_->action(action)} {
+    if (const auto& named = contract_->table(action_->collection); !named.key.empty())
+        table_ = &named;
 }
 
 std::vector<std::string> ActionDescription::singulars() const {
-    if (collection_.empty()) return {};
-    FieldDescription record;
-    record.labels.push_back(loose::text_or_empty(entry(collection_), "singular"));
-    add_labels("singular:" + collection_, record);
+    if (verb() == Verb::written) return {};
+    FieldDescription record{.labels = {table_->singular}};
+    add_field_labels(table_->singular_labels, {}, record);
     return std::move(record.labels);
 }
 
-bool ActionDescription::needs_own_key() const {
-    return loose::part_or_null(*contract_, {"description", "actions", action_, "own_key"}) ==
-           Json{true};
-}
-
-void ActionDescription::add_labels(const std::string& subject, FieldDescription& field) const {
-    const auto prefix = subject + '=';
-    for (auto& label : list_labels(*contract_, subject)) {
-        if (label.subject.starts_with(prefix))
-            field.choice_labels.emplace_back(label.text, label.subject.substr(prefix.size()));
-        if (label.subject == subject) field.labels.push_back(std::move(label.text));
-    }
-}
-
 FieldDescription ActionDescription::describe_field(const std::string& path) const {
-    FieldDescription field{.time_zone = read_time_zone(*contract_)};
-    if (verb_.empty()) {
-        field.position = find_described_position(
-            loose::part_or_null(*contract_, {"description", "actions", action_, "order"}), path);
-        add_labels(action_ + '.' + path, field);
+    FieldDescription field{.time_zone = contract_->time_zone};
+    if (verb() == Verb::written) {
+        field.position = find_described_position(action_->order, path);
+        add_field_labels(action_->argument(path).labels, action_->argument(path).choices, field);
         return field;
     }
     field.is_generated = true;
     const auto prefix = takes_record() ? kRecordArgument + std::string{'.'} : "";
     if (!path.starts_with(prefix)) return field;
-    const auto member = path.substr(prefix.size());
-    const Json& described = entry(collection_);
-    field.is_key = std::ranges::count(key(), member) > 0;
-    field.is_number = field.is_key && described.find("number") != nullptr;
-    field.is_always_stored = requires_member(loose::member_or_null(described, "schema"), member);
-    field.needs_value = field.is_always_stored || is_required_by_check(described, *table_, member);
-    field.position = find_described_position(
-        loose::part_or_null(described, {described.find("order") != nullptr ? "order" : "members"}),
-        member);
-    field.hint = loose::text_or_empty(loose::member_or_null(described, "hints"), member);
-    field.default_value = loose::part_or_null(described, {"create_defaults", member});
-    if (field.default_value.is_null())
-        field.default_value = loose::part_or_null(described, {"defaults", member});
-    field.former_names = loose::list_texts(loose::part_or_null(described, {"was", member}));
-    for (auto& name : table_->list_predecessors(member))
-        field.former_names.push_back(std::move(name));
-    add_labels(collection_ + '.' + member, field);
+    const auto name = path.substr(prefix.size());
+    const auto& column = table_->column(name);
+    field.is_key = column.is_key;
+    field.is_number = column.origin == Origin::numbered;
+    field.is_always_stored = column.presence == Presence::always_stored;
+    field.needs_value = !column.may_be_emptied();
+    field.position = find_described_position(table_->order, name);
+    field.hint = column.comment;
+    field.default_value = column.default_value;
+    field.former_names = table_->lineage.list_former_names(name);
+    std::ranges::copy(table_->lineage.list_predecessors(name),
+                      std::back_inserter(field.former_names));
+    add_field_labels(column.labels, column.choices, field);
     return field;
-}
-
-std::string ActionDescription::find_action(const std::string& collection,
-                                           const std::string& verb) const {
-    for (const auto& [name, action] :
-         loose::members_or_none(loose::part_or_null(*contract_, {"description", "actions"})))
-        if (loose::part_or_null(action, {"collection"}) == Json{collection} &&
-            loose::part_or_null(action, {"verb"}) == Json{verb})
-            return name;
-    return {};
 }
 
 }  // namespace registers

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a contract says about one of its actions.  The consensus rules do not check a description,
-// so any JSON is accepted, and wrong parts are ignored.
+// Describes the arguments of an action: those of a generated one are the columns of its table.
 #pragma once
 #include <cstddef>
 #include <cstdint>
@@ -10,13 +9,9 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace registers {
-
-/// The arguments of a generated `create` and `update`.
-inline constexpr const char* kRecordArgument = "record";
-inline constexpr const char* kRevisionArgument = "revision";
 
 /// Describes an argument, or a member of one.
 struct FieldDescription {
@@ -38,39 +33,27 @@ class ActionDescription {
   public:
     /// Describes a single function: it knows nothing.
     ActionDescription() = default;
-    /// `contract` is an item of `GET /v1/contracts`.
-    ActionDescription(base::Json contract, std::string action);
+    ActionDescription(SharedRegister contract, const std::string& action);
 
-    /// Returns create, update, delete, erase, sign or unsign.  It is empty for a written action.
-    [[nodiscard]] const std::string& verb() const { return verb_; }
-    /// These three are empty if the action is written by hand.
-    [[nodiscard]] const std::string& collection() const { return collection_; }
-    [[nodiscard]] std::vector<std::string> key() const;
+    [[nodiscard]] const Register& contract() const { return *contract_; }
+    /// It is `written` unless the action is generated for a table with a key.
+    [[nodiscard]] Verb verb() const { return table_->key.empty() ? Verb::written : action_->verb; }
+    /// It is empty, and has no name, for a written action.
+    [[nodiscard]] const Table& table() const { return *table_; }
     /// Returns the name for one record, and then its labels.
     [[nodiscard]] std::vector<std::string> singulars() const;
     /// Returns true if the action creates or updates the record in kRecordArgument.
-    [[nodiscard]] bool takes_record() const { return verb_ == "create" || verb_ == "update"; }
+    [[nodiscard]] bool takes_record() const {
+        return verb() != Verb::written && action_->takes_record();
+    }
     /// Returns true if it refuses a caller whose key a node holds.
-    [[nodiscard]] bool needs_own_key() const;
-
+    [[nodiscard]] bool needs_own_key() const { return action_->needs_own_key; }
     [[nodiscard]] FieldDescription describe_field(const std::string& path) const;
-    [[nodiscard]] const Table& table() const { return *table_; }
-    /// Returns what the contract says about `collection()`, or null.
-    [[nodiscard]] const base::Json& collection_entry() const { return entry(collection_); }
-
-    /// Returns the name of a generated action of the contract, or an empty text.
-    [[nodiscard]] std::string find_action(const std::string& collection,
-                                          const std::string& verb) const;
 
   private:
-    [[nodiscard]] const base::Json& entry(const std::string& collection) const;
-    void add_labels(const std::string& subject, FieldDescription& field) const;
-
-    std::shared_ptr<const base::Json> contract_ = std::make_shared<const base::Json>();
-    std::shared_ptr<const Table> table_ = std::make_shared<const Table>();
-    std::string action_;
-    std::string verb_;
-    std::string collection_;
+    SharedRegister contract_ = std::make_shared<const Register>();
+    const Action* action_ = &contract_->action("");
+    const Table* table_ = &contract_->table("");
 };
 
 }  // namespace registers

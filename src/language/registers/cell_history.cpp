@@ -20,14 +20,14 @@ std::size_t count_column_digests(const Table& table, const Json& record,
                                  const std::string& column) {
     std::size_t count = 0;
     for (const auto& [name, value] : loose::members_or_none(record))
-        if (table.find_column(name) == column) count += count_digests(value);
+        if (table.lineage.find_column(name) == column) count += count_digests(value);
     return count;
 }
 
 /// Otherwise `[]` is an ordinary list, or a part of one.
 bool may_have_been_private(const Table& table, const std::string& name) {
-    const auto column = table.find_column(name);
-    return table.predecessors.contains(column) || table.has_private_part(column);
+    const auto column = table.lineage.find_column(name);
+    return table.lineage.predecessors.contains(column) || table.column(column).has_private_part();
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ std::size_t count_digests(const Json& value) {
 
 bool is_cleared(const Json& value) { return value.array() != nullptr && value.array()->empty(); }
 
-bool is_removed_value(const Json& value, const MemberType& type) {
+bool is_removed_value(const Json& value, const ColumnType& type) {
     return is_cleared(value) && !type.is(kListType) && !type.is(kAnyType);
 }
 
@@ -66,17 +66,17 @@ bool is_correction(const Table& table, const std::vector<std::string>& actions) 
 ErasedNames follow_write(const Table& table, ErasedNames erased, const Json& before,
                          const Json& after, const std::function<bool()>& was_corrected) {
     if (after.is_null()) return {};
-    const auto joined = table.join(after);
+    const auto joined = table.lineage.join(after);
     const auto is_whole = [&](const std::string& name) {
-        return !has_gap(joined.find(table.find_column(name)));
+        return !has_gap(joined.find(table.lineage.find_column(name)));
     };
     std::erase_if(erased, is_whole);
     ErasedNames lost;
     for (const auto& [name, value] : loose::members_or_none(before)) {
         if (is_whole(name) || count_digests(value) == 0) continue;
-        const auto column = table.find_column(name);
+        const auto column = table.lineage.find_column(name);
         // Each write drops the members that the contract has removed.
-        if (joined.find(column) == nullptr && std::ranges::count(table.removed, name) > 0) continue;
+        if (joined.find(column) == nullptr && table.lineage.is_removed(name)) continue;
         if (count_column_digests(table, after, column) <
             count_column_digests(table, before, column))
             lost.insert(name);
@@ -87,7 +87,7 @@ ErasedNames follow_write(const Table& table, ErasedNames erased, const Json& bef
 
 ErasedNames assume_erased(const Table& table, const Json& record) {
     ErasedNames erased;
-    const auto joined = table.join(record);
+    const auto joined = table.lineage.join(record);
     for (const auto& [name, value] : loose::members_or_none(joined))
         if (has_gap(&value) && may_have_been_private(table, name)) erased.insert(name);
     return erased;
@@ -95,7 +95,8 @@ ErasedNames assume_erased(const Table& table, const Json& record) {
 
 bool names_column(const Table& table, const ErasedNames& erased, const std::string& column) {
     return std::ranges::any_of(erased, [&](const std::string& name) {
-        return table.current_name(name) == column || table.find_column(name) == column;
+        return table.lineage.current_name(name) == column ||
+               table.lineage.find_column(name) == column;
     });
 }
 
@@ -103,8 +104,8 @@ std::optional<Cause> resolve_cell(const Table& table, const Json& record, const 
                                   const std::string& column) {
     const Json* value = record.find(column);
     if (names_column(table, erased, column) && has_gap(value)) return Cause::erased;
-    if (value != nullptr || !table.replaced.contains(column)) return std::nullopt;
-    const Json* old = record.find(table.replaced.at(column));
+    if (value != nullptr || !table.lineage.replaced.contains(column)) return std::nullopt;
+    const Json* old = record.find(table.lineage.replaced.at(column));
     return old != nullptr && !is_cleared(*old) ? std::optional{Cause::not_converted} : std::nullopt;
 }
 
@@ -114,16 +115,16 @@ CellStates CellStates::of_version(const Table& table, const Json& stored,
     for (const auto& [name, value] : loose::members_or_none(stored)) {
         if (!has_gap(&value)) continue;
         states.has_gaps = true;
-        if (names_column(table, erased, table.find_column(name)))
+        if (names_column(table, erased, table.lineage.find_column(name)))
             states.missing[name] = Cause::erased;
         else if (is_cleared(value) && may_have_been_private(table, name))
             states.emptied.insert(name);
     }
     if (erased.empty()) return states;
-    const auto joined = table.join(stored);
+    const auto joined = table.lineage.join(stored);
     for (const auto& name : erased)
-        if (const auto column = table.find_column(name);
-            joined.find(column) == nullptr && std::ranges::count(table.members, column) > 0)
+        if (const auto column = table.lineage.find_column(name);
+            joined.find(column) == nullptr && table.find(column) != nullptr)
             states.missing[column] = Cause::erased;
     return states;
 }
@@ -131,7 +132,7 @@ CellStates CellStates::of_version(const Table& table, const Json& stored,
 CellStates CellStates::of_record(const Table& table, const Json& record,
                                  const ErasedNames& erased) {
     auto states = of_version(table, record, erased);
-    for (const auto& column : table.replaced | std::views::keys)
+    for (const auto& column : table.lineage.replaced | std::views::keys)
         if (const auto cause = resolve_cell(table, record, erased, column))
             states.missing[column] = *cause;
     return states;

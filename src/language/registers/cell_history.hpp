@@ -33,7 +33,7 @@ std::size_t count_digests(const base::Json& value);
 /// Whether a stored value is `[]`, which is what the removal of a private value leaves.
 bool is_cleared(const base::Json& value);
 /// Whether it is cleared, and its type has no empty list as a value.
-bool is_removed_value(const base::Json& value, const MemberType& type);
+bool is_removed_value(const base::Json& value, const ColumnType& type);
 /// Whether a stored value is absent or cleared, or has a part that is cleared.
 bool has_gap(const base::Json* value);
 

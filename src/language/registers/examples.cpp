@@ -27,7 +27,7 @@ class ExampleBuilder {
             return contract::Schema::parse(*plain) ? build(*plain) : Json{};
         if (const Json* constant = schema.find("const")) return *constant;
         if (const Json* allowed = schema.find("enum")) return allowed->array()->front();
-        const auto type = read_member_type(schema);
+        const auto type = read_column_type(schema);
         if (type.is(kListType)) return build_list(schema);
         if (type.is(kObjectType)) return build_object(schema);
         auto value = type.kind->make_example(schema);

@@ -102,13 +102,11 @@ class LibraryTypeWriter {
   public:
     explicit LibraryTypeWriter(const TypeSyntax& syntax) : syntax_{syntax}, text_{syntax.start} {}
 
-    void add_collection(const std::string& name, const Json& entry) {
-        if (Table::parse(entry).is_hidden) return;
+    void add_table(const Table& table) {
+        if (table.is_hidden) return;
         is_in_action_ = false;
-        const Json* schema = entry.find("schema");
-        const auto type =
-            write_type(schema != nullptr ? *schema : Json{}, to_camel_case(name) + "Record");
-        records_ += write_member(name, type, true);
+        const auto type = write_type(table.schema, to_camel_case(table.name) + "Record");
+        records_ += write_member(table.name, type, true);
     }
 
     void add_action(const std::string& name, const Json& schema) {
@@ -159,7 +157,7 @@ class LibraryTypeWriter {
         if (const auto plain = contract::plain_schema(schema))
             return write_type(*plain, name) + " | Sealed | " + syntax_.null;
         const Json* items = schema.find("items");
-        const auto type = read_member_type(schema);
+        const auto type = read_column_type(schema);
         if (is_in_action_ && type.is(kDecimalType)) return syntax_.decimal_argument;
         if (type.kind->library_alias != nullptr) return type.kind->library_alias;
         if (type.is(kTextType))
@@ -182,11 +180,10 @@ class LibraryTypeWriter {
 
 }  // namespace
 
-std::string write_library_types(TypeLanguage language, const Json& collections,
+std::string write_library_types(TypeLanguage language, const Register& contract,
                                 const std::map<std::string, Json>& actions) {
     LibraryTypeWriter writer{language == TypeLanguage::python ? kPythonSyntax : kTypeScriptSyntax};
-    if (const auto* entries = collections.members())
-        for (const auto& [name, entry] : *entries) writer.add_collection(name, entry);
+    for (const auto& table : contract.tables) writer.add_table(table);
     for (const auto& [name, schema] : actions) writer.add_action(name, schema);
     return std::move(writer).finish();
 }

@@ -23,16 +23,15 @@ base::Time Moment::last(lang::UtcOffset zone) const {
     return {is_day_ ? zone.start_of(value_ + 1).seconds - 1 : value_};
 }
 
-lang::UtcOffset choose_utc_offset(const base::Json::Array& contracts,
+lang::UtcOffset choose_utc_offset(const Registers& contracts,
                                   const std::vector<std::string>& collections) {
     std::set<std::int64_t> all;
     std::set<std::int64_t> declaring;
-    for (const auto& record : contracts) {
-        const auto minutes = lang::read_utc_offset(record).minutes;
-        if (record.find("retired") == nullptr) all.insert(minutes);
-        const auto* declared = record.find("collections");
+    for (const auto& one : contracts) {
+        const auto minutes = one->utc_offset.minutes;
+        if (!one->is_retired) all.insert(minutes);
         for (const auto& name : collections)
-            if (declared != nullptr && declared->find(name) != nullptr) declaring.insert(minutes);
+            if (one->find_table(name) != nullptr) declaring.insert(minutes);
     }
     const auto& offsets = declaring.empty() ? all : declaring;
     return {offsets.size() == 1 ? *offsets.begin() : 0};

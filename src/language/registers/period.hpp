@@ -10,6 +10,7 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 #include "lang/utc_offset.hpp"
+#include "registers/register.hpp"
 
 namespace registers {
 
@@ -36,8 +37,7 @@ inline constexpr const char* kMomentForms =
 
 /// Returns the time zone of days, unless the user names one: the `utc_offset` of the contracts that
 /// declare these collections, or of all contracts if none does.  If they differ, it is UTC.
-/// `contracts` has their records.
-lang::UtcOffset choose_utc_offset(const base::Json::Array& contracts,
+lang::UtcOffset choose_utc_offset(const Registers& contracts,
                                   const std::vector<std::string>& collections);
 
 /// Returns `UTC` or `UTC+02:00`.

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "registers/parser/parser.hpp"
+
 namespace registers {
 
 namespace {
@@ -22,11 +24,13 @@ TEST(Moment, is_a_day_of_the_time_zone_or_a_second_in_utc) {
 }
 
 TEST(TimeZone, is_that_of_the_contracts_unless_they_differ) {
-    auto contracts = *base::parse_json(R"([
+    const auto records = *base::parse_json(R"([
         {"collections":{"tools":{}},"description":{"utc_offset":60}},
         {"collections":{"old":{}},"description":{"utc_offset":-300},"retired":7},
         {"collections":{"lots":{}},"description":{"utc_offset":330}}])")
-                          ->array();
+                              ->array();
+    Registers contracts;
+    for (const auto& record : records) contracts.push_back(parse_register(record));
     const auto name = [&](const std::vector<std::string>& collections) {
         return name_time_zone(choose_utc_offset(contracts, collections));
     };

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The views of a contract that have the member `published`.  The consensus rules do not check a
-// description, so any JSON is accepted, and a malformed view is left out.  Approvers and nodes
-// both read them here, so a node publishes nothing that the approvers were not told.
+// A view that a node may show to anybody, once a manager has switched it on.
 #pragma once
 #include <set>
 #include <string>
 #include <vector>
 
-#include "base/json.hpp"
+#include "registers/condition.hpp"
 
 namespace registers {
 
@@ -21,7 +19,7 @@ struct PublishedView {
     std::string collection = {};
     std::string name = {};
     std::vector<std::string> columns = {};  // each can be a path, such as `holder.name`
-    base::Json::Array where = {};
+    Conditions where = {};
     std::string sort = {};                          // one of the columns, possibly after a `-`
     std::vector<std::string> private_columns = {};  // of `columns`
     bool has_private_condition = false;
@@ -34,15 +32,12 @@ struct PublishedView {
     std::vector<PublishedView> linked = {};
 
     /// Returns the conditions on derived columns, or the others.
-    [[nodiscard]] base::Json::Array list_conditions(bool of_derived) const;
+    [[nodiscard]] Conditions list_conditions(bool of_derived) const;
     /// Returns the references that lead to one of `columns`, and then the column itself.
     [[nodiscard]] std::vector<TableColumn> list_steps(const std::string& column) const;
     /// Whether it shows or tests a private column of its own collection.
     [[nodiscard]] bool reads_private() const;
     bool operator==(const PublishedView&) const = default;
 };
-
-/// `contract` is the payload of its token, or its record.  The views have different names.
-std::vector<PublishedView> list_published_views(const base::Json& contract);
 
 }  // namespace registers

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// The member `rights` in the description of a collection.  The generated actions enforce the
-// writing rights, and each node those for reading.  The consensus rules do not check a description,
-// so any JSON is accepted, and a malformed right is left out.
+// The rights of a table.  The generated actions enforce the writing rights, and each node those for
+// reading.
 #pragma once
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "base/json.hpp"
+#include "registers/condition.hpp"
+#include "registers/labels.hpp"
 
 namespace registers {
 
@@ -18,16 +17,16 @@ struct ColumnRight {
     std::vector<std::string> roles = {};  // one suffices; only a writing right can have none
     /// Present names, or nullopt for all.  While a type changes, both members are listed.
     std::optional<std::vector<std::string>> columns = {};
-    base::Json::Array where = {};  // as in a view
+    Conditions where = {};
     /// The source of the condition.  That of a writing right can be more than a view can say, and
     /// then `where` is empty.
     std::string condition = {};
     bool needs_reason = false;
     bool needs_own_key = false;
 
-    /// `member` is a present name.  An `update` never covers a column with steps, whatever this
+    /// `column` is a present name.  An `update` never covers a column with steps, whatever this
     /// returns.
-    [[nodiscard]] bool covers(const std::string& member) const;
+    [[nodiscard]] bool covers(const std::string& column) const;
     [[nodiscard]] bool is_held_with(const std::vector<std::string>& wallet_roles) const;
     bool operator==(const ColumnRight&) const = default;
 };
@@ -36,8 +35,9 @@ struct StepRight {
     std::string column;
     std::vector<std::string> from;
     std::string to;
-    std::string label;  // may be empty
+    std::string name;   // of its button; it may be empty
     ColumnRight right;  // without columns
+    Labels labels = {};
 
     bool operator==(const StepRight&) const = default;
 };
@@ -51,21 +51,17 @@ struct StateColumn {
 };
 
 struct Rights {
+    bool is_declared = false;  // also if all of them are malformed
     std::vector<ColumnRight> reads = {};
     std::vector<ColumnRight> updates = {};
     std::vector<StepRight> steps = {};
     std::map<std::string, StateColumn> states = {};  // by column
-    std::vector<std::string> reached =
-        {};  // the members that `read` rights test through a reference
+    /// The columns that `read` rights test through a reference.
+    std::vector<std::string> reached = {};
 
-    /// `entry` is a member of `collections` in a contract token, or null.
-    static Rights parse(const base::Json& entry);
     /// Returns false if the roles and the condition of the action `update` say everything.
     [[nodiscard]] bool divides_update() const { return !updates.empty() || !steps.empty(); }
     bool operator==(const Rights&) const = default;
 };
-
-/// Returns the roles of all `read` rights in the token or the record of a contract.
-std::set<std::string> list_reading_roles(const base::Json& contract);
 
 }  // namespace registers

@@ -32,10 +32,11 @@ std::vector<std::string> list_rights_changes(const std::string& before, const st
 }  // namespace
 
 TEST(DescribedRights, are_never_widened_by_a_malformed_part) {
-    const auto rights = Rights::parse(base::parse_json(R"({"rights":{"read":[7,{"roles":[]},
+    const auto rights = parse_table("t", base::parse_json(R"({"rights":{"read":[7,{"roles":[]},
         {"roles":[1]},{"roles":["a"],"where":{}},{"roles":["a"],"condition":"n == 1"},
         {"roles":["b"],"columns":"name"}],"update":[{}],"steps":3,"states":[]}})")
-                                          .value());
+                                             .value())
+                            .rights;
     ASSERT_EQ(rights.reads.size(), 1U);
     EXPECT_FALSE(rights.reads[0].covers("name"));
     EXPECT_FALSE(rights.divides_update());

@@ -8,7 +8,7 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace registers {
 
@@ -16,12 +16,6 @@ namespace loose = base::loose;
 using base::Json;
 
 namespace {
-
-bool is_for_any_owner(const Json& contract, const std::string& action) {
-    const auto& actions =
-        loose::member_or_null(loose::member_or_null(contract, "description"), "actions");
-    return loose::member_or_null(actions, action).find("any_owner") != nullptr;
-}
 
 std::vector<std::string> keep_unguarded(const std::set<std::string>& roles,
                                         const contract::RecordView& state) {
@@ -36,18 +30,18 @@ std::vector<std::string> keep_unguarded(const std::set<std::string>& roles,
 std::set<std::string> list_roles_for_any_owner(const ContractDraft& draft) {
     std::set<std::string> roles;
     for (const Json& function : draft.functions)
-        if (is_for_any_owner(draft.payload, loose::text_or_empty(function, "name")))
+        if (draft.parsed->action(loose::text_or_empty(function, "name")).is_for_any_owner)
             for (auto& role : loose::list_texts(function, "roles")) roles.insert(std::move(role));
     return roles;
 }
 
 std::vector<std::string> list_unguarded_roles(const ledger::State& state) {
     std::set<std::string> roles;
-    for (const Json& contract : read_contract_records(state))
-        for (const auto& name : loose::list_texts(contract, "functions")) {
-            if (contract.find("retired") || !is_for_any_owner(contract, name)) continue;
-            const auto function = read_record(
-                state, {"functions", fmt::format("{}@{}", name, read_version(contract))});
+    for (const auto& contract : list_registers(state))
+        for (const auto& name : contract->functions) {
+            if (contract->is_retired || !contract->action(name).is_for_any_owner) continue;
+            const auto function =
+                read_record(state, {"functions", fmt::format("{}@{}", name, contract->version)});
             for (auto& role : loose::list_texts(function, "roles")) roles.insert(std::move(role));
         }
     return keep_unguarded(roles, state);
@@ -70,7 +64,7 @@ std::vector<std::string> read_role_guard(const Json& action) {
 
 Json::Array make_role_guards(const ContractDraft& draft, const contract::RecordView& state) {
     const auto roles = keep_unguarded(list_roles_for_any_owner(draft), state);
-    if (roles.empty() || draft.payload.find("powerful_roles") != nullptr) return {};
+    if (roles.empty() || !draft.parsed->powerful_roles.empty()) return {};
     const auto organisations = ledger::organisation_ids(state);
     if (organisations.empty()) return {};
     return Json::Array(1, make_role_guard(organisations.front(), roles));

@@ -3,212 +3,148 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <iterator>
 #include <ranges>
-#include <set>
 #include <utility>
 
-#include "base/loose_json.hpp"
-#include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
-#include "registers/schema.hpp"
+#include "contract/formats.hpp"
 
 namespace registers {
 
-namespace loose = base::loose;
 using base::Json;
 
 namespace {
 
-void read_described_schema(const Json& schema, const std::vector<std::string>& order,
-                           Table& description) {
-    description.has_objects = schema.find("properties") != nullptr;
-    SchemaPart whole{schema};
-    if (!description.has_objects) description.members = whole.steps = {"value"};
-    walk_schema(std::move(whole), [&](const SchemaPart& part) {
-        auto type = read_member_type(part.schema);
-        type.is_private = part.is_private;
-        // A list comes before its items, and keeps its own type.
-        if (!part.steps.empty()) description.types.emplace(part.path(), std::move(type));
-        return true;
-    });
-    for (const auto& member : list_member_schemas(schema))
-        description.members.push_back(member.name);
-    std::ranges::stable_sort(description.members, {},
-                             [&](const auto& name) { return std::ranges::find(order, name); });
+std::optional<Json> respell_decimal(const std::string& text, int decimals) {
+    const auto mark = text.find_first_of(".,");
+    auto fraction = mark == std::string::npos ? "" : text.substr(mark + 1);
+    const bool may_be_thousands = fraction.size() == 3 && text[mark] == ',';
+    if (may_be_thousands || std::cmp_greater(fraction.size(), decimals)) return std::nullopt;
+    fraction.resize(static_cast<std::size_t>(decimals), '0');
+    const auto spelt = text.substr(0, mark) + '.' + fraction;
+    if (!contract::parse_decimal(spelt, decimals)) return std::nullopt;
+    return Json{spelt};
 }
 
-void read_predecessors(const Json& entry, Table& table) {
-    const auto append = [&](const std::string& column, const char* part,
-                            const std::string& member) {
-        auto& names = table.predecessors[column];
-        for (auto& name : loose::list_texts(loose::part_or_null(entry, {part, member})))
-            names.push_back(std::move(name));
-    };
-    // Before generation 4 of the compiler, only `replaced` links two members.
-    for (const auto& [member, successor] : loose::members_or_none(entry, "replaced")) {
-        if (successor.string() == nullptr) continue;
-        table.replaced[*successor.string()] = member;
-        table.predecessors[*successor.string()].push_back(member);
-        append(*successor.string(), "was", member);
+std::string follow_member(std::string name,
+                          const std::vector<std::shared_ptr<const Table>>& versions) {
+    for (const auto& version : versions) {
+        name = version->lineage.current_name(name);
+        if (auto successor = version->lineage.find_successor(name); !successor.empty())
+            name = std::move(successor);
     }
-    for (const auto& member : loose::members_or_none(entry, "predecessors"))
-        append(member.name, "predecessors", member.name);
-    std::set<std::string> superseded;
-    for (const auto& names : table.predecessors | std::views::values)
-        superseded.insert(names.begin(), names.end());
-    for (const auto& member : superseded) table.predecessors.erase(member);
+    return name;
 }
 
 }  // namespace
 
-Table Table::parse(const Json& entry) {
-    Table description;
-    if (const Json* schema = entry.find("schema"))
-        read_described_schema(*schema, loose::list_texts(entry, "members"), description);
-    description.is_declared = entry.find("singular") != nullptr && !description.members.empty();
-    description.is_hidden = loose::member_or_null(entry, "hidden") == Json{true};
-    description.has_private = entry.find("private") != nullptr;
-    description.is_for_owner = loose::text_or_empty(entry, "private") == "owner";
-    description.is_owned = entry.find("owned") != nullptr;
-    description.singular = loose::text_or_empty(entry, "singular");
-    description.key = loose::list_texts(entry, "key");
-    description.is_numbered = entry.find("number") != nullptr && description.key.size() == 1;
-    description.number_pattern =
-        loose::text_or_empty(loose::member_or_null(entry, "number"), "pattern");
-    for (const auto& [name, formula] : loose::members_or_none(entry, "computed"))
-        if (formula.string() != nullptr) description.computed[name] = *formula.string();
-    description.readers = loose::list_texts(entry, "readers");
-    description.removed = loose::list_texts(entry, "removed");
-    for (const auto& [name, former] : loose::members_or_none(entry, "was"))
-        description.former_names[name] = loose::list_texts(former);
-    for (const auto& [name, value] : loose::members_or_none(entry, "defaults"))
-        description.defaults[name] = value;
-    read_predecessors(entry, description);
-    return description;
+bool Table::is_closed() const {
+    return std::ranges::count(checks, Check::Purpose::closes_table, &Check::purpose) > 0;
 }
 
-Table Table::parse_listed(const Json& entry) {
-    constexpr std::size_t kListedMax = 256;  // more than the compiler allows
-    auto table = parse(entry);
-    auto& members = table.members;
-    if (!table.is_declared) return table;
-    for (const Json& column : loose::items_or_none(loose::member_or_null(entry, "derived")) |
-                                  std::views::take(kListedMax)) {
-        const auto name = loose::text_or_empty(column, "name");
-        auto type = read_member_type(loose::member_or_null(column, "schema"));
-        type.is_private = column.find("private") != nullptr;
-        if (name.empty() || !table.types.emplace(name, type).second) continue;
-        const auto after = std::ranges::find(members, loose::text_or_empty(column, "after"));
-        members.insert(after == members.end() ? members.begin() : after + 1, name);
-        table.derived.push_back(name);
-    }
-    return table;
+const Column* Table::find(std::string_view column) const {
+    const auto found = std::ranges::find(columns, column, &Column::name);
+    return found == columns.end() ? nullptr : &*found;
 }
 
-Table Table::find_listed(const ledger::State& state, const std::string& collection) {
-    return parse_listed(find_collection_entry(find_owning_contract(state, collection), collection));
+const Column* Table::find_path(std::string_view path) const {
+    return registers::find_path(columns, path);
 }
 
-const MemberType& Table::type_of(const std::string& path) const {
-    static const MemberType kUnknown;
-    const auto found = types.find(path);
-    return found == types.end() ? kUnknown : found->second;
+const Column& Table::column(std::string_view path) const {
+    static const Column kUndescribed;
+    const auto* found = find_path(path);
+    return found == nullptr ? kUndescribed : *found;
 }
 
-bool Table::has_private_part(const std::string& member) const {
-    return std::ranges::any_of(types, [&](const auto& part) {
-        return part.second.is_private &&
-               (part.first == member || part.first.starts_with(member + '.'));
-    });
-}
-
-std::vector<std::string> Table::stored_names(const std::string& member) const {
-    auto names =
-        former_names.contains(member) ? former_names.at(member) : std::vector<std::string>{};
-    names.push_back(member);
+std::vector<std::string> Table::list_names(std::optional<Origin> origin) const {
+    std::vector<std::string> names;
+    for (const auto& one : columns)
+        if (!origin || one.origin == origin) names.push_back(one.name);
     return names;
 }
 
-std::string Table::current_name(const std::string& name) const {
-    for (const auto& [member, former] : former_names)
-        if (std::ranges::count(former, name) > 0) return member;
-    return name;
+bool Table::has_column_of(Origin origin) const {
+    return std::ranges::count(columns, origin, &Column::origin) > 0;
 }
 
-Json Table::current_form(Json record) const {
-    if (record.members() == nullptr) return record;
-    for (const auto& [member, former] : former_names) {
-        std::optional<Json> value;
-        for (const auto& name : stored_names(member)) {
-            if (const Json* stored = record.find(name); stored != nullptr && !value)
-                value = *stored;
-            record.erase(name);
-        }
-        if (value) record.set(member, std::move(*value));
+std::vector<const Column*> Table::list_with_parts() const {
+    std::vector<const Column*> all(columns.size());
+    std::ranges::transform(columns, all.begin(), [](const Column& one) { return &one; });
+    for (std::size_t next = 0; next < all.size(); ++next)
+        for (const auto& part : all[next]->parts) all.push_back(&part);
+    std::ranges::sort(all, {}, &Column::path);
+    return all;
+}
+
+Table Table::with_derived() const {
+    auto listed = *this;
+    auto& all = listed.columns;
+    for (const auto& one : derived) {
+        if (!is_declared || one.name.empty() || listed.find_path(one.name) != nullptr) continue;
+        const auto after = std::ranges::find(all, one.after, &Column::name);
+        all.insert(after == all.end() ? all.begin() : after + 1, one);
     }
-    for (const auto& name : removed) record.erase(name);
-    for (const auto& [name, value] : defaults)
-        if (record.find(name) == nullptr) record.set(name, value);
+    return listed;
+}
+
+Json Table::present_form(const Json& stored) const {
+    auto record = lineage.current_form(lineage.join(stored));
+    for (const auto& converted : lineage.predecessors | std::views::keys)
+        if (const Json* value = record.find(converted))
+            record.set(converted, read_in_type(*value, type_of(converted)).value_or(*value));
     return record;
 }
 
-Json find_owning_contract(const ledger::State& state, const std::string& collection) {
-    if (!contract::is_name(collection)) return {};
-    const auto owner = ledger::find_collection_owner(state, collection);
-    return owner ? ledger::find_contract(state, owner->contract).value_or(Json{}) : Json{};
+Lineage Table::trace_conversions(const std::vector<std::shared_ptr<const Table>>& versions) const {
+    if (versions.empty()) return {};
+    const auto& then = versions.front()->lineage;
+    auto conversions = then;
+    auto& earlier_names = conversions.predecessors;
+    earlier_names.clear();
+    const auto find_converted = [&](const std::string& member) -> const Column* {
+        const auto present = follow_member(member, versions);
+        return present == lineage.current_name(member) ? nullptr : find_path(present);
+    };
+    // During a conversion a column has two members, and the newer one counts.
+    auto members = versions.front()->list_names();
+    std::ranges::stable_partition(
+        members, [&](const std::string& member) { return then.find_successor(member).empty(); });
+    for (const auto& member : members)
+        if (const auto* converted = find_converted(member))
+            std::ranges::copy(then.list_all_names(member),
+                              std::back_inserter(earlier_names[converted->path]));
+    // A column that was added later shows its default, also after its type has changed.
+    for (const auto& version : versions)
+        for (const auto& [member, value] : version->lineage.defaults)
+            if (const auto* converted = find_converted(member);
+                converted != nullptr &&
+                earlier_names.try_emplace(converted->path, std::vector{member}).second)
+                conversions.defaults.emplace(member, value);
+    return conversions;
 }
 
-Json find_collection_entry(const Json& contract, const std::string& collection) {
-    auto entry = loose::part_or_null(contract, {"collections", collection});
-    const bool is_index = collection == loose::text_or_empty(contract, "name") + "_index";
-    // The counts behind `unique` and `ref` stay hidden if a later version needs none.
-    if (is_index && entry.is_null()) return Json::object({{"hidden", true}});
-    if (!is_index && entry.find("hidden") != nullptr) entry.erase("hidden");
-    return entry;
+Json Table::converted_form(const Json& stored, const Lineage& conversions) const {
+    auto record = lineage.current_form(stored);
+    const auto earlier = conversions.current_form(stored);
+    for (const auto& [converted, names] : conversions.predecessors)
+        for (const auto& old : names)
+            if (const Json* value = earlier.find(old);
+                value != nullptr && record.find(converted) == nullptr)
+                record.set(converted, read_in_type(*value, type_of(converted)).value_or(*value));
+    return record;
 }
 
-Table describe_collection(const ledger::State& state, const std::string& name) {
-    return Table::parse(find_collection_entry(find_owning_contract(state, name), name));
+std::optional<Json> read_in_type(const Json& value, const ColumnType& type) {
+    const auto text = value.string() != nullptr ? *value.string() : base::write_json(value);
+    if (type.is(kDecimalType)) return respell_decimal(text, type.decimals);
+    if (type.is(kDateType) && !contract::parse_date(text)) return std::nullopt;
+    if (type.is(kInstantType) && !contract::parse_instant(text)) return std::nullopt;
+    if (!type.is(kIntegerType) && !type.is(kBooleanType)) return value;
+    auto parsed = base::parse_json(text).value_or(Json{});
+    if (type.is(kIntegerType) ? parsed.integer() == nullptr : parsed.boolean() == nullptr)
+        return std::nullopt;
+    return parsed;
 }
-
-std::map<std::string, Json> list_collection_entries(const ledger::State& state) {
-    std::map<std::string, Json> contracts;
-    std::map<std::string, Json> entries;
-    const auto first = ledger::collection_owner_key("");
-    state.for_each_from(first, [&](auto collection, auto key, auto /*text*/) {
-        if (collection != first.collection || !key.starts_with(first.key)) return false;
-        const std::string name{key.substr(first.key.size())};
-        const auto owner = ledger::find_collection_owner(state, name).value().contract;
-        if (!contracts.contains(owner))
-            contracts[owner] = ledger::find_contract(state, owner).value_or(Json{});
-        if (auto entry = find_collection_entry(contracts[owner], name); !entry.is_null())
-            entries[name] = std::move(entry);
-        return true;
-    });
-    return entries;
-}
-
-std::vector<std::string_view> list_contract_texts(const ledger::State& state) {
-    std::vector<std::string_view> texts;
-    const auto first = ledger::contract_key("");
-    state.for_each_from(first, [&](auto collection, auto key, auto /*text*/) {
-        if (collection != first.collection || !key.starts_with(first.key)) return false;
-        texts.push_back(state.get({first.collection, std::string{key}}).value());
-        return true;
-    });
-    return texts;
-}
-
-Json::Array read_contract_records(const ledger::State& state) {
-    Json::Array records;
-    for (const auto text : list_contract_texts(state)) records.push_back(*base::parse_json(text));
-    return records;
-}
-
-Json read_record(const contract::RecordView& state, const contract::RecordKey& key) {
-    return base::parse_json(state.get(key).value_or("null")).value_or(Json{});
-}
-
-std::int64_t read_version(const Json& record) { return loose::number_or(record, "version", 0); }
 
 }  // namespace registers

@@ -1,103 +1,155 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a contract says about a collection, for all that list, export or copy its records.  The
-// consensus rules do not check a description, so any JSON is accepted, and wrong parts are ignored.
-//
-// A *member* is a name in a record.  A rename gives a member another name, and a change of type
-// gives a *column* a new member, such as `room_2` for `room`.  People know only the column, which
-// has the name of its newest member.
+// A table is what a contract says about one of its collections.  A collection without a contract
+// has an empty table.
 #pragma once
 #include <cstdint>
-#include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/json.hpp"
-#include "ledger/state.hpp"
-#include "registers/types/value_type.hpp"
+#include "registers/column.hpp"
+#include "registers/condition.hpp"
+#include "registers/lineage.hpp"
+#include "registers/rights.hpp"
 
 namespace registers {
 
+/// Who can read the private values of a table.
+enum class Privacy : std::uint8_t {
+    none,     // it has none
+    readers,  // all wallets with its reading role
+    owner,    // those of the organisations that a record names
+};
+
+/// No write passes a check with this source, and no check prevents an erasure.  So it closes a
+/// table before its retirement, and nobody adds values while they are erased.
+inline constexpr const char* kClosingCheck = "false";
+
+/// A condition that each written record meets.
+struct Check {
+    enum class Purpose : std::uint8_t {
+        rule,
+        requires_column,          // it gives `column` Presence::required
+        requires_converted,       // it does so during a change of type
+        requires_in_new_records,  // it gives `column` Presence::required_in_new_records
+        closes_table,
+    };
+    std::string source;
+    Purpose purpose = Purpose::rule;
+    std::string column = {};
+};
+
+struct SignOff {
+    std::string name;  // of its column
+    std::string meaning = {};
+    std::vector<std::string> roles = {};
+    bool excludes_authors = false;
+    bool locks = false;
+
+    bool operator==(const SignOff&) const = default;
+};
+
+struct Certificate {
+    /// The records of another table that refer to the certified one.
+    struct Rows {
+        std::string table = {};
+        std::string reference = {};
+        std::vector<std::string> shown = {};
+        Conditions where = {};
+        std::string formulas = {};  // as issued certificates store them
+    };
+    std::string title = {};
+    std::vector<std::string> shown = {};  // paths
+    Conditions where = {};
+    std::string until = {};  // the column with the last day, if there is one
+    std::vector<std::string> roles = {};
+    std::optional<Rows> rows = {};
+};
+
+struct History {
+    std::optional<std::int64_t> years = {};  // without them, values stay until they are erased
+};
+
 struct Table {
-    bool is_declared = false;  // no record has other members, in its current form
+    std::string name = {};
+    bool is_declared = false;  // no record has other columns, in its current form
     bool is_hidden = false;
-    bool has_private = false;
     bool is_owned = false;
-    bool is_for_owner = false;              // its private values are restricted to organisations
-    bool has_objects = true;                // otherwise each record is the member `value`
-    std::vector<std::string> members = {};  // in the order of the source; empty without a schema
-    std::vector<std::string> key = {};      // the members from which the key is made
-    /// By path, such as `readings.nominal`.  Lists do not show in a path.
-    std::map<std::string, MemberType> types = {};
-    std::map<std::string, std::vector<std::string>> former_names = {};  // the newest first
-    /// By column: the names under which it was stored before it got its present member, the newest
-    /// first.  The former names of that member are not among them.
-    std::map<std::string, std::vector<std::string>> predecessors = {};
-    std::map<std::string, std::string> replaced = {};  // by column: the member that is giving way
-    std::vector<std::string> removed = {};
-    std::map<std::string, base::Json> defaults = {};
+    bool is_shared = false;
+    bool has_objects = true;  // otherwise each record is the column `value`
+    Privacy privacy = Privacy::none;
+    base::Json schema = {};  // of a stored record; null if it is unknown
+    /// The stored columns in the order of the source.  `with_derived` adds the others.
+    std::vector<Column> columns = {};
+    std::vector<Column> derived = {};
+    std::vector<std::string> order = {};    // the paths of the stored columns and their parts
+    std::vector<std::string> key = {};      // the columns from which the key is made
+    std::vector<std::string> readers = {};  // the columns that name readers of its private values
+    std::vector<std::string> initial = {};  // the columns that generated actions do not take
+    /// It is set if the contract gives the key: to a pattern such as `TR-{year}-{0000}`, or to an
+    /// empty text for a plain number.
+    std::optional<std::string> number_pattern = {};
+    std::string title = {};  // with columns in braces
+    Lineage lineage = {};
+    std::optional<History> history = {};
+    std::vector<Check> checks = {};
+    Rights rights = {};
+    std::vector<SignOff> sign_offs = {};
+    std::optional<Certificate> certificate = {};
     std::string singular = {};
-    bool is_numbered = false;         // the contract gives the only key member
-    std::string number_pattern = {};  // such as `TR-{year}-{0000}`; empty for a plain number
-    std::map<std::string, std::string> computed = {};  // the source text of each formula
-    std::vector<std::string> readers = {};  // members that name readers of its private values
-    std::vector<std::string> derived = {};  // empty unless it is parsed for a list
+    std::string comment = {};  // as the source has it
+    Labels labels = {};
+    Labels singular_labels = {};
+    Labels comments = {};
+    /// It differs between two versions if their descriptions do, also in a part that this program
+    /// cannot read.  It leaves out `certificate`, `history`, `rights`, `sign_offs` and the labels.
+    base::Json spelling = {};
 
-    /// `entry` is a member of `collections` in a contract token, or null.
-    static Table parse(const base::Json& entry);
-    /// Lists, totals and exports treat a derived column like a member, so these two add it to
-    /// `members` and `types`.  Nothing that writes uses them.
-    static Table parse_listed(const base::Json& entry);
-    static Table find_listed(const ledger::State& state, const std::string& collection);
+    [[nodiscard]] bool has_private() const { return privacy != Privacy::none; }
+    [[nodiscard]] bool is_for_owner() const { return privacy == Privacy::owner; }
+    /// Whether the contract gives the only key column.
+    [[nodiscard]] bool is_numbered() const { return number_pattern && key.size() == 1; }
+    /// Whether it is being retired; see kClosingCheck.
+    [[nodiscard]] bool is_closed() const;
 
-    /// The kind is `other` if the path is not described.
-    [[nodiscard]] const MemberType& type_of(const std::string& path) const;
-    /// Whether the member or one of its parts is private.
-    [[nodiscard]] bool has_private_part(const std::string& member) const;
-    /// Returns the names under which a member can be stored.  The first one in a record counts.
-    [[nodiscard]] std::vector<std::string> stored_names(const std::string& member) const;
-    /// Returns the name that a member has now, if this is a former one.
-    [[nodiscard]] std::string current_name(const std::string& name) const;
-    /// Returns a stored record as the newest version of its contract reads it.
-    [[nodiscard]] base::Json current_form(base::Json record) const;
+    /// Returns one of `columns`, or null.
+    [[nodiscard]] const Column* find(std::string_view column) const;
+    /// Returns one of `columns` or one of their parts, or null.
+    [[nodiscard]] const Column* find_path(std::string_view path) const;
+    /// Returns a column without a name and of any type if the path is not described.
+    [[nodiscard]] const Column& column(std::string_view path) const;
+    [[nodiscard]] const ColumnType& type_of(std::string_view path) const {
+        return column(path).type;
+    }
+    /// Returns the names of `columns`, or of those with this origin.
+    [[nodiscard]] std::vector<std::string> list_names(std::optional<Origin> origin = {}) const;
+    [[nodiscard]] bool has_column_of(Origin origin) const;
+    /// Returns `columns` and all their parts, in the order of their paths.
+    [[nodiscard]] std::vector<const Column*> list_with_parts() const;
 
-    /// Returns the column that is or was stored under this name.
-    [[nodiscard]] std::string find_column(const std::string& stored) const;
-    /// These two return nothing if the column has no such member.
-    [[nodiscard]] std::vector<std::string> list_predecessors(const std::string& column) const;
-    [[nodiscard]] std::string find_replaced(const std::string& column) const;
+    /// Lists, totals and exports treat a derived column like a stored one.  So this returns a copy
+    /// that has them among its `columns`.  Nothing that writes uses it.
+    [[nodiscard]] Table with_derived() const;
     /// Returns a stored version with the columns of today, and their values in the present types
     /// where these can read them.
     [[nodiscard]] base::Json present_form(const base::Json& stored) const;
-    /// Keeps only the newest member of each column that the record has, under its present name.
-    [[nodiscard]] base::Json join(base::Json record) const;
-    /// Joins `before`, `after`, `changed` and `erased` of an item of the change log.  Adds
-    /// `converted`, the columns whose value has moved to their present member.
-    [[nodiscard]] base::Json join_change(base::Json change) const;
 
-    bool operator==(const Table&) const = default;
+    /// Returns the lineage of the first of these versions of the table, with other `predecessors`:
+    /// the names from which columns of this table have been converted since.  `versions` has all
+    /// up to the present one, so the result is right for each generation of the compiler.
+    [[nodiscard]] Lineage trace_conversions(
+        const std::vector<std::shared_ptr<const Table>>& versions) const;
+    /// Returns the current form of a record that was stored before these conversions.  A column
+    /// without a value has that of its predecessor.
+    [[nodiscard]] base::Json converted_form(const base::Json& stored,
+                                            const Lineage& conversions) const;
 };
 
 /// Returns a value of an earlier type as the present one spells it: `12,5` becomes `12.50`. Returns
 /// nullopt if the type is a number, a date or a truth value, and the value is not clearly one.
-std::optional<base::Json> read_in_type(const base::Json& value, const MemberType& type);
-
-/// Returns the record of the contract that owns a collection, or null.
-base::Json find_owning_contract(const ledger::State& state, const std::string& collection);
-/// Returns the entry of a collection in the record of the contract that owns it, or null.
-/// Only the index of the contract can be hidden.
-base::Json find_collection_entry(const base::Json& contract, const std::string& collection);
-Table describe_collection(const ledger::State& state, const std::string& name);
-/// Returns the entries of all collections that have one.
-std::map<std::string, base::Json> list_collection_entries(const ledger::State& state);
-/// Returns the records of all contracts as they are stored.  They are valid as long as the state.
-std::vector<std::string_view> list_contract_texts(const ledger::State& state);
-base::Json::Array read_contract_records(const ledger::State& state);
-
-/// Returns a record of a state, or null.
-base::Json read_record(const contract::RecordView& state, const contract::RecordKey& key);
-/// Returns 0 for a record or a payload without a version.
-std::int64_t read_version(const base::Json& record);
+std::optional<base::Json> read_in_type(const base::Json& value, const ColumnType& type);
 
 }  // namespace registers

@@ -103,9 +103,9 @@ std::string CellWriter::label_member(const std::string& path) const {
     for (const auto& subject : {path, name})
         if (const auto* label = find_label(scope, trail + '.' + subject))
             return guard_phrase(*label);
-    if (scope.description.types.contains(path)) name.erase(0, name.rfind('.') + 1);
+    if (scope.description.find_path(path) != nullptr) name.erase(0, name.rfind('.') + 1);
     if (name == "id") return "ID";
-    if (scope.declaration.is_null() || name.empty()) return guard_phrase(name);
+    if (scope.description.name.empty() || name.empty()) return guard_phrase(name);
     std::ranges::replace(name, '_', ' ');
     name[0] = static_cast<char>(std::toupper(static_cast<unsigned char>(name[0])));
     return guard_phrase(name);
@@ -147,7 +147,7 @@ Json CellWriter::write_cell(const std::string& key, const Record& record,
         return found->second == Vacancy::erased
                    ? words.choose("[erased]", "[gelöscht]")
                    : words.choose("[erased or never filled]", "[gelöscht oder nie ausgefüllt]");
-    if (record.is_outdated && scope.description.computed.contains(member))
+    if (record.is_outdated && scope.versions.has_formula(member))
         return write_phrase(key, record, member, value) +
                words.choose(" [outdated]", " [veraltet]");
     if (has_no_value(value)) return {};
@@ -192,9 +192,9 @@ std::string CellWriter::write_phrase(const std::string& key, const Record& recor
         parts.push_back(write_phrase(key, record, path, item));
     for (const auto& [name, member] : loose::members_or_none(value)) {
         const auto inner = path + '.' + name;
-        parts.push_back(
-            (scope.description.types.contains(inner) ? label_member(inner) : guard_phrase(name)) +
-            ": " + write_phrase(key, record, inner, member));
+        parts.push_back((scope.description.find_path(inner) != nullptr ? label_member(inner)
+                                                                       : guard_phrase(name)) +
+                        ": " + write_phrase(key, record, inner, member));
     }
     return fmt::format("({})", fmt::join(parts, "; "));
 }

@@ -142,7 +142,7 @@ class Checker {
     }
 
     void count_rows(const Scope& scope, const FinalRows& rows, CollectionFindings& found) const {
-        const SignOffRules rules{scope.declaration};
+        const SignOffRules rules{scope.description};
         for (const auto& name : rules.names()) found.signed_rows[name] = 0;
         rows.own.for_each([&](const std::string& key, const Record& record) {
             if (found.name == kIncidents && !scope.imitates_format_1)
@@ -156,9 +156,7 @@ class Checker {
             }
         });
         found.rows = std::ssize(rows.own);
-        if (const auto* derived = scope.declaration.find("derived");
-            derived && derived->array() && !scope.imitates_format_1)
-            found.derived_columns = std::ssize(*derived->array());
+        if (!scope.imitates_format_1) found.derived_columns = scope.versions.count_derived();
         found.named_rows = std::ssize(rows.named);
         found.totals = add_up(scope, rows.own);
     }

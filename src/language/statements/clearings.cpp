@@ -18,7 +18,7 @@ void Clearings::add(const Entry& entry) {
     if (entry.label.is_erasure) return;
     std::map<std::string, int> after;
     for (const auto& place : entry.digests)
-        if (!place.is_reason) ++after[table_.current_name(place.member)];
+        if (!place.is_reason) ++after[table_.lineage.current_name(place.member)];
     auto& before = counts_[entry.key];
     if (may_clear(entry))
         for (const auto& [member, count] : before)
@@ -28,7 +28,7 @@ void Clearings::add(const Entry& entry) {
 
 bool Clearings::follows(const Entry& entry, const DigestPlace& place) const {
     if (place.is_reason) return false;
-    const auto last = last_.find({entry.key, table_.current_name(place.member)});
+    const auto last = last_.find({entry.key, table_.lineage.current_name(place.member)});
     return last != last_.end() && last->second > entry.number;
 }
 

@@ -21,12 +21,11 @@ const char* name_fate(Fate::Kind kind) {
     return "withheld";
 }
 
-Retention Retention::read(std::int64_t height, const base::Json& declaration) {
+Retention Retention::read(std::int64_t height, const registers::Table& table) {
     constexpr std::int64_t kYearSeconds = 31'557'600;
-    const auto& history = loose::member_or_null(declaration, "history");
-    if (history.members() == nullptr) return {height, 0};
-    const auto years = loose::number_or(history, "years", 0);
-    return {height, years >= 1 && years <= 100 ? years * kYearSeconds : base::kJsonIntegerMax};
+    if (!table.history) return {height, 0};
+    const auto years = table.history->years;
+    return {height, years ? *years * kYearSeconds : base::kJsonIntegerMax};
 }
 
 void Fates::add(const Entry& entry, bool follows_gap) {

@@ -14,6 +14,7 @@
 
 #include "base/id.hpp"
 #include "base/json.hpp"
+#include "registers/table.hpp"
 #include "statements/entry.hpp"
 
 namespace statements {
@@ -31,8 +32,7 @@ struct Retention {
     std::int64_t height = 0;  // of its registration
     std::int64_t seconds = 0;
 
-    /// `declaration` is the description of the collection.
-    static Retention read(std::int64_t height, const base::Json& declaration);
+    static Retention read(std::int64_t height, const registers::Table& table);
 };
 
 class Fates {

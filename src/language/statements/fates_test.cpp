@@ -15,6 +15,7 @@
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/private_values/digest_index.hpp"
 #include "ledger/trails/head.hpp"
+#include "registers/parser/parser.hpp"
 #include "statements/statement_fixture.hpp"
 #include "statements/trail_fates.hpp"
 
@@ -82,7 +83,8 @@ class FatesAndIndex {
                                             R"({"history":{"years":2}})"}
                                      .at(choice);
         receipt_.changes[ledger::contract_key("c")] = R"({"collections":{"tools":)" + text + "}}";
-        retentions_.push_back(Retention::read(height_, base::parse_json(text).value()));
+        retentions_.push_back(Retention::read(
+            height_, registers::parse_table("tools", base::parse_json(text).value())));
     }
 
     Json seal() {

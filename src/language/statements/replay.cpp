@@ -37,12 +37,10 @@ bool is_erasing_action(const std::string& name) { return name.starts_with("erase
 bool is_outdated_after(const Scope& scope, const Entry& entry, const Record& record,
                        bool was_outdated) {
     if (entry.is_seed()) return scope.versions.is_outdated(record.height + 1);
-    const auto locks = [&](const Json& sign_off) {
-        return loose::member_or_null(sign_off, "locks") == Json{true} &&
-               record.stored().find(loose::text_or_empty(sign_off, "name")) != nullptr;
+    const auto locks = [&](const registers::SignOff& sign_off) {
+        return sign_off.locks && record.stored().find(sign_off.name) != nullptr;
     };
-    const bool is_locked = std::ranges::any_of(
-        loose::items_or_none(loose::member_or_null(scope.declaration, "signs")), locks);
+    const bool is_locked = std::ranges::any_of(scope.description.sign_offs, locks);
     const auto computes = [&](const std::string& action) {
         return is_locked ? action.starts_with("sign_") || action.starts_with("recompute_")
                          : !is_erasing_action(action) && !action.starts_with("unsign_");
@@ -72,10 +70,11 @@ void Change::visit_new_secrets(const std::function<void(const Secret&)>& visit) 
 Replay::Replay(const Scope& scope, const RowLimit& limit, std::function<Json(Json)> reshape)
     : scope_{scope},
       reshape_{std::move(reshape)},
-      rules_{scope.declaration, scope.imitates_format_1},
+      rules_{scope.description, scope.imitates_format_1},
       rows_{limit} {
     if (!reshape_)
-        reshape_ = [renaming = registers::Table{.former_names = scope.description.former_names}](
+        reshape_ = [renaming =
+                        registers::Lineage{.former_names = scope.description.lineage.former_names}](
                        Json value) { return renaming.current_form(std::move(value)); };
 }
 
@@ -148,7 +147,7 @@ void Replay::set_members(Record& record, Json members) const {
 void Replay::note_vacancies(const Entry& entry, const Record* before, Record& after) const {
     if (before == nullptr) {
         if (!entry.label.before && !entry.is_seed()) return;
-        const Json& schemas = loose::part_or_null(scope_.declaration, {"schema", "properties"});
+        const Json& schemas = loose::member_or_null(scope_.description.schema, "properties");
         for (const auto& [name, value] : *after.members.members())
             if (is_empty_cell(&value) &&
                 loose::part_or_null(schemas, {name, "items", "properties"}).find("...") != nullptr)
@@ -183,8 +182,8 @@ void Replay::note_erasure(const Entry& entry) {
 }
 
 FinalRows Replay::finish() && {
-    const registers::Table completing{.removed = scope_.description.removed,
-                                      .defaults = scope_.description.defaults};
+    const registers::Lineage completing{.removed = scope_.description.lineage.removed,
+                                        .defaults = scope_.description.lineage.defaults};
     put_newest();
     FinalRows rows{rows_.make_sibling(), rows_.make_sibling()};
     while (!rows_.empty()) {

@@ -5,7 +5,8 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
-#include "registers/labels.hpp"
+#include "registers/parser/parser.hpp"
+#include "registers/schema.hpp"
 
 namespace statements {
 
@@ -15,18 +16,16 @@ using base::Json;
 namespace {
 
 void describe(Scope& scope, const Subject& subject, const std::string& name, const Json& contract) {
-    scope.declaration = loose::part_or_null(contract, {"collections", name});
-    scope.description = registers::Table::parse(scope.declaration);
+    if (const Json* declaration = find_declaration(contract, name))
+        scope.description = registers::parse_table(name, *declaration);
     if (scope.description.is_owned) scope.owner = subject.owner;
     scope.may_show_foreign = subject.format > 1;
-    for (const auto& [member, schema] :
-         loose::members_or_none(loose::member_or_null(scope.declaration, "schema"), "properties"))
+    for (const auto& [member, schema] : registers::list_member_schemas(scope.description.schema))
         if (loose::text_or_empty(schema, "format") == "organisation" && member != "owner")
             scope.parties.push_back(member);
-    // The labels for all languages come first.
-    for (auto& label : registers::list_labels(contract, {}))
-        if ((label.language.empty() || label.language == subject.language) && !label.text.empty())
-            scope.labels[label.subject] = std::move(label.text);
+    for (const auto& [named, labels] : registers::parse_labels(contract))
+        if (auto text = labels.choose(subject.language); !text.empty())
+            scope.labels[named] = std::move(text);
 }
 
 }  // namespace
@@ -85,14 +84,14 @@ std::map<std::string, Scope> read_scopes(const Subject& subject, const Trail& co
         visit(entry);
         const Json& contract = loose::member_or_null(entry.body, "value");
         for (auto& [name, scope] : scopes) {
-            const Json& declaration = loose::part_or_null(contract, {"collections", name});
-            if (declaration.members() == nullptr) continue;
-            scope.retentions.push_back(
-                Retention::read(loose::number_or(entry.body, "height", 0), declaration));
+            const Json* declaration = find_declaration(contract, name);
+            if (declaration == nullptr) continue;
+            scope.retentions.push_back(Retention::read(loose::number_or(entry.body, "height", 0),
+                                                       registers::parse_table(name, *declaration)));
             const auto height = loose::number_or(contract, "height", 0);
             if (height < loose::number_or(newest[name], "height", 0)) continue;
             newest[name] = contract;
-            scope.versions.add(height, declaration);
+            scope.versions.add(height, *declaration);
         }
     });
     for (auto& [name, scope] : scopes) describe(scope, subject, name, newest[name]);

@@ -21,9 +21,8 @@ namespace statements {
 struct Scope {
     base::Time from;
     base::Time at;
-    std::optional<std::string> owner = {};  // only in an owned collection
-    base::Json declaration = {};            // the description as JSON; null if there is none
-    registers::Table description = {};
+    std::optional<std::string> owner = {};           // only in an owned collection
+    registers::Table description = {};               // it has no name if no contract describes it
     std::map<std::string, std::string> labels = {};  // by their subjects
     std::vector<Retention> retentions = {};
     Versions versions = {};

@@ -34,14 +34,12 @@ std::vector<std::string> list_differences(const Json& before, const Json& after,
     return names;
 }
 
-SignOffRules::SignOffRules(const Json& declaration, bool is_format_1)
-    : initial_{loose::list_texts(declaration, "initial")}, is_format_1_{is_format_1} {
-    for (const Json& one : loose::items_or_none(loose::member_or_null(declaration, "signs")))
-        if (const auto* name = loose::member_or_null(one, "name").string()) names_.insert(*name);
-    auto description = registers::Table::parse(declaration);
-    renaming_.former_names = std::move(description.former_names);
-    renaming_.removed = std::move(description.removed);
-    completing_.defaults = std::move(description.defaults);
+SignOffRules::SignOffRules(const registers::Table& table, bool is_format_1)
+    : initial_{table.initial},
+      renaming_{.former_names = table.lineage.former_names, .removed = table.lineage.removed},
+      completing_{.defaults = table.lineage.defaults},
+      is_format_1_{is_format_1} {
+    for (const auto& sign_off : table.sign_offs) names_.insert(sign_off.name);
 }
 
 bool SignOffRules::is_content(const std::string& member) const {

@@ -35,9 +35,8 @@ struct SignedRecord {
 
 class SignOffRules {
   public:
-    /// `declaration` is the description of the collection.  `is_format_1` gives the narrower rules
-    /// that the workbook of that format has.
-    explicit SignOffRules(const base::Json& declaration, bool is_format_1 = false);
+    /// `is_format_1` gives the narrower rules that the workbook of that format has.
+    explicit SignOffRules(const registers::Table& table, bool is_format_1 = false);
 
     [[nodiscard]] const std::set<std::string>& names() const { return names_; }
     /// Takes the next entry of a record.  `follows_gap` says that entries directly before it may
@@ -50,8 +49,8 @@ class SignOffRules {
 
     std::set<std::string> names_;
     std::vector<std::string> initial_;
-    registers::Table renaming_;
-    registers::Table completing_;
+    registers::Lineage renaming_;
+    registers::Lineage completing_;
     bool is_format_1_;
 };
 

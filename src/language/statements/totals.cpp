@@ -64,8 +64,7 @@ std::optional<WideSum> read_units(const Record& row, const std::vector<Addend>& 
 /// Returns the members of each column, with its own one first.
 std::map<std::string, std::vector<Addend>> list_addends(const Scope& scope) {
     std::map<std::string, std::vector<Addend>> columns;
-    for (const auto& [member, schema] :
-         registers::list_member_schemas(loose::member_or_null(scope.declaration, "schema"))) {
+    for (const auto& [member, schema] : registers::list_member_schemas(scope.description.schema)) {
         const auto column = scope.versions.find_column(member);
         auto& addends = columns[column];
         addends.insert(column == member ? addends.begin() : addends.end(),
@@ -105,7 +104,7 @@ std::vector<Total> add_up(const Scope& scope, const Rows& rows) {
             std::ranges::count(scope.description.key, member) > 0)
             continue;
         columns.push_back({Total{member, {}, 0, scope.versions.name_column(member)}, addends,
-                           *decimals, scope.description.computed.contains(member)});
+                           *decimals, scope.versions.has_formula(member)});
     }
     if (columns.empty()) return {};
     rows.for_each([&](const std::string& /*key*/, const Record& row) {

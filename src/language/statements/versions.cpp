@@ -15,6 +15,11 @@ bool is_empty_cell(const Json* cell) {
     return cell == nullptr || (cell->array() != nullptr && cell->array()->empty());
 }
 
+const Json* find_declaration(const Json& contract, const std::string& collection) {
+    const Json& declaration = loose::part_or_null(contract, {"collections", collection});
+    return declaration.members() != nullptr ? &declaration : nullptr;
+}
+
 void Versions::add(std::int64_t height, const Json& declaration) {
     for (const char* kind : {"predecessors", "was"})
         for (const auto& [member, names] : loose::members_or_none(declaration, kind))
@@ -33,6 +38,8 @@ void Versions::add(std::int64_t height, const Json& declaration) {
         formulas_[formula] = earlier.contains(formula) ? earlier.at(formula) : height;
     }
 
+    derived_count_ =
+        std::ssize(loose::items_or_none(loose::member_or_null(declaration, "derived")));
     const Json& number = loose::member_or_null(declaration, "number");
     if (number.members() == nullptr) return;
     auto pattern = loose::text_or_empty(number, "pattern");
@@ -69,6 +76,11 @@ Json Versions::join_columns(const Json& record) const {
         if (is_free || is_empty_cell(&value)) joined.erase(name);
     }
     return joined;
+}
+
+bool Versions::has_formula(const std::string& member) const {
+    const auto first = formulas_.lower_bound({member, ""});
+    return first != formulas_.end() && first->first.first == member;
 }
 
 bool Versions::is_outdated(std::int64_t height) const {

@@ -88,13 +88,13 @@ std::string write_erased(const CellWriter& cells, const Json& body) {
     std::set<std::string> labels;
     for (const auto& name : loose::list_texts(body, "erased"))
         labels.insert(cells.label_member(
-            cells.scope.versions.find_column(cells.scope.description.current_name(name))));
+            cells.scope.versions.find_column(cells.scope.description.lineage.current_name(name))));
     return fmt::format("[{}: {}]",
                        cells.words.choose("earlier values erased", "frühere Werte gelöscht"),
                        fmt::join(labels, "; "));
 }
 
-sheets::SheetColumn plan_column(const registers::MemberType& type) {
+sheets::SheetColumn plan_column(const registers::ColumnType& type) {
     if (type.is(registers::kIntegerType)) return {14, CellStyle::integer};
     if (!type.is(registers::kDateType) && !type.is(registers::kDecimalType)) return {28};
     auto format = type.kind->make_cell_format(type);
@@ -214,13 +214,13 @@ void Workbook::add_change(const CellWriter& cells, const Change& change) {
 void Workbook::add_rows(const CellWriter& cells, const Rows& rows, const std::vector<Total>& totals,
                         bool are_foreign) {
     const auto& description = cells.scope.description;
-    auto members = description.members;
+    auto members = description.list_names();
     std::erase_if(members, [&](const std::string& member) {
         return cells.scope.versions.find_column(member) != member;
     });
     members.resize(std::min(members.size(), sheets::kExcelColumnsMax - 2));
     const std::set described(members.begin(), members.end());
-    const auto sign_offs = SignOffRules{cells.scope.declaration}.names();
+    const auto sign_offs = SignOffRules{description}.names();
     sheets::SheetPlan plan{cells.trail.substr(0, kRowsNameMax),
                            {{20}},
                            {words_.choose("Record", "Datensatz")},

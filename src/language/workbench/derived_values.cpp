@@ -43,7 +43,7 @@ class SessionSource final : public registers::DerivedSource {
 
 registers::Cell compute_derived(const Session& session, const contract::RecordKey& key,
                                 const std::string& column, const std::function<void()>& on_read) {
-    const registers::DerivedColumns columns{lang::contract_payload(session.contract(), "", {})};
+    const auto& columns = session.described().formulas;
     const auto* found = columns.find(key.collection, column);
     if (found == nullptr) return std::unexpected{registers::Cause::invalid};
     SessionSource source{session, on_read};

@@ -23,12 +23,14 @@ class Planner {
 
     std::optional<PlannedCall> plan() {
         const auto& action = random_.pick(session_.contract().actions);
-        const auto [collection, verb] = find_generated_verb(session_.contract(), action.name);
+        using enum registers::Verb;
+        const auto& described = session_.described().action(action.name);
+        const auto verb = described.verb;
         auto arguments = values_.make_arguments(
-            action.params, verb.empty() ? list_keys(action) : std::vector<std::string>{});
+            action.params, verb == written ? list_keys(action) : std::vector<std::string>{});
         if (!arguments) return std::nullopt;
-        if (!verb.empty() && verb != "create" && !random_.one_in(16))
-            name_record(collection, verb == "update", *arguments);
+        if (verb != written && verb != create && !random_.one_in(16))
+            name_record(described.collection, verb == update, *arguments);
         const Json* revision = arguments->find("revision");
         const bool has_revision = revision != nullptr && revision->integer() != nullptr;
         Invocation call{action.name,

@@ -51,22 +51,14 @@ std::string write_call(const Session& session, const Invocation& call) {
 
 }  // namespace
 
-std::pair<std::string, std::string> find_generated_verb(const lang::Contract& contract,
-                                                        const std::string& action) {
-    const Json* actions = contract.description.find("actions");
-    const Json* entry = actions == nullptr ? nullptr : actions->find(action);
-    if (entry == nullptr || entry->find("verb") == nullptr) return {};
-    return {*entry->find("collection")->string(), *entry->find("verb")->string()};
-}
-
 std::optional<RecordKey> find_target(const Session& session, const Invocation& invocation) {
     const Json& arguments = invocation.arguments;
-    const auto [collection, verb] = find_generated_verb(session.contract(), invocation.action);
-    if (!collection.empty()) {
+    if (const auto& described = session.described().action(invocation.action);
+        described.verb != registers::Verb::written) {
         const Json* members =
-            verb == "create" || verb == "update" ? arguments.find("record") : &arguments;
+            described.takes_record() ? arguments.find(registers::kRecordArgument) : &arguments;
         if (members == nullptr) return std::nullopt;
-        return find_named_record(*session.find_collection(collection), *members);
+        return find_named_record(*session.find_collection(described.collection), *members);
     }
     const auto& action = find_action(session.contract(), invocation.action);
     for (const auto& name : action.parameters) {

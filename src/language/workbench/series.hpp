@@ -23,9 +23,6 @@ struct Defect {
     std::string reason;
 };
 
-/// Returns the collection of a generated action and its verb, such as `update`, or empty texts.
-std::pair<std::string, std::string> find_generated_verb(const lang::Contract& contract,
-                                                        const std::string& action);
 /// Returns the record that a generated action names, or that of the first parameter that is a
 /// `ref`.
 std::optional<contract::RecordKey> find_target(const Session& session,

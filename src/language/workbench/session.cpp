@@ -8,8 +8,8 @@
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "lang/types.hpp"
+#include "registers/catalog.hpp"
 #include "registers/reader_sources.hpp"
-#include "registers/table.hpp"
 
 namespace workbench {
 
@@ -35,11 +35,10 @@ void add_readers(const lang::Contract& contract, const contract::RecordView& rec
         auto id = read_text_at(action, argument);
         if (const auto key = read_text_at(action, key_path);
             id.empty() && contract::is_record_key(key)) {
-            const auto description =
-                registers::Table::parse(loose::member_or_null(contract.collections, collection));
+            const auto parsed = registers::parse_register(contract);
+            const auto& lineage = parsed->table(collection).lineage;
             id = loose::text_or_empty(
-                description.current_form(registers::read_record(records, {collection, key})),
-                member);
+                lineage.current_form(registers::read_record(records, {collection, key})), member);
         }
         if (contract::is_name(id)) readers.insert(std::move(id));
     }
@@ -78,9 +77,8 @@ std::optional<Value> Session::read(const contract::RecordKey& key) const {
     const auto text = records.get(key);
     const auto* collection = find_collection(key.collection);
     if (!text || collection == nullptr) return std::nullopt;
-    auto record = base::parse_json(*text).value();
-    if (const auto* entry = contract_->collections.find(key.collection))
-        record = registers::Table::parse(*entry).current_form(std::move(record));
+    const auto record =
+        register_->table(key.collection).lineage.current_form(base::parse_json(*text).value());
     return Value::of_json(values.reveal(record), collection->type);
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "registers/parser/parser.hpp"
 #include "workbench/private_values.hpp"
 #include "workbench/test_values.hpp"
 
@@ -47,7 +48,9 @@ class Session {
   public:
     /// The arguments must outlive the session.
     Session(const lang::Contract& contract, const Functions& functions)
-        : contract_{&contract}, functions_{&functions} {}
+        : contract_{&contract},
+          register_{registers::parse_register(contract)},
+          functions_{&functions} {}
 
     /// Calls an action, and stores its changes.
     MadeCall call(const Invocation& invocation);
@@ -55,6 +58,7 @@ class Session {
     [[nodiscard]] std::optional<Value> read(const contract::RecordKey& key) const;
 
     [[nodiscard]] const lang::Contract& contract() const { return *contract_; }
+    [[nodiscard]] const registers::Register& described() const { return *register_; }
     /// Returns null for an unknown or hidden collection.
     [[nodiscard]] const lang::Collection* find_collection(const std::string& name) const;
     /// Returns the type of an object with the arguments of an action.  Requires: it exists.
@@ -69,6 +73,7 @@ class Session {
 
   private:
     const lang::Contract* contract_;
+    registers::SharedRegister register_;
     const Functions* functions_;
 };
 

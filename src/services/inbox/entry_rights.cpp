@@ -8,20 +8,23 @@
 #include "api/rights/acceptance.hpp"
 #include "api/rights/wallet_rights.hpp"
 #include "base/loose_json.hpp"
+#include "registers/catalog.hpp"
 
 namespace inbox {
 
 namespace {
 
 bool proves_filter(const Entry& entry, const registers::Table& table,
-                   const api::RecordQuery::Filter& filter) {
+                   const registers::Condition& filter) {
     const auto wanted = api::list_filter_values(filter);
-    if (!wanted || (filter.op != api::FilterOperator::eq && filter.op != api::FilterOperator::in))
+    if (!wanted || (filter.op != registers::Operator::eq && filter.op != registers::Operator::in))
         return false;
-    return std::ranges::any_of(table.stored_names(filter.member), [&](const std::string& name) {
-        const auto* value = entry.sent.values.find(name);
-        return value != nullptr && std::ranges::count(*wanted, api::write_filter_value(*value)) > 0;
-    });
+    return std::ranges::any_of(
+        table.lineage.stored_names(filter.column), [&](const std::string& name) {
+            const auto* value = entry.sent.values.find(name);
+            return value != nullptr &&
+                   std::ranges::count(*wanted, registers::write_compared_value(*value)) > 0;
+        });
 }
 
 /// Asks the rights about a new record that has only the values of the entry.
@@ -33,7 +36,7 @@ bool may_read_columns(const api::ReadRights& rights, const registers::Table& tab
     api::RecordFacts record;
     api::RuleSet passed;
     if (rights.is_partial()) {
-        record.cells.assign(rights.columns().description.members.size(),
+        record.cells.assign(rights.columns().description.columns.size(),
                             describe_cell(entry.is_for_owner));
         for (std::size_t i = 0; const auto& rule : rights.rules())
             passed[i++] =
@@ -43,10 +46,11 @@ bool may_read_columns(const api::ReadRights& rights, const registers::Table& tab
     }
     return std::ranges::all_of(
         base::loose::members_or_none(entry.sent.values), [&](const auto& value) {
-            const auto column = table.find_column(value.name);
+            const auto column = table.lineage.find_column(value.name);
             const bool was_private = std::ranges::count(entry.private_columns, value.name) > 0;
-            if (!was_private && !table.has_private_part(column)) return true;
-            const auto cell = describe_cell(was_private ? entry.is_for_owner : table.is_for_owner);
+            if (!was_private && !table.column(column).has_private_part()) return true;
+            const auto cell =
+                describe_cell(was_private ? entry.is_for_owner : table.is_for_owner());
             if (cell.has_own ? rights.reads_own() : rights.reads_common()) return true;
             const auto number = passed.any() ? rights.columns().find_number(column) : std::nullopt;
             return number && rights.opens(record, passed, *number, cell);
@@ -68,7 +72,7 @@ const EntryRights::Access& EntryRights::find_access(const Entry& entry) {
     if (!by_collection_.contains(name)) {
         auto create = api::find_create_right(node_, name);
         if (create && !create->condition.empty()) create.reset();
-        by_collection_.emplace(name, Access{registers::describe_collection(node_.tip->state, name),
+        by_collection_.emplace(name, Access{registers::find_table(node_.tip->state, name),
                                             {node_, caller_, name, &queries_},
                                             std::move(create)});
     }
@@ -79,11 +83,11 @@ Sight EntryRights::find_sight(const Entry& entry) {
     if (!wallet_ || wallet_->revoked) return Sight::nothing;
     const auto& [table, reading, create] = find_access(entry);
     const bool is_owned = !entry.organisation.empty();
-    if (((is_owned || table.is_owned) && !is_colleague_) ||
+    if (((is_owned || table->is_owned) && !is_colleague_) ||
         (is_owned && wallet_->organisation() != entry.organisation) ||
         !(create ? create->is_held_with(wallet_->roles) : oversees_node_))
         return Sight::nothing;
-    if (may_read_columns(reading, table, entry)) return Sight::values;
+    if (may_read_columns(reading, *table, entry)) return Sight::values;
     return create ? Sight::nothing : Sight::number;
 }
 

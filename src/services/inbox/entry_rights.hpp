@@ -13,7 +13,7 @@
 
 #include "api/rights/read_rights.hpp"
 #include "inbox/entry.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace inbox {
 
@@ -26,12 +26,12 @@ class EntryRights {
     EntryRights(const engine::View& node, const api::Caller& caller, api::Queries& queries);
 
     Sight find_sight(const Entry& entry);
-    const registers::Table& table_of(const Entry& entry) { return find_access(entry).table; }
+    const registers::Table& table_of(const Entry& entry) { return *find_access(entry).table; }
     [[nodiscard]] const std::optional<ledger::Wallet>& wallet() const { return wallet_; }
 
   private:
     struct Access {
-        registers::Table table;
+        registers::SharedTable table;
         api::ReadRights reading;
         std::optional<registers::ColumnRight> create;  // unless it has a condition
     };

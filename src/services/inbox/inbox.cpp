@@ -18,7 +18,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/members.hpp"
 #include "os/random.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace inbox {
 
@@ -47,7 +47,7 @@ void end_batch(api::SubmitBatch& batch, std::size_t count, api::Response refusal
 EntryPtr assign_organisation(Entry entry, const registers::Table& table, const engine::View& node) {
     const auto own = api::find_node_wallet(node);
     if (table.is_owned && own) entry.organisation = own->organisation();
-    entry.is_for_owner = table.is_for_owner;
+    entry.is_for_owner = table.is_for_owner();
     return complete_entry(std::move(entry));
 }
 
@@ -114,11 +114,11 @@ std::expected<std::string, Refusal> Inbox::store(const NewEntry& sent) {
             return;
         }
         Entry entry{sent, {}, base::hex(os::random_bytes(kEntrySecretBytes)), node.now};
-        const auto table = registers::describe_collection(node.tip->state, sent.collection);
+        const auto table = registers::find_table(node.tip->state, sent.collection);
         for (const auto& member : base::loose::members_or_none(sent.values))
-            if (table.has_private_part(table.find_column(member.name)))
+            if (table->column(table->lineage.find_column(member.name)).has_private_part())
                 entry.private_columns.push_back(member.name);
-        const auto complete = assign_organisation(std::move(entry), table, node);
+        const auto complete = assign_organisation(std::move(entry), *table, node);
         files_->add(complete, claims_->checked());
         result = complete->number;
     });
@@ -212,7 +212,7 @@ std::optional<std::size_t> Inbox::reject(const std::set<std::string>& numbers,
 void Inbox::assign_organisations(const engine::View& node) {
     const auto own = api::find_node_wallet(node);
     if (!own || !own->staff) return;
-    std::map<std::string, registers::Table> tables;  // empty unless they are owned
+    std::map<std::string, registers::SharedTable> tables;  // null unless they are owned
     Entries changed;
     for (const auto& entry : files_->entries()) {
         if (!entry->organisation.empty()) continue;
@@ -221,9 +221,9 @@ void Inbox::assign_organisations(const engine::View& node) {
         const auto owner =
             is_new ? ledger::find_collection_owner(node.tip->state, name) : std::nullopt;
         if (owner && owner->has_owned_records)
-            table->second = registers::describe_collection(node.tip->state, name);
-        if (table->second.is_owned)
-            changed.push_back(assign_organisation(*entry, table->second, node));
+            table->second = registers::find_table(node.tip->state, name);
+        if (table->second && table->second->is_owned)
+            changed.push_back(assign_organisation(*entry, *table->second, node));
     }
     files_->replace(changed);
 }

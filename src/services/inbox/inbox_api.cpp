@@ -50,7 +50,7 @@ bool is_search_request(const Json& body) {
 
 bool fits_column(const registers::Table& table, const std::string& column, const Json& value) {
     const auto& choices = table.type_of(column).choices;
-    return std::ranges::count(table.members, column) > 0 &&
+    return table.find(column) != nullptr &&
            (choices.empty() ||
             (value.string() && std::ranges::count(choices, *value.string()) > 0));
 }
@@ -144,8 +144,9 @@ class VisibleInbox {
         auto unplaced = Json::object();
         std::vector<std::string> columns;
         for (const auto& [name, sent] : loose::members_or_none(entry.sent.values)) {
-            const auto& column = columns.emplace_back(table.find_column(name));
-            const bool is_converted = std::ranges::count(table.list_predecessors(column), name) > 0;
+            const auto& column = columns.emplace_back(table.lineage.find_column(name));
+            const bool is_converted =
+                std::ranges::count(table.lineage.list_predecessors(column), name) > 0;
             const auto value = is_converted ? registers::read_in_type(sent, table.type_of(column))
                                             : std::optional{sent};
             const bool fits = value && fits_column(table, column, *value);

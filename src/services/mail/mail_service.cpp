@@ -17,8 +17,7 @@
 #include "mail/password.hpp"
 #include "os/whole_file.hpp"
 #include "private_data/snapshot.hpp"
-#include "registers/labels.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 #include "store/restored_files.hpp"
 #include "store/small_file.hpp"
 
@@ -36,26 +35,16 @@ LocalTime read_local_time() {
     return {{now}, parts.tm_gmtoff};
 }
 
-std::string find_view_label(const Json::Array& contracts, const Waiting& waiting,
+std::string find_view_label(const ledger::State& state, const Waiting& waiting,
                             const std::string& language) {
-    auto text = waiting.view;
-    for (const Json& contract : contracts) {
-        if (contract.find("retired") ||
-            !loose::member_or_null(contract, "collections").find(waiting.collection))
-            continue;
-        // The labels for all languages come first.
-        for (auto& label : registers::list_labels(contract, "view:"))
-            if (label.subject == "view:" + waiting.view && !label.text.empty() &&
-                (label.language.empty() || label.language == language))
-                text = std::move(label.text);
-    }
-    return text;
+    const auto owner = registers::find_owning_register(state, waiting.collection);
+    const auto* view = owner->find_view(waiting.collection, waiting.view);
+    return view == nullptr ? waiting.view : view->labels.choose(language, waiting.view);
 }
 
 /// `answer` is that of api::count_waiting.
 std::vector<Waiting> list_waiting(const Json& answer, const ledger::State& state,
                                   const std::string& language) {
-    const auto contracts = registers::read_contract_records(state);
     std::vector<Waiting> views;
     for (const Json& item : loose::items_or_none(loose::member_or_null(answer, "views"))) {
         Waiting one{loose::text_or_empty(item, "collection"),
@@ -63,7 +52,7 @@ std::vector<Waiting> list_waiting(const Json& answer, const ledger::State& state
                     {},
                     loose::number_or(item, "count", 0)};
         if (one.count == 0) continue;
-        one.label = find_view_label(contracts, one, language);
+        one.label = find_view_label(state, one, language);
         views.push_back(std::move(one));
     }
     return views;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A view that a person has saved with filters of private columns.
 #pragma once
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <vector>
@@ -8,21 +9,21 @@
 #include "base/id.hpp"
 #include "base/json.hpp"
 #include "ledger/state.hpp"
+#include "registers/condition.hpp"
 
 namespace own_views {
 
-struct FilterValue {
-    base::Json value;
-    std::optional<base::ValueId> original = {};  // see originals.hpp
-    ledger::RecordKey record = {};  // of the original; empty in a file of an earlier release
-    bool operator==(const FilterValue&) const = default;
+/// Where the value of a filter came from; see originals.hpp.
+struct Original {
+    std::optional<base::ValueId> id = {};  // nullopt if the value has no original
+    ledger::RecordKey record = {};         // empty in a file of an earlier release
+    bool operator==(const Original&) const = default;
 };
 
-struct SavedFilter {
-    std::string member;
-    std::string op;  // in, ge, le or empty
-    std::vector<FilterValue> values = {};
-    bool operator==(const SavedFilter&) const = default;
+struct FilterValue {
+    std::size_t filter = 0;  // in SavedView::filters
+    base::Json value;
+    Original original = {};
 };
 
 struct SavedView {
@@ -33,13 +34,18 @@ struct SavedView {
     // Only the web application interprets these two.
     std::string base_view;
     std::string query;
-    std::vector<SavedFilter> filters = {};
+    /// Each has the operator in, ge, le or empty, and a list as its value.
+    registers::Conditions filters = {};
+    std::vector<Original> originals = {};  // one for each item of these lists
 
     /// Reads the schema `OwnView` of the API.
     static std::optional<SavedView> parse(const base::WalletId& wallet, const base::Json& json);
     [[nodiscard]] base::Json to_json() const;
     /// Returns the values of all filters, in their order.
     [[nodiscard]] std::vector<FilterValue> list_values() const;
+    /// Replaces the values of all filters, in the same order.  It leaves out those that are null,
+    /// and then also forgets the name of the view.
+    void set_values(const std::vector<FilterValue>& values);
     bool operator==(const SavedView&) const = default;
 };
 

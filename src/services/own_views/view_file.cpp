@@ -22,8 +22,8 @@ constexpr std::size_t kViewFileBytesMax = 32U << 20U;
 Json write_view_entry(const SavedView& view) {
     Json::Array originals;
     Json::Array records;
-    for (const auto& one : view.list_values()) {
-        originals.emplace_back(one.original ? one.original->hex() : "");
+    for (const auto& one : view.originals) {
+        originals.emplace_back(one.id ? one.id->hex() : "");
         records.push_back(
             Json::object({{"collection", one.record.collection}, {"key", one.record.key}}));
     }
@@ -38,17 +38,15 @@ std::optional<SavedView> read_view_entry(const Json& entry) {
     auto view =
         owner ? SavedView::parse(*owner, loose::member_or_null(entry, "view")) : std::nullopt;
     const auto originals = loose::list_texts(entry, "originals");
-    if (!view || originals.size() != view->list_values().size()) return std::nullopt;
+    if (!view || originals.size() != view->originals.size()) return std::nullopt;
     auto records = loose::items_or_none(loose::member_or_null(entry, "records"));
     records.resize(originals.size());
-    for (std::size_t next = 0; auto& filter : view->filters)
-        for (auto& one : filter.values) {
-            if (const auto id = base::id_from_hex<base::ValueId>(originals[next]))
-                one.original = *id;
-            one.record = {loose::text_or_empty(records[next], "collection"),
-                          loose::text_or_empty(records[next], "key")};
-            ++next;
-        }
+    for (std::size_t i = 0; i < originals.size(); ++i) {
+        auto& original = view->originals[i];
+        if (const auto id = base::id_from_hex<base::ValueId>(originals[i])) original.id = *id;
+        original.record = {loose::text_or_empty(records[i], "collection"),
+                           loose::text_or_empty(records[i], "key")};
+    }
     return view;
 }
 

@@ -35,9 +35,8 @@ std::optional<api::Response> save_requested(ViewStore& store, const api::Request
 }
 
 void note_originals(const SavedView& view, api::ReadNotes& reads) {
-    for (const auto& filter : view.filters)
-        for (const auto& copy : filter.values)
-            if (copy.original) reads.add({view.collection, {filter.member}});
+    for (const auto& copy : view.list_values())
+        if (copy.original.id) reads.add({view.collection, {view.filters[copy.filter].column}});
 }
 
 api::Response answer_own_views(ViewStore& store, api::OwnViewRequest what,

@@ -36,7 +36,7 @@ SavedViews ViewStore::list(const base::WalletId& owner, const engine::View& node
 
 std::optional<std::string> ViewStore::save(SavedView view, api::Queries& queries,
                                            const engine::View& node) {
-    if (view.filters.size() > kSavedFiltersMax || view.list_values().size() > kSavedValuesMax ||
+    if (view.filters.size() > kSavedFiltersMax || view.originals.size() > kSavedValuesMax ||
         base::write_json(view.to_json()).size() > kSavedViewBytesMax)
         return "A view can have 16 private filters, 64 values and 8 KiB. Remove a filter.";
     const std::scoped_lock lock{mutex_};

@@ -112,10 +112,10 @@ void Session::end_backfill() {
 void Session::update_views(const chain::ValidBlock& final) {
     constexpr std::chrono::minutes kRetry{1};
     views_due_.reset();
-    for (const auto& [collection, type] : find_collection_types(final)) {
+    for (const auto& [collection, table] : find_collection_types(final)) {
         try {
-            update_view(database_, collection, type, ViewKind::without_private);
-            if (private_values_) update_view(database_, collection, type, ViewKind::with_private);
+            update_view(database_, collection, *table, ViewKind::without_private);
+            if (private_values_) update_view(database_, collection, *table, ViewKind::with_private);
         } catch (const DatabaseError& error) {
             if (error.state().empty()) throw;
             views_due_ = Clock::now() + kRetry;

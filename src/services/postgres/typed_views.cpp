@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "api/functions/functions.hpp"
@@ -11,6 +12,7 @@
 #include "lang/parser.hpp"
 #include "lang/types.hpp"
 #include "postgres/quoting.hpp"
+#include "registers/catalog.hpp"
 
 namespace postgres {
 
@@ -19,7 +21,7 @@ namespace {
 using registers::Table;
 using TypeKind = lang::Type::Kind;
 
-registers::MemberType describe_source_type(const lang::Type& type) {
+registers::ColumnType describe_source_type(const lang::Type& type) {
     const bool is_private = type.is(TypeKind::sealed);
     const std::map<TypeKind, const registers::ValueType*> kinds{
         {TypeKind::integer, &registers::kIntegerType},
@@ -32,14 +34,14 @@ registers::MemberType describe_source_type(const lang::Type& type) {
             .is_private = is_private};
 }
 
-Table describe_source_collection(const lang::Type& type) {
-    Table description{.has_private = type.has_private, .has_objects = type.is(TypeKind::record)};
+registers::SharedTable describe_source_collection(const lang::Type& type) {
+    Table table{.has_objects = type.is(TypeKind::record),
+                .privacy =
+                    type.has_private ? registers::Privacy::readers : registers::Privacy::none};
     for (const auto& field :
-         description.has_objects ? *type.fields : std::vector<lang::Field>{{"value", type}}) {
-        description.members.push_back(field.name);
-        description.types[field.name] = describe_source_type(field.type);
-    }
-    return description;
+         table.has_objects ? *type.fields : std::vector<lang::Field>{{"value", type}})
+        table.columns.push_back({.name = field.name, .type = describe_source_type(field.type)});
+    return std::make_shared<const Table>(std::move(table));
 }
 
 /// Returns the records functions/NAME@VERSION, the newest first.
@@ -77,7 +79,7 @@ CollectionTypes declared_types(const chain::ValidBlock& tip, const base::Json& f
 }
 
 /// Returns an expression for `json`, which is of the type jsonb, as a value of this type.
-std::string typed_sql(const std::string& json, registers::MemberType type) {
+std::string typed_sql(const std::string& json, registers::ColumnType type) {
     if (std::exchange(type.is_private, false))
         return fmt::format("(SELECT {} FROM jotchain_private.record_values AS p WHERE "
                            "p.collection = r.collection AND p.key = r.key AND "
@@ -97,25 +99,25 @@ std::string typed_sql(const std::string& json, registers::MemberType type) {
                        kind.json_type == "integer" ? "number" : kind.json_type, value);
 }
 
-/// Returns an expression for a member of the record in its current form.
-std::string member_sql(const Table& description, const std::string& member) {
-    if (!description.has_objects) return "parsed.document";
+/// Returns an expression for a column of the record in its current form.
+std::string stored_sql(const Table& table, const std::string& column) {
+    if (!table.has_objects) return "parsed.document";
     std::vector<std::string> sources;
-    for (const auto& name : description.stored_names(member))
+    for (const auto& name : table.lineage.stored_names(column))
         sources.push_back("parsed.document -> " + quote_literal(name));
-    if (description.defaults.contains(member))
-        sources.push_back(quote_literal(base::write_json(description.defaults.at(member))) +
-                          "::jsonb");
+    if (const auto& defaults = table.lineage.defaults; defaults.contains(column))
+        sources.push_back(quote_literal(base::write_json(defaults.at(column))) + "::jsonb");
     return sources.size() == 1 ? sources[0] : fmt::format("coalesce({})", fmt::join(sources, ", "));
 }
 
 /// In the view with private values, a private file has its secret in place of the digest.
-std::string column_sql(const Table& description, const std::string& member, ViewKind kind) {
-    const auto json = member_sql(description, member);
-    auto sql = typed_sql(json, description.type_of(member));
-    const auto& secret = description.type_of(member + '.' + contract::kFileSecretMember);
-    if (kind != ViewKind::with_private || !description.type_of(member).is(registers::kObjectType) ||
-        !description.types.contains(member + '.' + contract::kFileRootMember) || !secret.is_private)
+std::string column_sql(const Table& table, const registers::Column& column, ViewKind kind) {
+    const auto json = stored_sql(table, column.name);
+    auto sql = typed_sql(json, column.type);
+    const auto& secret = table.type_of(column.name + '.' + contract::kFileSecretMember);
+    if (kind != ViewKind::with_private || !column.type.is(registers::kObjectType) ||
+        table.find_path(column.name + '.' + contract::kFileRootMember) == nullptr ||
+        !secret.is_private)
         return sql;
     return fmt::format("{} || jsonb_build_object('secret', {})", sql,
                        typed_sql(json + " -> 'secret'", secret));
@@ -126,15 +128,14 @@ struct ViewColumn {
     std::string sql;
 };
 
-std::vector<ViewColumn> view_columns(const Table& description, ViewKind kind) {
+std::vector<ViewColumn> view_columns(const Table& table, ViewKind kind) {
     std::vector<ViewColumn> columns{{"key", "r.key"}};
-    auto members = description.members;
-    if (!description.is_declared) std::ranges::sort(members);
-    for (const auto& name : members)
-        if (const auto& type = description.type_of(name);
-            !type.is_private || kind == ViewKind::with_private)
-            columns.push_back(
-                {shorten_name(name == "key" ? "key~" : name), column_sql(description, name, kind)});
+    auto stored = table.columns;
+    if (!table.is_declared) std::ranges::sort(stored, {}, &registers::Column::name);
+    for (const auto& column : stored)
+        if (!column.type.is_private || kind == ViewKind::with_private)
+            columns.push_back({shorten_name(column.name == "key" ? "key~" : column.name),
+                               column_sql(table, column, kind)});
     return columns;
 }
 
@@ -170,10 +171,10 @@ void keep_column_order(Connection& database, const std::string& view,
 
 CollectionTypes find_collection_types(const chain::ValidBlock& tip) {
     const auto functions = registered_functions(tip.state);
-    CollectionTypes types;
-    for (const auto& [name, entry] : registers::list_collection_entries(tip.state))
-        if (auto described = Table::parse(entry); described.is_hidden || !described.members.empty())
-            types.emplace(name, std::move(described));
+    auto types = registers::list_tables(tip.state);
+    std::erase_if(types, [](const auto& one) {
+        return !one.second->is_hidden && one.second->columns.empty();
+    });
     for (const auto& function : functions) {
         const auto& names = *function.find("collections")->array();
         const auto is_known = [&](const base::Json& name) {
@@ -189,18 +190,18 @@ CollectionTypes find_collection_types(const chain::ValidBlock& tip) {
         for (const auto& name : *function.find("collections")->array())
             types.emplace(*name.string(),
                           describe_source_collection(lang::basic_type(TypeKind::value)));
-    std::erase_if(types, [](const auto& collection) { return collection.second.is_hidden; });
+    std::erase_if(types, [](const auto& collection) { return collection.second->is_hidden; });
     return types;
 }
 
-void update_view(Connection& database, const std::string& collection, const Table& description,
+void update_view(Connection& database, const std::string& collection, const Table& table,
                  ViewKind kind) {
     constexpr const char* kInvalidTableDefinition = "42P16";
     const bool is_private = kind == ViewKind::with_private;
-    if (is_private && !description.has_private) return;
+    if (is_private && !table.has_private()) return;
     const auto view =
         (is_private ? "jotchain_private_views." : "jotchain_views.") + quote_name(collection);
-    auto columns = view_columns(description, kind);
+    auto columns = view_columns(table, kind);
     const auto comment = "Made by jotchain from the type with the hash " +
                          base::hex(base::sha256(select_sql(collection, columns)));
     if (comment == database.query_text("SELECT obj_description(to_regclass(" + quote_literal(view) +

@@ -6,11 +6,11 @@
 
 #include "chain/valid_block.hpp"
 #include "postgres/connection.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace postgres {
 
-using CollectionTypes = std::map<std::string, registers::Table>;
+using CollectionTypes = std::map<std::string, registers::SharedTable>;
 
 /// Describes each collection that a contract has or a function has ever used, unless it is hidden.
 /// If no contract describes it, its types come from the source of the newest such function.
@@ -27,7 +27,7 @@ enum class ViewKind {
 ///
 /// Throws DatabaseError with a SQLSTATE if the old view must stay for now: it is in use, or a
 /// column has to go and another view depends on this one.  The connection remains usable then.
-void update_view(Connection& database, const std::string& collection,
-                 const registers::Table& description, ViewKind kind);
+void update_view(Connection& database, const std::string& collection, const registers::Table& table,
+                 ViewKind kind);
 
 }  // namespace postgres

@@ -48,7 +48,7 @@ api::Response present_listing(const Publication& publication, const Listing& lis
     auto answer = listing.describe();
     if (!format) {
         answer.set("cells", listing.describe_cells());
-        answer.set("version", publication.version());
+        answer.set("version", publication.contract->version);
     }
     return api::json_response(answer);
 }

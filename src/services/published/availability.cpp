@@ -16,7 +16,8 @@ constexpr int kPausePerTrialTime = 50;
 
 void Availability::note(const Publication& publication, api::Queries& queries,
                         const engine::View& node, const ExtractOrError& extract) {
-    Result result{publication.token(), describe_inputs(publication, node), {}, Clock::now()};
+    Result result{
+        publication.contract->token, describe_inputs(publication, node), {}, Clock::now()};
     if (queries.height() != node.tip->height()) result.inputs.clear();
     if (!extract) result.failure = extract.error();
     const std::scoped_lock lock{mutex_};
@@ -28,7 +29,8 @@ std::optional<std::string> Availability::find_failure(const Publication& publica
     if (publication.find_state(node) != State::on) return std::nullopt;
     const std::scoped_lock lock{mutex_};
     const auto found = results_.find(publication.name.path());
-    if (found == results_.end() || found->second.token != publication.token()) return std::nullopt;
+    if (found == results_.end() || found->second.token != publication.contract->token)
+        return std::nullopt;
     return found->second.failure;
 }
 

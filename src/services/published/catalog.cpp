@@ -2,11 +2,9 @@
 #include "published/catalog.hpp"
 
 #include <algorithm>
-#include <utility>
 
-#include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace published {
 
@@ -14,16 +12,15 @@ namespace {
 
 Offers read_offers(const ledger::State& state) {
     Offers offers;
-    for (base::Json& record : registers::read_contract_records(state)) {
-        const auto shared = std::make_shared<const base::Json>(std::move(record));
+    for (const auto& shared : registers::list_registers(state)) {
         const auto owns = [&](const std::string& collection) {
             const auto owner = ledger::find_collection_owner(state, collection);
-            return owner && owner->contract == base::loose::text_or_empty(*shared, "name");
+            return owner && owner->contract == shared->name;
         };
-        for (const auto& view : registers::list_published_views(*shared))
+        for (const auto& view : shared->published_views)
             if (owns(view.collection))
                 offers.views.push_back({{shared, {view.collection, view.name}}, view});
-        for (const auto& form : registers::list_forms(*shared))
+        for (const auto& form : shared->forms)
             if (owns(form.collection))
                 offers.forms.push_back(std::make_shared<const OfferedForm>(shared, form));
     }

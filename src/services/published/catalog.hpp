@@ -20,7 +20,7 @@ struct Offers {
     [[nodiscard]] std::shared_ptr<const OfferedForm> find_form(const ViewName& name) const;
 };
 
-/// Keeps the offers until a contract changes, so that a request parses none.  Any thread may call
+/// Keeps the offers until a contract changes, so that a request makes none.  Any thread may call
 /// it.
 class Catalog {
   public:

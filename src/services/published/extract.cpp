@@ -4,19 +4,17 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <map>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "api/records/private_values.hpp"
 #include "api/records/record_filters.hpp"
-#include "lang/utc_offset.hpp"
 #include "published/published_table.hpp"
 #include "read_model/filters.hpp"
 #include "read_model/sqlite.hpp"
 #include "read_model/terms.hpp"
 #include "registers/cell.hpp"
-#include "registers/labels.hpp"
 #include "registers/table.hpp"
 
 namespace published {
@@ -28,28 +26,42 @@ namespace {
 /// Each query has a budget of cells for derived columns.
 constexpr std::int64_t kRecordsPerQuery = 1'000;
 
+/// A search finds a choice by its labels in all languages.
+void append_choice_labels(const registers::Column& column, const Json& value, std::string& words) {
+    if (value.string() == nullptr) return;
+    const auto choice =
+        std::ranges::find(column.choices, *value.string(), &registers::Choice::value);
+    if (choice == column.choices.end()) return;
+    for (const auto& label : choice->labels.by_language | std::views::values)
+        read_model::append_words(label, words);
+}
+
 class ExtractMaker {
   public:
     ExtractMaker(const Publication& publication, api::Queries& queries, const engine::View& node,
                  const std::shared_ptr<api::ReadNotes>& reads)
         : view_{publication.view},
           queries_{queries},
-          today_{lang::read_utc_offset(*publication.contract).day_of(node.now)},
+          today_{publication.contract->utc_offset.day_of(node.now)},
           table_{view_, queries, node, reads},
           listed_{table_.listed()},
           reader_{table_.reader()} {
-        extract_.columns.is_declared = true;
-        extract_.columns.members = view_.columns;
-        for (const auto& column : view_.columns) describe_column(*publication.contract, column);
+        extract_.table.is_declared = true;
+        for (const auto& path : view_.columns) {
+            const auto& shown = publication.find_column(view_.list_steps(path).back());
+            extract_.table.columns.push_back(
+                {.name = path, .type = {.kind = shown.type.kind}, .choices = shown.choices});
+        }
     }
 
     ExtractOrError run() && {
-        const auto derived = api::read_conditions(view_.list_conditions(true), {today_});
-        if (!derived || reader_.rights().rules().empty())
+        const auto derived = api::bind_conditions(view_.list_conditions(true), {today_});
+        if (!derived || std::ranges::any_of(*derived, api::is_link) ||
+            reader_.rights().rules().empty())
             return std::unexpected{"This node cannot apply the conditions of the view."};
-        for (const auto& filter : derived->filters)
+        for (const auto& filter : *derived)
             derived_filters_.push_back(
-                read_model::make_plain_filter(filter, listed_.type_of(filter.member).kind));
+                read_model::make_plain_filter(filter, listed_.type_of(filter.column).kind));
         auto query = make_query();
         do {
             const auto page = queries_.list_records(query);
@@ -62,23 +74,11 @@ class ExtractMaker {
     }
 
   private:
-    void describe_column(const Json& contract, const std::string& column) {
-        const auto end = view_.list_steps(column).back();
-        const auto entry = registers::find_collection_entry(contract, end.collection);
-        extract_.columns.types[column].kind =
-            registers::Table::parse_listed(entry).type_of(end.name).kind;
-        const auto subject = end.collection + '.' + end.name;
-        for (const auto& label : registers::list_labels(contract, end.collection + '.'))
-            if (label.subject.starts_with(subject + '='))
-                read_model::append_words(
-                    label.text, choice_words_[column + label.subject.substr(subject.size())]);
-    }
-
     /// The filters only save work.  The reader decides about each record.
     [[nodiscard]] api::RecordQuery make_query() const {
         api::RecordQuery query{.collection = view_.collection, .limit = kRecordsPerQuery};
         for (const auto& filter : reader_.rights().rules().front().filters)
-            if (!listed_.type_of(filter.member).is_private) query.filters.push_back(filter);
+            if (!listed_.type_of(filter.column).is_private) query.filters.push_back(filter);
         if (view_.derived.empty()) return query;
         query.today = today_;
         query.find_reader = [this](const std::string& collection) {
@@ -89,7 +89,7 @@ class ExtractMaker {
 
     /// A formula without a result meets no condition.
     [[nodiscard]] bool passes_derived(const Json& results) const {
-        return std::ranges::all_of(derived_filters_, [&](const read_model::Filter& filter) {
+        return std::ranges::all_of(derived_filters_, [&](const read_model::SortKeyFilter& filter) {
             const Json* result = results.find(filter.member);
             return result != nullptr && registers::read_derived_cell(*result) &&
                    filter.passes(results, listed_);
@@ -114,25 +114,17 @@ class ExtractMaker {
     /// A stranger does not learn why a value is missing.
     void add_row(PublishedTable::Values values) {
         Row row;
-        for (const auto& column : view_.columns) {
-            Json& value = row.values.emplace_back(values[column]);
+        for (const auto& column : extract_.table.columns) {
+            Json& value = row.values.emplace_back(values[column.name]);
             // Only a description that no compiler has made can publish a list or an object.
             if (value.array() != nullptr || value.members() != nullptr) value = Json{};
-            row.sort_keys.push_back(
-                read_model::sort_key_of(&value, extract_.columns.type_of(column).kind));
+            row.sort_keys.push_back(read_model::sort_key_of(&value, column.type.kind));
             read_model::append_words(value, row.words);
-            row.words += find_choice_words(column, value);
-            bytes_ += column.size() + std::size(R"("":)") + base::write_json(value).size();
+            append_choice_labels(column, value, row.words);
+            bytes_ += column.name.size() + std::size(R"("":)") + base::write_json(value).size();
         }
         row.words += ' ';
         extract_.rows.push_back(std::move(row));
-    }
-
-    [[nodiscard]] std::string find_choice_words(const std::string& column,
-                                                const Json& value) const {
-        if (value.string() == nullptr) return {};
-        const auto found = choice_words_.find(column + '=' + *value.string());
-        return found == choice_words_.end() ? "" : found->second;
     }
 
     const registers::PublishedView& view_;
@@ -141,8 +133,7 @@ class ExtractMaker {
     PublishedTable table_;
     const registers::Table& listed_;
     const api::PrivateReader& reader_;
-    std::vector<read_model::Filter> derived_filters_;
-    std::map<std::string, std::string> choice_words_;  // of the labels, by COLUMN=CHOICE
+    std::vector<read_model::SortKeyFilter> derived_filters_;
     Extract extract_;
     std::size_t bytes_ = 0;
 };

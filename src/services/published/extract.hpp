@@ -32,8 +32,8 @@ struct Row {
 };
 
 struct Extract {
-    registers::Table columns = {};  // only `members` and their kinds
-    std::vector<Row> rows = {};     // sorted by their first value, and so on
+    registers::Table table = {};  // its columns have only their paths, kinds and labelled choices
+    std::vector<Row> rows = {};   // sorted by their first value, and so on
 };
 
 /// The error is a sentence for a manager.

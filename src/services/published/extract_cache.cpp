@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <utility>
 
-#include "lang/utc_offset.hpp"
 #include "private_data/snapshot.hpp"
 
 namespace published {
@@ -18,7 +17,7 @@ constexpr std::size_t kKeptExtractsMax = 4;
 }  // namespace
 
 std::string describe_inputs(const Publication& publication, const engine::View& node) {
-    const auto day = lang::read_utc_offset(*publication.contract).day_of(node.now);
+    const auto day = publication.contract->utc_offset.day_of(node.now);
     auto text = fmt::format("{} {}", node.tip->id().hex(), day);
     if (const auto& values = node.private_values)
         text += fmt::format(" {} {} {} {}", values->count, values->cleared, values->missing,
@@ -35,8 +34,8 @@ std::shared_ptr<const ExtractOrError> ExtractCache::find_or_make(const Publicati
     std::unique_lock lock{mutex_};
     if (const auto found = entries_.find(path); found != entries_.end()) {
         const auto& kept = found->second;
-        if (kept.inputs == inputs ||
-            (kept.height > asked && kept.publication.token() == publication.token()))
+        if (kept.inputs == inputs || (kept.height > asked && kept.publication.contract->token ==
+                                                                 publication.contract->token))
             return kept.extract;
         entries_.erase(found);
     }

@@ -9,44 +9,26 @@
 #include "published/words.hpp"
 #include "registers/cell.hpp"
 #include "registers/labels.hpp"
-#include "registers/time_zone.hpp"
 #include "registers/types/instant.hpp"
 
 namespace published {
 
 using base::Json;
 
-namespace {
-
-using Labels = std::map<std::string, std::string>;  // by MEMBER and by MEMBER=CHOICE
-
-void add_step_labels(const std::string& member, const Labels& labels, Listing::Column& column) {
-    if (!column.label.empty()) column.label += ": ";
-    column.label += labels.contains(member) ? labels.at(member) : registers::write_in_words(member);
-    for (const auto& [subject, text] : labels)
-        if (subject.starts_with(member + '='))
-            column.choices[subject.substr(member.size() + 1)] = text;
-}
-
-}  // namespace
-
 Listing::Listing(const Publication& publication, const Extract& extract, const Selection& selection,
                  const Matches& matches)
     : selection_{selection},
       matches_{matches},
       title_{publication.view.name},
-      zone_{text::find_time_zone(registers::read_time_zone(*publication.contract))} {
-    const auto titles =
-        registers::choose_labels(*publication.contract, "view:", selection.language);
-    if (titles.contains(title_)) title_ = titles.at(title_);
-    std::map<std::string, Labels> labels;  // by collection
-    for (const auto& name : extract.columns.members) {
-        Column column{.name = name, .kind = extract.columns.type_of(name).kind};
-        for (const auto& step : publication.view.list_steps(name)) {
-            if (!labels.contains(step.collection))
-                labels[step.collection] = registers::choose_labels(
-                    *publication.contract, step.collection + '.', selection.language);
-            add_step_labels(step.name, labels.at(step.collection), column);
+      zone_{text::find_time_zone(publication.contract->time_zone)} {
+    if (const auto* view = publication.contract->find_view(publication.view.collection, title_))
+        title_ = view->labels.choose(selection.language, title_);
+    for (const auto& shown : extract.table.columns) {
+        Column column{.name = shown.name, .kind = shown.type.kind, .choices = shown.choices};
+        for (const auto& step : publication.view.list_steps(shown.name)) {
+            if (!column.label.empty()) column.label += ": ";
+            column.label += publication.find_column(step).labels.choose(
+                selection.language, registers::write_in_words(step.name));
         }
         columns_.push_back(std::move(column));
     }
@@ -59,8 +41,7 @@ std::string Listing::write_cell(const Column& column, const Json& value) const {
     if (value.string() == nullptr) return {};
     if (column.kind == &registers::kInstantType)
         return registers::write_in_zone(*value.string(), zone_);
-    const auto choice = column.choices.find(*value.string());
-    return choice == column.choices.end() ? *value.string() : choice->second;
+    return registers::label_choice(column.choices, *value.string(), selection_.language);
 }
 
 std::vector<std::string> Listing::write_cells(const Row& row) const {

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <map>
 #include <string>
 #include <vector>
 
@@ -17,7 +16,7 @@ class Listing {
         std::string name;
         std::string label = {};
         const registers::ValueType* kind = nullptr;
-        std::map<std::string, std::string> choices = {};  // their labels
+        std::vector<registers::Choice> choices = {};
     };
 
     Listing(const Publication& publication, const Extract& extract, const Selection& selection,

@@ -13,6 +13,7 @@
 #include "api/rights/acceptance.hpp"
 #include "api/rights/read_rights.hpp"
 #include "published/answers.hpp"
+#include "registers/catalog.hpp"
 
 namespace published {
 
@@ -45,17 +46,20 @@ api::Response refuse_undeclared() {
 std::optional<std::string> find_conflict(const auto& offer, const Switch& wanted,
                                          const engine::View& node) {
     if (!wanted.is_on) return std::nullopt;
-    if (wanted.version == offer.version()) return offer.find_obstacle(node);
+    if (wanted.version == offer.contract->version) return offer.find_obstacle(node);
     return fmt::format("The contract has the version {}. Look at the preview again, and decide "
                        "about that version.",
-                       offer.version());
+                       offer.contract->version);
 }
 
 Json describe_askable_columns(const ledger::State& state) {
     auto tables = Json::object();
-    for (const auto& [name, entry] : registers::list_collection_entries(state))
-        if (const auto columns = registers::list_askable_columns(entry); !columns.empty())
-            tables.set(name, Json::Array(columns.begin(), columns.end()));
+    for (const auto& [name, table] : registers::list_tables(state)) {
+        Json::Array askable;
+        for (const auto& column : table->columns)
+            if (column.is_askable) askable.emplace_back(column.name);
+        if (!askable.empty()) tables.set(name, std::move(askable));
+    }
     return tables;
 }
 
@@ -120,7 +124,8 @@ api::Response answer_switch(const api::Request& request, const engine::View& nod
             return api::report_unsaved_decision();
         log.write("access",
                   fmt::format("The {} {} of version {} was switched {} by {}.", noun,
-                              wanted->name.path(), offer.version(), wanted->is_on ? "on" : "off",
+                              wanted->name.path(), offer.contract->version,
+                              wanted->is_on ? "on" : "off",
                               api::describe_client(request, caller.wallet, node.tip->state)));
         return api::json_response(offer.describe(node));
     };

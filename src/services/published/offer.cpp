@@ -11,7 +11,6 @@
 #include "base/percent.hpp"
 #include "os/whole_file.hpp"
 #include "private_data/acceptances.hpp"
-#include "registers/table.hpp"
 #include "store/small_file.hpp"
 
 namespace published {
@@ -56,29 +55,25 @@ std::string name_decision(const ViewName& name) {
     return kDecisionPrefix + base::hex(base::sha256(name.path()));
 }
 
-std::string Offer::token() const { return loose::text_or_empty(*contract, "token"); }
-
-std::int64_t Offer::version() const { return registers::read_version(*contract); }
-
 State Offer::find_state(const engine::View& node) const {
     const auto decision = find_decision(node, name);
     if (!decision) return State::off;
-    return decision->token == token() ? State::on : State::outdated;
+    return decision->token == contract->token ? State::on : State::outdated;
 }
 
 Json Offer::describe_switch(const engine::View& node) const {
     auto item = Json::object({{"collection", name.collection},
-                              {"contract", loose::text_or_empty(*contract, "name")},
+                              {"contract", contract->name},
                               {"path", name.path()},
                               {"state", name_state(find_state(node))},
-                              {"version", version()}});
+                              {"version", contract->version}});
     if (const auto decision = find_decision(node, name)) item.set("by", decision->manager);
     return item;
 }
 
 bool Offer::save_switch(const engine::View& node, const std::string& wallet, bool is_on) const {
     return node.acceptances != nullptr &&
-           node.acceptances->save(name_decision(name), {token(), wallet, is_on, is_on});
+           node.acceptances->save(name_decision(name), {contract->token, wallet, is_on, is_on});
 }
 
 bool may_be_on(const engine::View& node, const ViewName& name) {

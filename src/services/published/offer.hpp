@@ -3,11 +3,11 @@
 // for this node.  The node keeps that decision beside its acceptances of reading rights.
 #pragma once
 #include <cstdint>
-#include <memory>
 #include <string>
 
 #include "base/json.hpp"
 #include "engine/view.hpp"
+#include "registers/register.hpp"
 
 namespace published {
 
@@ -25,12 +25,10 @@ std::string name_decision(const ViewName& name);
 enum class State : std::uint8_t { off, outdated, on };
 
 struct Offer {
-    /// The record of the present version of the contract that owns the collection.
-    std::shared_ptr<const base::Json> contract;
+    /// The present version of the contract that owns the collection.
+    registers::SharedRegister contract;
     ViewName name;
 
-    [[nodiscard]] std::string token() const;
-    [[nodiscard]] std::int64_t version() const;
     [[nodiscard]] State find_state(const engine::View& node) const;
     /// Returns the members that views and forms have in common in the API.
     [[nodiscard]] base::Json describe_switch(const engine::View& node) const;

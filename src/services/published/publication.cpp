@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "published/publication.hpp"
 
-#include <utility>
+#include <algorithm>
 
 #include "api/records/private_values.hpp"
 #include "api/rights/acceptance.hpp"
 #include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace published {
 
@@ -30,12 +30,18 @@ std::optional<std::string> find_closed_table(const registers::PublishedView& vie
 }  // namespace
 
 std::optional<Publication> Publication::find(const ledger::State& state, const ViewName& wanted) {
-    const auto record =
-        std::make_shared<const Json>(registers::find_owning_contract(state, wanted.collection));
-    for (auto& declared : registers::list_published_views(*record))
+    const auto owner = registers::find_owning_register(state, wanted.collection);
+    for (const auto& declared : owner->published_views)
         if (declared.collection == wanted.collection && declared.name == wanted.view)
-            return Publication{{record, wanted}, std::move(declared)};
+            return Publication{{owner, wanted}, declared};
     return std::nullopt;
+}
+
+const registers::Column& Publication::find_column(const registers::TableColumn& step) const {
+    const auto& table = contract->table(step.collection);
+    const auto derived = std::ranges::find(table.derived, step.name, &registers::Column::name);
+    const bool is_stored = table.find(step.name) != nullptr || derived == table.derived.end();
+    return is_stored ? table.column(step.name) : *derived;
 }
 
 std::optional<std::string> Publication::find_obstacle(const engine::View& node) const {

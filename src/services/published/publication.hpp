@@ -16,6 +16,8 @@ struct Publication : Offer {
 
     static std::optional<Publication> find(const ledger::State& state, const ViewName& wanted);
 
+    /// Returns the stored or derived column of a step of `view`.
+    [[nodiscard]] const registers::Column& find_column(const registers::TableColumn& step) const;
     /// Says why this node cannot show the view.  The sentence is not for strangers.
     [[nodiscard]] std::optional<std::string> find_obstacle(const engine::View& node) const;
     /// Returns a PublishedView of openapi/schemas.json.

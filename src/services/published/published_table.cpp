@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include "read_model/filters.hpp"
+#include "registers/catalog.hpp"
 
 namespace published {
 
@@ -14,10 +15,10 @@ PublishedTable::PublishedTable(const registers::PublishedView& view, api::Querie
                                const std::shared_ptr<api::ReadNotes>& reads)
     : view_{view},
       queries_{queries},
-      listed_{registers::Table::find_listed(queries.block().state, view.collection)},
+      listed_{registers::find_table(queries.block().state, view.collection)->with_derived()},
       reader_{node, view, queries, reads} {
     for (const auto& column : view.private_columns)
-        if (listed_.is_for_owner && !column.contains('.')) restricted_.insert(column);
+        if (listed_.is_for_owner() && !column.contains('.')) restricted_.insert(column);
     for (const auto& linked : view.linked) {
         linked_.push_back(std::make_unique<PublishedTable>(linked, queries, node, reads));
         for (const auto& column : linked_.back()->restricted_)

@@ -35,7 +35,8 @@ class PublishedTable {
 
   private:
     registers::Row read_cells(const api::RecordPage::Row& record);
-    /// There are none if the record is another organisation's.
+    /// Returns the published values of the record with this key.  A record of another organisation
+    /// has no values here.
     const Values& read_referenced(const std::string& key);
 
     const registers::PublishedView& view_;

@@ -42,7 +42,7 @@ std::string drop_foreign_parameters(std::string_view query, std::vector<std::str
 std::optional<std::string> find_parameter_mistake(const Extract& extract,
                                                   const Selection& selection) {
     for (const auto& name : selection.foreign_names) {
-        const bool is_column = std::ranges::count(extract.columns.members, name) > 0;
+        const bool is_column = extract.table.find(name) != nullptr;
         if (is_column || selection.format != Format::html)
             return fmt::format("There is no parameter `{}`. To filter, use `where.{}`.",
                                base::percent_encode(name), is_column ? name : "COLUMN");
@@ -61,8 +61,7 @@ std::optional<Format> take_format(api::ListParameters& parameters) {
 
 /// Requires: the extract has the column.
 std::size_t find_place(const Extract& extract, const std::string& column) {
-    const auto& members = extract.columns.members;
-    return static_cast<std::size_t>(std::ranges::find(members, column) - members.begin());
+    return static_cast<std::size_t>(extract.table.find(column) - extract.table.columns.data());
 }
 
 void apply_search(const std::string& typed, std::vector<const Row*>& rows) {
@@ -110,9 +109,9 @@ std::expected<Matches, std::string> find_matches(const Extract& extract, const S
     const bool is_descending = matches.sort.starts_with('-');
     const auto order = matches.sort.substr(is_descending ? 1 : 0);
     const api::RecordQuery query{.collection = "This list", .filters = selection.filters};
-    if (auto mistake = api::find_member_mistake(query.collection, order, extract.columns))
+    if (auto mistake = api::find_member_mistake(query.collection, order, extract.table))
         return std::unexpected{std::move(*mistake)};
-    if (auto mistake = api::find_query_mistake(query, extract.columns))
+    if (auto mistake = api::find_query_mistake(query, extract.table))
         return std::unexpected{std::move(*mistake)};
 
     auto& rows = matches.rows;
@@ -120,8 +119,8 @@ std::expected<Matches, std::string> find_matches(const Extract& extract, const S
     for (const auto& row : extract.rows) rows.push_back(&row);
     for (const auto& wanted : selection.filters) {
         const auto filter =
-            read_model::make_plain_filter(wanted, extract.columns.type_of(wanted.member).kind);
-        const auto place = find_place(extract, wanted.member);
+            read_model::make_plain_filter(wanted, extract.table.type_of(wanted.column).kind);
+        const auto place = find_place(extract, wanted.column);
         std::erase_if(rows, [&](const Row* row) { return !filter.accepts(row->sort_keys[place]); });
     }
     apply_search(selection.search, rows);

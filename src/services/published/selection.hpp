@@ -21,7 +21,7 @@ struct Selection {
     std::string language = {};
     std::string search = {};
     std::string sort = {};  // COLUMN, -COLUMN, or empty for the order of the view
-    std::vector<api::RecordQuery::Filter> filters = {};
+    registers::Conditions filters = {};
     std::int64_t page = 1;
     std::int64_t limit = 50;
     api::ListParameters::Pairs parameters = {};   // for the links of the page

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_log/log_answer.hpp"
 
-#include <map>
 #include <set>
 #include <utility>
 #include <vector>
@@ -14,7 +13,7 @@
 #include "read_log/day_files.hpp"
 #include "read_log/log_search.hpp"
 #include "read_log/log_writer.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace read_log {
 
@@ -49,10 +48,10 @@ ReadQuery take_read_query(api::ListParameters& parameters) {
 }
 
 /// People and columns get the names that they have now.
-Json describe_read(const Read& read, const Json& entry, const ledger::State& state) {
-    const auto description = registers::Table::parse(entry);
+Json describe_read(const Read& read, const ledger::State& state) {
+    const auto table = registers::find_table(state, read.collection);
     std::set<std::string> columns;
-    for (const auto& name : read.columns) columns.insert(description.find_column(name));
+    for (const auto& name : read.columns) columns.insert(table->lineage.find_column(name));
     auto item = Json::object({{"columns", Json::Array(columns.begin(), columns.end())},
                               {"last_time", read.last_time.seconds},
                               {"time", read.time.seconds},
@@ -108,10 +107,8 @@ api::Response answer_reads(const std::string& text, const LogFacts& log,
                                 {"notice", kNotice},
                                 {"utc_offset", zone.minutes}});
     describe_gaps(page.gaps, answer);
-    auto entries = registers::list_collection_entries(state);
     Json::Array reads;
-    for (const auto& read : page.reads)
-        reads.push_back(describe_read(read, entries[read.collection], state));
+    for (const auto& read : page.reads) reads.push_back(describe_read(read, state));
     answer.set("reads", std::move(reads));
     if (page.next)
         answer.set("next", std::to_string(page.next->day) + '-' + std::to_string(page.next->bytes));

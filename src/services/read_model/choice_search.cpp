@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/choice_search.hpp"
 
-#include "registers/labels.hpp"
+#include <ranges>
 
 namespace read_model {
 
-ChoiceSearch::ChoiceSearch(const base::Json& contract, const std::string& name) {
-    for (const auto& label : registers::list_labels(contract, name + '.')) {
-        const auto sign = label.subject.find('=');
-        if (sign == std::string::npos) continue;
-        auto& choice =
-            choices_.emplace_back(label.subject.substr(name.size() + 1, sign - name.size() - 1),
-                                  label.subject.substr(sign + 1));
-        append_words(label.text, choice.words);
-        choice.words += ' ';
-    }
+ChoiceSearch::ChoiceSearch(const registers::Table& table) {
+    for (const auto& column : table.columns)
+        for (const auto& choice : column.choices)
+            for (const auto& label : choice.labels.by_language | std::views::values) {
+                auto& words = choices_.emplace_back(column.name, choice.value).words;
+                append_words(label, words);
+                words += ' ';
+            }
 }
 
 RecordIds ChoiceSearch::find(const Collection& collection, const text::SearchTerm& term,
@@ -24,8 +22,8 @@ RecordIds ChoiceSearch::find(const Collection& collection, const text::SearchTer
         if (!has_term(words, term, is_whole) || !collection.members.contains(member) ||
             (collection.is_private(member) && collection.private_terms == nullptr))
             continue;
-        const auto filter =
-            make_plain_filter({member, value}, collection.description.type_of(member).kind);
+        const auto filter = make_plain_filter({member, registers::Operator::eq, value},
+                                              collection.description->type_of(member).kind);
         records = unite(records, apply_filters(collection, std::nullopt, {filter}).value());
     }
     return records;

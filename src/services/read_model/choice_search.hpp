@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "base/json.hpp"
 #include "read_model/selection.hpp"
 #include "text/search.hpp"
 
@@ -13,8 +12,7 @@ namespace read_model {
 
 class ChoiceSearch {
   public:
-    /// `contract` is the record of the contract that owns the collection `name`.
-    ChoiceSearch(const base::Json& contract, const std::string& name);
+    explicit ChoiceSearch(const registers::Table& table);
 
     /// Returns the records with a choice that the caller may read, and of which a label in any
     /// language has the term.  Throws SortKeysMissing and PrivateTermsMissing.

@@ -80,7 +80,7 @@ bool has_erased_cells(Database& database, std::int64_t collection) {
 }
 
 void ErasedCellWriter::describe(std::int64_t id, std::string name, ledger::RecordKey contract,
-                                registers::Table table) {
+                                registers::SharedTable table) {
     collections_[id] = {std::move(name), std::move(contract), std::move(table)};
 }
 
@@ -93,12 +93,12 @@ void ErasedCellWriter::add(const Write& write) {
         // Most writes can erase nothing, and their records need not be parsed.
         if (!names.empty() ||
             (!contract::find_digests(*write.before).empty() &&
-             !registers::is_correction(collection.table, list_written_actions(write))))
-            names = registers::follow_write(collection.table, std::move(names),
+             !registers::is_correction(*collection.table, list_written_actions(write))))
+            names = registers::follow_write(*collection.table, std::move(names),
                                             parse_version(write.before), parse_version(write.after),
                                             [&] { return was_corrected(collection, write); });
     } else if (!write.actions) {
-        names = registers::assume_erased(collection.table, parse_version(write.after));
+        names = registers::assume_erased(*collection.table, parse_version(write.after));
     }
     if (names.empty()) return;
     database_.run(
@@ -108,7 +108,7 @@ void ErasedCellWriter::add(const Write& write) {
 
 bool ErasedCellWriter::was_corrected(const Collection& collection, const Write& write) {
     const auto names = list_written_actions(write);
-    if (registers::is_correction(collection.table, names)) return true;
+    if (registers::is_correction(*collection.table, names)) return true;
     if (!std::ranges::all_of(names, [](const auto& name) { return name.starts_with("update_"); }))
         return false;
     auto row = database_.query(
@@ -116,9 +116,7 @@ bool ErasedCellWriter::was_corrected(const Collection& collection, const Write& 
         "position DESC",
         {collection.contract.collection, collection.contract.key, write.position});
     if (!row.next() || row.view(0).empty()) return false;
-    const auto entry =
-        registers::find_collection_entry(parse_members(row.view(0)), collection.name);
-    return registers::is_correction(registers::Table::parse(entry), names);
+    return registers::is_correction(*share_stored_table(row.view(0), collection.name), names);
 }
 
 void ErasedCellWriter::undo_from(std::int64_t position) {

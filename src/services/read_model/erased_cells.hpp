@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,6 +14,7 @@
 #include "ledger/state.hpp"
 #include "read_model/sqlite.hpp"
 #include "registers/cell_history.hpp"
+#include "registers/register.hpp"
 
 namespace read_model {
 
@@ -43,7 +45,7 @@ class ErasedCellWriter {
 
     /// Tells it the newest table of a collection, and the record of its contract.
     void describe(std::int64_t id, std::string name, ledger::RecordKey contract,
-                  registers::Table table);
+                  registers::SharedTable table);
     /// Call this before the version is added.  One without actions comes from a snapshot.
     void add(const Write& write);
     void undo_from(std::int64_t position);
@@ -52,7 +54,7 @@ class ErasedCellWriter {
     struct Collection {
         std::string name = {};
         ledger::RecordKey contract = {};
-        registers::Table table = {};
+        registers::SharedTable table = std::make_shared<const registers::Table>();
     };
 
     /// A later version of the contract can have another name for `update`.

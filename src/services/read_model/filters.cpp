@@ -9,7 +9,7 @@
 
 namespace read_model {
 
-using api::FilterOperator;
+using registers::Operator;
 
 namespace {
 
@@ -34,39 +34,42 @@ SortKeyRanges intersect_ranges(SortKeyRanges a, SortKeyRanges b) {
 }
 
 /// A comparison accepts only values of the same type.
-SortKeyRanges compare_with(SortKeyRanges equal, FilterOperator op) {
+SortKeyRanges compare_with(SortKeyRanges equal, Operator op) {
     for (auto& range : equal) {
         const auto type = sort_keys_like(range.first);
-        if (op == FilterOperator::lt) range = {type.first, range.first};
-        if (op == FilterOperator::le) range = {type.first, range.end};
-        if (op == FilterOperator::gt) range = {range.end, type.end};
-        if (op == FilterOperator::ge) range = {range.first, type.end};
+        if (op == Operator::lt) range = {type.first, range.first};
+        if (op == Operator::le) range = {type.first, range.end};
+        if (op == Operator::gt) range = {range.end, type.end};
+        if (op == Operator::ge) range = {range.first, type.end};
     }
     return equal;
 }
 
 /// `database` may be null.
-SortKeyRanges find_ranges(Database* database, const api::RecordQuery::Filter& filter,
+SortKeyRanges find_ranges(Database* database, const registers::Condition& filter,
                           const registers::ValueType* kind) {
     SortKeyRanges equal;
     for (const auto& value : api::list_filter_values(filter).value_or(std::vector<std::string>{})) {
-        const bool is_exact = filter.op == FilterOperator::refers ||
+        const bool is_exact = filter.op == Operator::refers ||
                               (database != nullptr && is_one_of_two_keys(*database, value));
         for (auto& range : sort_keys_of_filter(value, kind, is_exact))
             equal.push_back(std::move(range));
     }
     switch (filter.op) {
-        case FilterOperator::eq:
-        case FilterOperator::in:
-        case FilterOperator::refers: return equal;
-        case FilterOperator::ne: return invert_ranges(equal);
-        case FilterOperator::empty:
-            return filter.value == "false" ? invert_ranges(sort_keys_of_empty())
-                                           : sort_keys_of_empty();
-        case FilterOperator::lt:
-        case FilterOperator::le:
-        case FilterOperator::gt:
-        case FilterOperator::ge: break;
+        case Operator::eq:
+        case Operator::in:
+        case Operator::refers: return equal;
+        case Operator::ne: return invert_ranges(equal);
+        case Operator::empty:
+            return filter.write_value() == "false" ? invert_ranges(sort_keys_of_empty())
+                                                   : sort_keys_of_empty();
+        case Operator::lt:
+        case Operator::le:
+        case Operator::gt:
+        case Operator::ge: break;
+        case Operator::some:
+        case Operator::none:
+        case Operator::invalid: return {};
     }
     if (kind == &registers::kTextType) equal = {equal.front()};
     if (kind == &registers::kIntegerType || kind == &registers::kBooleanType)
@@ -76,17 +79,17 @@ SortKeyRanges find_ranges(Database* database, const api::RecordQuery::Filter& fi
 
 }  // namespace
 
-void Filter::widen(const SortKeyRanges& more) {
+void SortKeyFilter::widen(const SortKeyRanges& more) {
     ranges = invert_ranges(intersect_ranges(invert_ranges(ranges), invert_ranges(more)));
 }
 
-bool Filter::accepts(std::string_view sort_key) const {
+bool SortKeyFilter::accepts(std::string_view sort_key) const {
     return std::ranges::any_of(ranges, [sort_key](const SortKeyRange& range) {
         return sort_key >= range.first && sort_key < range.end;
     });
 }
 
-bool Filter::passes(const base::Json& record, const registers::Table& description) const {
+bool SortKeyFilter::passes(const base::Json& record, const registers::Table& description) const {
     return std::ranges::any_of(sort_keys_of(index, {}, record, description),
                                [this](const std::string& sort_key) { return accepts(sort_key); });
 }
@@ -98,26 +101,28 @@ std::string name_reference_index(const registers::Table& description, const std:
     return is_one_text ? path : std::string{kItemsPrefix} + path;
 }
 
-Filter make_plain_filter(const api::RecordQuery::Filter& wanted, const registers::ValueType* kind) {
-    return {wanted.member, wanted.member, find_ranges(nullptr, wanted, kind)};
+SortKeyFilter make_plain_filter(const registers::Condition& wanted,
+                                const registers::ValueType* kind) {
+    return {wanted.column, wanted.column, find_ranges(nullptr, wanted, kind)};
 }
 
-std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
-                                 const registers::Table& description) {
-    std::vector<Filter> filters;
+std::vector<SortKeyFilter> make_filters(Database& database, const api::RecordQuery& query,
+                                        const registers::Table& description) {
+    std::vector<SortKeyFilter> filters;
     for (const auto& wanted : query.filters) {
-        Filter filter{wanted.member, wanted.member, {{"", kAfterSortKeys}}, true, true};
-        const auto* kind = description.type_of(wanted.member).kind;
-        if (wanted.op == FilterOperator::refers && description.types.contains(wanted.member))
-            filter.member = wanted.member.substr(0, wanted.member.find('.'));
-        if (wanted.op == FilterOperator::refers)
-            filter.index = name_reference_index(description, wanted.member);
-        const bool has_items = filter.index != wanted.member;
+        SortKeyFilter filter{wanted.column, wanted.column, {{"", kAfterSortKeys}}, true, true};
+        const auto* kind = description.type_of(wanted.column).kind;
+        if (wanted.op == Operator::refers && description.find_path(wanted.column) != nullptr)
+            filter.member = wanted.column.substr(0, wanted.column.find('.'));
+        if (wanted.op == Operator::refers)
+            filter.index = name_reference_index(description, wanted.column);
+        const bool has_items = filter.index != wanted.column;
         if (has_items) kind = &registers::kAnyType;
-        auto same = std::ranges::find(filters, filter.index, &Filter::index);
+        auto same = std::ranges::find(filters, filter.index, &SortKeyFilter::index);
         if (has_items || same == filters.end()) same = filters.insert(filters.end(), filter);
-        same->tests_only_emptiness &= wanted.op == FilterOperator::empty;
-        same->accepts_missing &= same->tests_only_emptiness && wanted.value == api::kEmptyOrMissing;
+        same->needs_only_digest &= wanted.op == Operator::empty;
+        same->accepts_missing &=
+            same->needs_only_digest && wanted.write_value() == registers::kEmptyOrMissing;
         same->ranges = intersect_ranges(same->ranges, find_ranges(&database, wanted, kind));
     }
     return filters;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Turns the filters of a query into ranges of sort keys.
+// Compiles the conditions of a query to ranges of sort keys.
 #pragma once
 #include <string>
 #include <vector>
@@ -10,13 +10,14 @@
 
 namespace read_model {
 
-/// A record passes if one of its sort keys is in a range.
-struct Filter {
+/// What the conditions on one column are compiled to.  A record passes if one of its sort keys is
+/// in a range.
+struct SortKeyFilter {
     std::string member;  // of the record itself, also if the filter names a nested one
     std::string index;   // the name of the row of `members` that has the sort keys
     SortKeyRanges ranges;
-    bool tests_only_emptiness = false;  // so the digest of a private value is enough
-    bool accepts_missing = false;       // see api::kEmptyOrMissing
+    bool needs_only_digest = false;  // of a private value
+    bool accepts_missing = false;    // see registers::kEmptyOrMissing
 
     /// Lets it accept these keys too.
     void widen(const SortKeyRanges& more);
@@ -38,7 +39,7 @@ inline Verdict combine(Verdict a, Verdict b) {
 }
 inline Verdict to_verdict(bool passes) { return passes ? Verdict::passes : Verdict::fails; }
 /// Returns the verdict about a cell whose value is missing.
-inline Verdict test_missing(const Filter& filter) {
+inline Verdict test_missing(const SortKeyFilter& filter) {
     return filter.accepts_missing ? Verdict::passes : Verdict::undecided;
 }
 
@@ -46,11 +47,12 @@ inline Verdict test_missing(const Filter& filter) {
 std::string name_reference_index(const registers::Table& description, const std::string& path);
 
 /// Returns a filter that accepts all forms of a text, and so depends on no record.
-Filter make_plain_filter(const api::RecordQuery::Filter& wanted, const registers::ValueType* kind);
+SortKeyFilter make_plain_filter(const registers::Condition& wanted,
+                                const registers::ValueType* kind);
 
 /// Joins the filters of one member, such as the two ends of a range.  A filter accepts all forms of
 /// a text, unless they are the keys of different records.
-std::vector<Filter> make_filters(Database& database, const api::RecordQuery& query,
-                                 const registers::Table& description);
+std::vector<SortKeyFilter> make_filters(Database& database, const api::RecordQuery& query,
+                                        const registers::Table& description);
 
 }  // namespace read_model

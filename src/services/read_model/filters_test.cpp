@@ -16,9 +16,9 @@ namespace read_model {
 namespace {
 
 using base::Json;
-using enum api::FilterOperator;
+using enum registers::Operator;
 using Keys = std::vector<std::string>;
-using QueryFilters = std::vector<api::RecordQuery::Filter>;
+using registers::Conditions;
 
 constexpr const char* kFees = R"({"singular":"fee","schema":{"type":"object","properties":{
     "amount":{"type":"string","format":"decimal:2"},"day":{"type":"string","format":"date"},
@@ -45,7 +45,7 @@ struct Filters : testing::Test, RecordsFixture {
     }
 
     /// Asks with the indexes, without them as for an earlier height, and for the keys alone.
-    Keys where(const QueryFilters& filters) {
+    Keys where(const Conditions& filters) {
         auto keys = list({.collection = "fees", .filters = filters, .limit = 2});
         EXPECT_EQ(list({.collection = "fees", .filters = filters, .at = base::Height{0}}), keys);
         Keys alone;
@@ -61,20 +61,20 @@ TEST_F(Filters, compare_numbers_decimals_dates_and_texts) {
     put("b", R"({"amount":"-1.00","day":"2027-01-25","note":"","rank":9})");
     put("c", R"({"amount":"1.50","day":"2027-01-26","note":"b 9","rank":10})");
     put("d", R"({"amount":"10.05"})");
-    EXPECT_EQ(where({{"amount", "1.5"}}), Keys{"c"});
-    EXPECT_EQ(where({{"amount", "-1", lt}}), Keys{"a"});
-    EXPECT_EQ(where({{"amount", "-1.2499", ge}, {"amount", "10.050", lt}}), (Keys{"b", "c"}));
-    EXPECT_EQ(where({{"amount", R"([-1,"10.05","-1.0"])", in}}), (Keys{"b", "d"}));
-    EXPECT_EQ(where({{"amount", "[]", in}}), Keys{});
-    EXPECT_EQ(where({{"day", "2027-01-25", le}}), (Keys{"a", "b"}));
-    EXPECT_EQ(where({{"day", "2027-01-25", gt}}), Keys{"c"});
-    EXPECT_EQ(where({{"day", "2027-01-25", gt}, {"day", "2027-01-25", lt}}), Keys{});
-    EXPECT_EQ(where({{"rank", "9", ge}, {"day", "2027-01-26", ne}}), Keys{"b"});
-    EXPECT_EQ(where({{"rank", "9", ne}}), (Keys{"a", "c", "d"}));
-    EXPECT_EQ(where({{"note", "b 9", gt}}), Keys{"a"});
-    EXPECT_EQ(where({{"note", "true", empty}}), (Keys{"b", "d"}));
-    EXPECT_EQ(where({{"note", "false", empty}}), (Keys{"a", "c"}));
-    EXPECT_EQ(where({{"unknown", "true", empty}}), (Keys{"a", "b", "c", "d"}));
+    EXPECT_EQ(where({{"amount", eq, "1.5"}}), Keys{"c"});
+    EXPECT_EQ(where({{"amount", lt, "-1"}}), Keys{"a"});
+    EXPECT_EQ(where({{"amount", ge, "-1.2499"}, {"amount", lt, "10.050"}}), (Keys{"b", "c"}));
+    EXPECT_EQ(where({{"amount", in, R"([-1,"10.05","-1.0"])"}}), (Keys{"b", "d"}));
+    EXPECT_EQ(where({{"amount", in, "[]"}}), Keys{});
+    EXPECT_EQ(where({{"day", le, "2027-01-25"}}), (Keys{"a", "b"}));
+    EXPECT_EQ(where({{"day", gt, "2027-01-25"}}), Keys{"c"});
+    EXPECT_EQ(where({{"day", gt, "2027-01-25"}, {"day", lt, "2027-01-25"}}), Keys{});
+    EXPECT_EQ(where({{"rank", ge, "9"}, {"day", ne, "2027-01-26"}}), Keys{"b"});
+    EXPECT_EQ(where({{"rank", ne, "9"}}), (Keys{"a", "c", "d"}));
+    EXPECT_EQ(where({{"note", gt, "b 9"}}), Keys{"a"});
+    EXPECT_EQ(where({{"note", empty, "true"}}), (Keys{"b", "d"}));
+    EXPECT_EQ(where({{"note", empty, "false"}}), (Keys{"a", "c"}));
+    EXPECT_EQ(where({{"unknown", empty, "true"}}), (Keys{"a", "b", "c", "d"}));
     EXPECT_EQ(list({.collection = "fees", .sort = "amount", .descending = true, .limit = 1}),
               (Keys{"d", "c", "b", "a"}));
 }
@@ -83,33 +83,33 @@ TEST_F(Filters, find_a_key_in_members_lists_and_nested_members) {
     put("a", R"({"lines":[{"product":"x"},{"product":"x"}],"payer":"x","tags":["y","z"]})");
     put("b", R"({"lines":[{"product":"y"}],"payer":"y","tags":["z"]})");
     put("c", R"({"lines":[],"tags":[]})");
-    EXPECT_EQ(where({{"payer", "y", refers}}), Keys{"b"});
-    EXPECT_EQ(where({{"tags", "z", refers}}), (Keys{"a", "b"}));
-    EXPECT_EQ(where({{"tags", "z", refers}, {"tags", "y", refers}}), Keys{"a"});
-    EXPECT_EQ(where({{"lines.product", "x", refers}}), Keys{"a"});
-    EXPECT_EQ(where({{"tags", "true", empty}}), Keys{"c"});
+    EXPECT_EQ(where({{"payer", refers, "y"}}), Keys{"b"});
+    EXPECT_EQ(where({{"tags", refers, "z"}}), (Keys{"a", "b"}));
+    EXPECT_EQ(where({{"tags", refers, "z"}, {"tags", refers, "y"}}), Keys{"a"});
+    EXPECT_EQ(where({{"lines.product", refers, "x"}}), Keys{"a"});
+    EXPECT_EQ(where({{"tags", empty, "true"}}), Keys{"c"});
     put("a", std::nullopt);
     put("c", R"({"lines":[{"product":"x"}],"tags":["z"]})");
-    EXPECT_EQ(where({{"tags", "z", refers}}), (Keys{"b", "c"}));
-    EXPECT_EQ(where({{"lines.product", "x", refers}}), Keys{"c"});
+    EXPECT_EQ(where({{"tags", refers, "z"}}), (Keys{"b", "c"}));
+    EXPECT_EQ(where({{"lines.product", refers, "x"}}), Keys{"c"});
 }
 
 TEST_F(Filters, use_the_current_form_after_an_upgrade_and_after_its_reversal) {
     put("a", R"({"note":"cash","payer":"Zoe"})");
-    EXPECT_EQ(where({{"payer", "Zoe"}}), Keys{"a"});
+    EXPECT_EQ(where({{"payer", eq, "Zoe"}}), Keys{"a"});
     index.describe(1, base::parse_json(R"({"singular":"fee","schema":{"type":"object","properties":{
         "member":{"type":"string"},"place":{"type":"string"}}},"was":{"member":["person","payer"]},
         "removed":["note"],"defaults":{"place":"Oslo"}})")
                           .value());
     put("b", R"({"member":"Yan","place":"Rome"})");
-    EXPECT_EQ(where({{"member", "Zoe"}, {"place", "Oslo"}}), Keys{"a"});
+    EXPECT_EQ(where({{"member", eq, "Zoe"}, {"place", eq, "Oslo"}}), Keys{"a"});
     EXPECT_EQ(list({.collection = "fees", .sort = "member"}), (Keys{"b", "a"}));
     EXPECT_EQ(list({.collection = "fees", .search = "oslo"}), Keys{"a"});
     EXPECT_EQ(list({.collection = "fees", .search = "cash"}), Keys{});
     EXPECT_FALSE(read_members(database, 1).contains("payer"));
     index.describe(1, base::parse_json(kFees).value());
     EXPECT_EQ(list({.collection = "fees", .search = "oslo"}), Keys{});
-    EXPECT_EQ(list({.collection = "fees", .filters = {{"payer", "Zoe"}}, .search = "cash"}),
+    EXPECT_EQ(list({.collection = "fees", .filters = {{"payer", eq, "Zoe"}}, .search = "cash"}),
               Keys{"a"});
 }
 
@@ -133,8 +133,8 @@ TEST_F(Filters, agree_with_a_plain_model_while_thousands_of_records_change) {
         const auto low = draw(60) - (round * 150);
         const auto rank = round % 2 == 0 ? draw(40) : -1;
         const auto high = round % 3 == 2 ? low + 3 : low + 400;
-        QueryFilters filters{{"amount", decimal(low), ge}, {"amount", decimal(high), lt}};
-        if (rank >= 0) filters.push_back({"rank", std::to_string(rank), ne});
+        Conditions filters{{"amount", ge, decimal(low)}, {"amount", lt, decimal(high)}};
+        if (rank >= 0) filters.push_back({"rank", ne, std::to_string(rank)});
         Keys expected;
         for (const auto& [key, values] : model)
             if (values.first >= low && values.first < high && values.second != rank)
@@ -174,10 +174,10 @@ TEST_F(Filters, fill_a_page_whose_records_come_after_many_that_do_not_pass) {
     }
     for (const char* member : {"note", "rank"}) {
         const auto keys =
-            list({.collection = "fees", .filters = {{member, "11000", ge}}, .limit = 30});
+            list({.collection = "fees", .filters = {{member, ge, "11000"}}, .limit = 30});
         ASSERT_EQ(keys.size(), 2'500U);
         EXPECT_EQ(keys.front(), "11000");
-        const QueryFilters few{{member, "[10002,10001,13499,12000]", in}};
+        const Conditions few{{member, in, "[10002,10001,13499,12000]"}};
         EXPECT_EQ(list({.collection = "fees", .filters = few, .descending = true, .limit = 1}),
                   (Keys{"13499", "12000", "10002", "10001"}));
         const api::RecordQuery second{

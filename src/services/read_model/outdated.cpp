@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "read_model/record_index.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
 
@@ -12,19 +13,24 @@ namespace read_model {
 namespace {
 
 /// Tests a version.  If another action has such a name, its record is only recomputed without need.
+/// Its parameter is the result of `list_locks`.
 constexpr const char* kComputesFormulas = R"((actions IS NULL OR EXISTS (
     SELECT 1 FROM json_each(actions) AS action
     WHERE action.value ->> 'name' NOT GLOB 'erase_*'
       AND action.value ->> 'name' NOT GLOB 'unsign_*'
       AND (action.value ->> 'name' GLOB 'sign_*' OR action.value ->> 'name' GLOB 'recompute_*'
         OR NOT EXISTS (
-          SELECT 1 FROM collections, json_each(description, '$.signs') AS sign_off,
-                        json_each(versions.value) AS member
-          WHERE collections.id = versions.record >> 40
-            AND CASE WHEN sign_off.type = 'object'
-                THEN sign_off.value ->> 'locks'
-                 AND member.key = sign_off.value ->> 'name' END)))))";
-static_assert(kRecordsPerCollection == std::int64_t{1} << 40U);
+          SELECT 1 FROM json_each(?) AS sign_off, json_each(versions.value) AS member
+          WHERE member.key = sign_off.value)))))";
+
+/// Returns the names of the sign-offs that lock a record, as a list in JSON.
+std::string list_locks(Database& database, std::int64_t collection) {
+    const auto table = read_description(database, collection);
+    base::Json::Array names;
+    for (const auto& sign_off : table->sign_offs)
+        if (sign_off.locks) names.emplace_back(sign_off.name);
+    return base::write_json(names);
+}
 
 }  // namespace
 
@@ -33,12 +39,22 @@ bool was_outdated(Database& database, std::int64_t record, base::Height at) {
         std::string{"SELECT 1 FROM versions WHERE record = ? AND position < ? AND position >= "
                     "(SELECT formulas_since FROM collections WHERE id = ?) AND "} +
         kComputesFormulas;
-    return !database.find_integer(kSql.c_str(), {record, at.next().value * kPositionsPerBlock,
-                                                 record / kRecordsPerCollection});
+    const auto collection = record / kRecordsPerCollection;
+    const auto locks = list_locks(database, collection);
+    return !database.find_integer(
+        kSql.c_str(), {record, at.next().value * kPositionsPerBlock, collection, locks});
+}
+
+OutdatedWriter::Formulas OutdatedWriter::list_formulas(const registers::Table& table) {
+    Formulas formulas;
+    for (const auto& column : table.columns)
+        if (column.origin == registers::Origin::computed) formulas[column.name] = column.formula;
+    return formulas;
 }
 
 void OutdatedWriter::describe(std::int64_t id, std::string name, ledger::RecordKey contract,
-                              Formulas formulas) {
+                              const registers::Table& table) {
+    auto formulas = list_formulas(table);
     collections_.erase(id);
     if (formulas.empty()) return set_since(id, 0);
     collections_.emplace(id, Collection{std::move(name), std::move(contract), std::move(formulas)});
@@ -70,9 +86,8 @@ void OutdatedWriter::find_since(Collection& collection) {
         return;
     collection.since = INT64_MAX;
     do {
-        const auto earlier = registers::Table::parse(
-            registers::find_collection_entry(parse_members(row.view(1)), collection.name));
-        if (!std::ranges::includes(earlier.computed, collection.formulas)) return;
+        const auto earlier = list_formulas(*share_stored_table(row.view(1), collection.name));
+        if (!std::ranges::includes(earlier, collection.formulas)) return;
         collection.since = row.integer(0);
     } while (row.next());
 }
@@ -92,7 +107,8 @@ void OutdatedWriter::check_records(std::int64_t first, std::int64_t end, std::in
                     "? AND value IS NOT NULL AND NOT EXISTS (SELECT 1 FROM versions WHERE "
                     "versions.record = latest.record AND position >= ? AND "} +
         kComputesFormulas + ')';
-    database_.run(kSql.c_str(), {first, end, since});
+    const auto locks = list_locks(database_, first / kRecordsPerCollection);
+    database_.run(kSql.c_str(), {first, end, since, locks});
 }
 
 }  // namespace read_model

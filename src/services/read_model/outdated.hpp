@@ -11,6 +11,7 @@
 
 #include "ledger/state.hpp"
 #include "read_model/sqlite.hpp"
+#include "registers/table.hpp"
 
 namespace read_model {
 
@@ -19,18 +20,20 @@ bool was_outdated(Database& database, std::int64_t record, base::Height at);
 
 class OutdatedWriter {
   public:
-    using Formulas = std::map<std::string, std::string>;  // sources by member
-
     explicit OutdatedWriter(Database& database) : database_{database} {}
 
-    /// Tells it the newest formulas of a collection, and the record of its contract.
-    void describe(std::int64_t id, std::string name, ledger::RecordKey contract, Formulas formulas);
+    /// Tells it the newest table of a collection, and the record of its contract.
+    void describe(std::int64_t id, std::string name, ledger::RecordKey contract,
+                  const registers::Table& table);
     /// Notes that a version of the record was added or undone.
     void note(std::int64_t record);
     /// Call this before each commit.
     void write();
 
   private:
+    using Formulas = std::map<std::string, std::string>;  // sources by column
+    static Formulas list_formulas(const registers::Table& table);
+
     struct Collection {
         std::string name;
         ledger::RecordKey contract;

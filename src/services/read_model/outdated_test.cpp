@@ -19,13 +19,19 @@ struct Outdated : testing::Test, RecordsFixture {
     }
 
     /// Returns the version of the contract that has these formulas.
-    Json describe(const OutdatedWriter::Formulas& formulas) {
+    Json describe(const std::map<std::string, std::string>& formulas) {
         auto computed = Json::object();
-        for (const auto& [member, source] : formulas) computed.set(member, source);
-        const auto entry = Json::object({{"computed", computed}});
+        auto schemas = Json::object();
+        for (const auto& [column, source] : formulas) {
+            computed.set(column, source);
+            schemas.set(column, Json::object({{"type", "integer"}}));
+        }
+        const auto entry =
+            Json::object({{"computed", computed},
+                          {"schema", Json::object({{"properties", schemas}, {"type", "object"}})}});
         index.write();
         index.describe(1, entry);
-        writer->describe(1, "fees", {"epochs", "contract.club"}, formulas);
+        writer->describe(1, "fees", {"epochs", "contract.club"}, *read_description(database, 1));
         return Json::object({{"collections", Json::object({{"fees", entry}})}});
     }
     void add_contract(const Json& contract) {

@@ -12,6 +12,7 @@
 #include <span>
 #include <utility>
 
+#include "read_model/conversions.hpp"
 #include "read_model/erased_cells.hpp"
 #include "read_model/linked/derived_cells.hpp"
 #include "read_model/linked/link_conditions.hpp"
@@ -36,8 +37,8 @@ constexpr std::size_t kSortedInMemoryMax = 2'000;
 
 class PageReader {
   public:
-    PageReader(const Collection& collection, const RecordQuery& query, std::vector<Filter> filters,
-               std::optional<Cursor> after)
+    PageReader(const Collection& collection, const RecordQuery& query,
+               std::vector<SortKeyFilter> filters, std::optional<Cursor> after)
         : collection_{collection},
           query_{query},
           after_{std::move(after)},
@@ -51,7 +52,7 @@ class PageReader {
         const auto all = collection_.count_records();
         const auto counted = count_only_filter();
         if (counted && member_.empty() &&
-            has_record_keys(collection_.description, filters_[0].index))
+            has_record_keys(*collection_.description, filters_[0].index))
             return read_ranges_by_key(collection_, query_, filters_[0],
                                       after_ ? after_->sort_key : "", *counted);
         if (!counted || needs_selection(*counted, all)) select();
@@ -112,7 +113,7 @@ class PageReader {
     bool is_selected(std::int64_t record) {
         if (!filters_.empty() && tests_left_-- <= 0) select();
         if (!filters_.empty())
-            return filters_[0].passes(collection_.read_record(record), collection_.description);
+            return filters_[0].passes(collection_.read_record(record), *collection_.description);
         return !selected_ || std::ranges::binary_search(*selected_, record);
     }
     [[nodiscard]] auto order() const {
@@ -136,7 +137,7 @@ class PageReader {
     }
 
     std::string read_sort_key(std::int64_t record) {
-        const auto& description = collection_.description;
+        const auto& description = *collection_.description;
         if (!is_key(member_))
             return sort_keys_of(member_, {}, collection_.read_record(record), description)[0];
         return sort_keys_of(member_, collection_.read_key(record), {}, description)[0];
@@ -225,7 +226,7 @@ class PageReader {
     const RecordQuery& query_;
     std::optional<Cursor> after_;
     std::string member_;
-    std::vector<Filter> filters_;  // that are not applied yet
+    std::vector<SortKeyFilter> filters_;  // that are not applied yet
     std::int64_t tests_left_ = 0;
     std::optional<RecordIds> selected_;
 };
@@ -233,33 +234,36 @@ class PageReader {
 /// Whether a condition would have to compare a value of an earlier type that the present one cannot
 /// read.  Leaving its record out would make the list wrong.
 bool has_incomparable_value(const base::Json& record, const RecordQuery& query,
-                            const EarlierForm& form, const registers::Table& description) {
-    return std::ranges::any_of(query.filters, [&](const RecordQuery::Filter& filter) {
-        const auto* value = record.find(filter.member);
-        if (!form.is_converted(filter.member) || filter.op == api::FilterOperator::empty ||
-            filter.op == api::FilterOperator::refers || is_missing(sort_key_of(value)))
+                            const registers::Lineage& conversions,
+                            const registers::Table& description) {
+    return std::ranges::any_of(query.filters, [&](const registers::Condition& filter) {
+        const auto* value = record.find(filter.column);
+        if (!conversions.predecessors.contains(filter.column) ||
+            filter.op == registers::Operator::empty || filter.op == registers::Operator::refers ||
+            is_missing(sort_key_of(value)))
             return false;
         return registers::count_digests(*value) > 0 ||
-               !registers::read_in_type(*value, description.type_of(filter.member));
+               !registers::read_in_type(*value, description.type_of(filter.column));
     });
 }
 
 /// Tests the version that a record had at the height of the query.
 std::expected<Verdict, api::QueryRefusal> test_version(std::int64_t id, std::string_view text,
                                                        const RecordQuery& query,
-                                                       const std::vector<Filter>& filters,
+                                                       const std::vector<SortKeyFilter>& filters,
                                                        const Collection& collection,
-                                                       const EarlierForm* form) {
+                                                       const registers::Lineage* conversions) {
     auto verdict = collection.links != nullptr ? collection.links->test(id) : Verdict::passes;
     if (filters.empty() || verdict == Verdict::fails) return verdict;
-    const auto& description = collection.description;
-    const auto record = form ? form->show(parse_members(text)) : parse_members(text, description);
-    if (form && has_incomparable_value(record, query, *form, description))
+    const auto& description = *collection.description;
+    const auto record = conversions ? description.converted_form(parse_members(text), *conversions)
+                                    : parse_members(text, description);
+    if (conversions && has_incomparable_value(record, query, *conversions, description))
         return std::unexpected{
             api::QueryRefusal{"A column had another type at that time, and its filter cannot "
                               "compare the old values. Leave this filter out."}};
     auto erased = read_erased_names(collection.database, id, query.at);
-    if (form) erased = form->show(std::move(erased));
+    if (conversions) erased = add_converted_names(std::move(erased), *conversions);
     for (const auto& filter : filters) {
         if (collection.is_derived(filter.member)) continue;
         const bool is_missing = filter.needs_whole_cell(description) &&
@@ -273,11 +277,10 @@ std::expected<Verdict, api::QueryRefusal> test_version(std::int64_t id, std::str
 
 /// Earlier heights have no index.  A page therefore ends after a limited number of records, even
 /// if none of them has passed the filters.
-std::expected<RecordPage, api::QueryRefusal> read_earlier_page(const Collection& collection,
-                                                               const RecordQuery& query,
-                                                               const std::vector<Filter>& filters,
-                                                               Cursor after,
-                                                               const EarlierForm* form) {
+std::expected<RecordPage, api::QueryRefusal> read_earlier_page(
+    const Collection& collection, const RecordQuery& query,
+    const std::vector<SortKeyFilter>& filters, Cursor after,
+    const registers::Lineage* conversions) {
     constexpr std::int64_t kScannedMax = 10'000;
     auto& database = collection.database;
     const auto matching = apply_filters(collection, {}, {}, collection.find_row_rules(query));
@@ -309,7 +312,7 @@ std::expected<RecordPage, api::QueryRefusal> read_earlier_page(const Collection&
         bytes += version.view(0).size();
         if (query.only_outdated && !was_outdated(database, after.record, *query.at)) continue;
         const auto verdict =
-            test_version(after.record, version.view(0), query, filters, collection, form);
+            test_version(after.record, version.view(0), query, filters, collection, conversions);
         if (!verdict) return std::unexpected{verdict.error()};
         if (verdict == Verdict::undecided) ++collection.undecided;
         if (verdict == Verdict::passes || (verdict == Verdict::undecided && query.with_undecided))
@@ -344,7 +347,7 @@ std::expected<RecordPage, api::QueryRefusal> check_and_read(const Collection& co
                                                             const RecordQuery& query,
                                                             const std::string& order,
                                                             const auto& read) {
-    const auto filters = make_filters(collection.database, query, collection.description);
+    const auto filters = make_filters(collection.database, query, *collection.description);
     if (auto why = refuse_members(collection, query, filters, order)) return std::unexpected{*why};
     const auto after = parse_cursor(query.after);
     if (!after && !query.after.empty())
@@ -365,14 +368,16 @@ std::expected<RecordPage, api::QueryRefusal> check_and_read(const Collection& co
 
 std::expected<RecordPage, api::QueryRefusal> read_page(const Collection& collection,
                                                        const RecordQuery& query,
-                                                       const EarlierForm* form) {
+                                                       const registers::Lineage* conversions) {
     const auto read =
-        [&](const std::vector<Filter>& filters,
+        [&](const std::vector<SortKeyFilter>& filters,
             const std::optional<Cursor>& after) -> std::expected<RecordPage, api::QueryRefusal> {
         if (query.at)
-            return read_earlier_page(collection, query, filters, after.value_or(Cursor{}), form);
+            return read_earlier_page(collection, query, filters, after.value_or(Cursor{}),
+                                     conversions);
         auto page = PageReader{collection, query, filters, after}.read();
-        if (!collection.description.computed.empty()) page.outdated = collection.count_outdated();
+        if (collection.description->has_column_of(registers::Origin::computed))
+            page.outdated = collection.count_outdated();
         return page;
     };
     return check_and_read(collection, query, collection.resolve_sort(query.sort), read);
@@ -380,7 +385,8 @@ std::expected<RecordPage, api::QueryRefusal> read_page(const Collection& collect
 
 std::expected<RecordPage, api::QueryRefusal> read_keys(const Collection& collection,
                                                        const RecordQuery& query) {
-    const auto read = [&](const std::vector<Filter>& filters, const std::optional<Cursor>& after) {
+    const auto read = [&](const std::vector<SortKeyFilter>& filters,
+                          const std::optional<Cursor>& after) {
         return read_key_page(collection, select_records(collection, query, filters),
                              after.value_or(Cursor{}));
     };

@@ -45,7 +45,7 @@ struct PrivateLoader {
     std::size_t value_bytes_max;
     std::optional<ledger::State> state = tip.state_at(height);
     Members members = read_members(database, collection);
-    api::TableRights columns{read_collection_entry(database, collection)};
+    api::TableRights columns{read_description(database, collection)};
     const registers::Table& description = columns.description;
     std::int64_t first = collection * kRecordsPerCollection;
     /// Most records have the same facts, so a scan finds them in the processor's cache.

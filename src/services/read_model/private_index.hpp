@@ -45,7 +45,7 @@ struct PrivateTerms {
     /// Returns null unless `facts` are about these columns.  The index follows a new contract only
     /// once the collection has had a private value.
     [[nodiscard]] const api::RecordFacts* find_facts(const api::TableRights& table) const {
-        return facts && facts->cells.size() == table.description.members.size() ? facts.get()
+        return facts && facts->cells.size() == table.description.columns.size() ? facts.get()
                                                                                 : nullptr;
     }
     /// Each word is between spaces.

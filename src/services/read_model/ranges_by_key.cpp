@@ -15,7 +15,7 @@ namespace read_model {
 namespace {
 
 /// Returns true if the page is complete.  Otherwise `after` is the last key that it has got.
-bool try_next_keys(const Collection& collection, bool is_descending, const Filter& filter,
+bool try_next_keys(const Collection& collection, bool is_descending, const SortKeyFilter& filter,
                    std::int64_t tries, std::string& after, PageFiller& page) {
     auto row = collection.database.query(
         is_descending ? "SELECT sort_key, key, record FROM sort_keys INDEXED BY sort_keys_by_key "
@@ -34,7 +34,7 @@ bool try_next_keys(const Collection& collection, bool is_descending, const Filte
 
 /// The + keeps SQLite from using the index of the keys.
 void add_first_keys(const Collection& collection, const api::RecordQuery& query,
-                    const Filter& filter, const std::string& after, PageFiller& page) {
+                    const SortKeyFilter& filter, const std::string& after, PageFiller& page) {
     std::vector<Cursor> records;
     for (const auto& [first, end] : filter.ranges)
         for (auto row = collection.database.query(
@@ -57,7 +57,8 @@ void add_first_keys(const Collection& collection, const api::RecordQuery& query,
 }  // namespace
 
 api::RecordPage read_ranges_by_key(const Collection& collection, const api::RecordQuery& query,
-                                   const Filter& filter, std::string after, std::int64_t count) {
+                                   const SortKeyFilter& filter, std::string after,
+                                   std::int64_t count) {
     if (query.limit == 0) return {.total = count};
     if (after.empty() && query.descending) after = kAfterSortKeys;
     PageFiller filler{collection.database, query.offset, query.limit};

@@ -7,6 +7,7 @@ namespace read_model {
 /// Returns a page of the `count` records that pass the filter, in the order of their keys.  `after`
 /// is the last key of the previous page, or empty.  Requires: has_record_keys for the member.
 api::RecordPage read_ranges_by_key(const Collection& collection, const api::RecordQuery& query,
-                                   const Filter& filter, std::string after, std::int64_t count);
+                                   const SortKeyFilter& filter, std::string after,
+                                   std::int64_t count);
 
 }  // namespace read_model

@@ -188,7 +188,9 @@ TEST_F(Lists, agree_with_the_state_through_reorganisations_and_restarts) {
         ASSERT_EQ(list({.collection = "people", .search = "lod", .limit = 3}),
                   keys_containing(*tip, "Łódź"));
         ASSERT_EQ(search_privately("zoe"), keys_containing(*tip, zoe));
-        api::RecordQuery oslo{.collection = "people", .filters = {{"town", "Oslo"}}, .limit = 2};
+        api::RecordQuery oslo{.collection = "people",
+                              .filters = {{"town", registers::Operator::eq, "Oslo"}},
+                              .limit = 2};
         ASSERT_EQ(list(oslo), keys_containing(*tip, "Oslo"));
         oslo.at = tip->parent->height();
         ASSERT_EQ(list(oslo), keys_containing(*tip->parent, "Oslo"));
@@ -289,10 +291,11 @@ TEST_F(Lists, filter_by_every_form_of_a_text_unless_the_forms_are_two_keys) {
         actions.push_back(put(std::to_string(actions.size()), town, 1, town));
     mine({actions});
     const auto expect = [&](const std::string& value, const Texts& keys) {
-        api::RecordQuery query{.collection = "people", .filters = {{"name", value}}};
+        api::RecordQuery query{.collection = "people",
+                               .filters = {{"name", registers::Operator::eq, value}}};
         query.reads_private = true;
         EXPECT_EQ(list(query), keys) << value;
-        query.filters = {{"town", value}};
+        query.filters = {{"town", registers::Operator::eq, value}};
         EXPECT_EQ(list(query), keys) << value;
         query.at = tip->height();
         EXPECT_EQ(list(query), keys) << value;
@@ -371,7 +374,8 @@ type Person { town: private string; }
 collection people: Person;
 action hide(town: private string(1..20)) { people["b"] = { town }; })");
     mine({{Json::object({{"action", "hide"}, {"town", *put("", "", 0, "Köln").find("name")}})}});
-    api::RecordQuery query{.collection = "people", .filters = {{"town", "Köln"}}};
+    api::RecordQuery query{.collection = "people",
+                           .filters = {{"town", registers::Operator::eq, "Köln"}}};
     EXPECT_EQ(list(query), Texts{"a"});
     query.reads_private = true;
     EXPECT_EQ(list(query), (Texts{"a", "b"}));

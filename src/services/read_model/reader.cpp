@@ -9,6 +9,7 @@
 #include "ledger/trails/entry.hpp"
 #include "read_model/change_log.hpp"
 #include "read_model/choice_search.hpp"
+#include "read_model/conversions.hpp"
 #include "read_model/erased_cells.hpp"
 #include "read_model/histories.hpp"
 #include "read_model/linked/derived_cells.hpp"
@@ -21,7 +22,7 @@
 #include "read_model/terms.hpp"
 #include "read_model/totals.hpp"
 #include "read_model/trails.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace read_model {
 
@@ -89,21 +90,21 @@ Result Reader::read_linked(const api::RecordQuery& query,
         collection.searches.emplace_back(
             std::bind_front(find_by_titles, std::ref(tables), query.collection));
     if (!query.search.empty()) {
-        const ChoiceSearch choices{registers::find_owning_contract(block_.state, query.collection),
-                                   query.collection};
+        const ChoiceSearch choices{*registers::find_table(block_.state, query.collection)};
         collection.searches.emplace_back(
             std::bind_front(&ChoiceSearch::find, choices, std::cref(collection)));
     }
     std::optional<DerivedCells> derived;
-    if (const auto entry = read_collection_entry(database_, collection.id);
-        query.today && entry.find("derived") != nullptr) {
-        collection.description = registers::Table::parse_listed(entry);
+    if (query.today && !collection.description->derived.empty()) {
+        collection.description =
+            std::make_shared<const registers::Table>(collection.description->with_derived());
         collection.derived = &derived.emplace(
-            tables, query, registers::find_owning_contract(block_.state, query.collection),
-            collection.description.derived);
+            tables, query,
+            registers::find_owning_register(block_.state, query.collection)->formulas,
+            collection.description->list_names(registers::Origin::derived));
     }
     std::optional<LinkConditions> links;
-    if (!query.links.is_empty()) collection.links = &links.emplace(tables, query);
+    if (!query.links.empty()) collection.links = &links.emplace(tables, query);
     try {
         return read(collection);
     } catch (const TooManyCells&) {
@@ -203,20 +204,20 @@ std::expected<api::RecordPage, api::QueryRefusal> Reader::list_records(
 std::expected<api::RecordPage, api::QueryRefusal> Reader::read_checked_page(
     const Collection& collection, const api::RecordQuery& query) {
     const auto at = query.at.value_or(height_);
-    std::optional<EarlierForm> form;
-    if (query.at) form.emplace(collection, query.collection, block_.state, at);
-    if (form && !form->has_conversions()) form.reset();
-    auto page = read_page(collection, query, form ? &*form : nullptr);
+    const auto conversions =
+        query.at ? read_conversions(collection, query.collection, block_.state, at) : std::nullopt;
+    auto page = read_page(collection, query, conversions ? &*conversions : nullptr);
     if (!page) return page;
     check_rows(query.collection, *page, at);
     if (has_erased_cells(database_, collection.id))
         for (auto& row : page->rows)
             row.erased = read_model::read_erased_names(database_,
                                                        collection.find_record(row.key).value(), at);
-    if (form)
+    if (conversions)
         for (auto& row : page->rows) {
-            row.text = base::write_json(form->show(parse_members(row.text)));
-            row.erased = form->show(std::move(row.erased));
+            row.text = base::write_json(
+                collection.description->converted_form(parse_members(row.text), *conversions));
+            row.erased = add_converted_names(std::move(row.erased), *conversions);
         }
     if (collection.derived != nullptr)
         for (auto& row : page->rows) row.derived = collection.derived->describe(row.key);
@@ -230,10 +231,11 @@ std::expected<api::RecordPage, api::QueryRefusal> Reader::list_keys(const api::R
 
 std::function<bool(const base::Json&)> Reader::make_record_test(const api::RecordQuery& query) {
     auto described = read_description(database_, find_collection(query.collection));
-    auto made = make_filters(database_, query, described);
+    auto made = make_filters(database_, query, *described);
     return [description = std::move(described), filters = std::move(made)](const auto& record) {
-        return std::ranges::all_of(
-            filters, [&](const Filter& filter) { return filter.passes(record, description); });
+        return std::ranges::all_of(filters, [&](const SortKeyFilter& filter) {
+            return filter.passes(record, *description);
+        });
     };
 }
 

@@ -2,11 +2,14 @@
 #include "read_model/record_index.hpp"
 
 #include <algorithm>
+#include <memory>
 #include <ranges>
+#include <tuple>
 
 #include "contract/disclosure.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
+#include "registers/parser/parser.hpp"
 #include "text/search.hpp"
 
 namespace read_model {
@@ -20,11 +23,26 @@ bool may_be_indexed(const std::string& member) {
 
 /// Without these parts, a description changes neither the words nor the sort keys of a record.
 bool shapes_terms(const registers::Table& description) {
-    return description.is_declared || !description.former_names.empty() ||
-           !description.removed.empty() || !description.defaults.empty() ||
-           std::ranges::any_of(description.types, [](const auto& member) {
-               return member.second.kind->make_sort_key != nullptr;
+    const auto& lineage = description.lineage;
+    return description.is_declared || !lineage.former_names.empty() || !lineage.removed.empty() ||
+           !lineage.defaults.empty() ||
+           std::ranges::any_of(description.list_with_parts(), [](const auto* column) {
+               return column->type.kind->make_sort_key != nullptr;
            });
+}
+
+/// Two versions can still differ in their rights, checks, comments and derived columns.
+bool store_alike(const registers::Table& a, const registers::Table& b) {
+    const auto of_table = [](const registers::Table& table) {
+        return std::tie(table.is_declared, table.is_hidden, table.is_owned, table.has_objects,
+                        table.privacy, table.key, table.readers, table.number_pattern,
+                        table.singular, table.lineage);
+    };
+    const auto of_column = [](const registers::Column* column) {
+        return std::tie(column->path, column->type, column->formula);
+    };
+    return of_table(a) == of_table(b) && a.list_names() == b.list_names() &&
+           std::ranges::equal(a.list_with_parts(), b.list_with_parts(), {}, of_column, of_column);
 }
 
 std::string find_record_words(const std::string& key, base::Json record,
@@ -64,16 +82,18 @@ bool is_full(const Members& members) {
     return members.size() - static_cast<std::size_t>(items) >= kMembersMax;
 }
 
-base::Json read_collection_entry(Database& database, std::int64_t collection) {
+registers::SharedTable read_description(Database& database, std::int64_t collection) {
+    // Each query opens its collections again, and their descriptions seldom change.
+    thread_local std::map<std::int64_t, std::pair<std::string, registers::SharedTable>> known;
     auto row = database.query("SELECT description FROM collections WHERE id = ?", {collection});
-    if (!row.next()) return {};
-    auto entry = base::parse_json(row.view(0));
+    const std::string_view stored = row.next() ? row.view(0) : "null";
+    auto& [text, table] = known[collection];
+    if (table && text == stored) return table;
+    const auto entry = base::parse_json(stored);
     if (!entry) throw DamagedFile{"a description is not JSON"};
-    return std::move(*entry);
-}
-
-registers::Table read_description(Database& database, std::int64_t collection) {
-    return registers::Table::parse(read_collection_entry(database, collection));
+    table = std::make_shared<const registers::Table>(registers::parse_table("", *entry));
+    text = stored;
+    return table;
 }
 
 void RecordIndex::update(std::int64_t record, const std::string& key,
@@ -106,7 +126,7 @@ void RecordIndex::write_update(std::int64_t record, const Update& update) {
             sort_keys_.remove(members.at(row.first).id, row.second, record);
     for (const auto& [name, sort_key] : after.sort_keys)
         sort_keys_.add(members.at(name).id, sort_key, record,
-                       has_record_keys(description, name) ? update.key : "");
+                       has_record_keys(*description, name) ? update.key : "");
     write_words(record, before.words, after.words);
 }
 
@@ -124,7 +144,7 @@ void RecordIndex::add_sorting(std::int64_t id, const std::set<std::string>& name
     constexpr std::size_t kKeysInMemoryMax = 100'000;
     auto& collection = find_collection(id);
     auto& members = collection.members;
-    const auto& description = collection.description;
+    const auto& description = *collection.description;
     std::vector<std::string> added;
     for (const auto& name : names) {
         if (is_items(name) && !members.empty()) add_member(collection, name);
@@ -150,11 +170,11 @@ void RecordIndex::add_sorting(std::int64_t id, const std::set<std::string>& name
 
 void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
     auto& collection = find_collection(id);
-    const auto& after = collection.description;
-    const auto before = std::exchange(collection.description, registers::Table::parse(entry));
     database_.run("UPDATE collections SET description = ? WHERE id = ?",
                   {base::write_json(entry), id});
-    if (before == after || (!shapes_terms(before) && !shapes_terms(after))) return;
+    const auto before = std::exchange(collection.description, read_description(database_, id));
+    const auto& after = *collection.description;
+    if (store_alike(*before, after) || (!shapes_terms(*before) && !shapes_terms(after))) return;
     // A query makes the sort keys of a member again when it needs them.
     for (const auto& [name, member] : collection.members) {
         if (is_key(name)) continue;
@@ -165,7 +185,7 @@ void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
     add_first_members(collection);
     visit_current_records(
         database_, id, [&](std::int64_t number, const std::string& key, const std::string& text) {
-            write_words(number, find_record_words(key, parse_members(text, before), before),
+            write_words(number, find_record_words(key, parse_members(text, *before), *before),
                         find_terms(collection, key, text).words);
         });
 }
@@ -173,7 +193,7 @@ void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
 RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::string& key,
                                            const std::string& text) {
     auto& members = collection.members;
-    auto record = parse_members(text, collection.description);
+    auto record = parse_members(text, *collection.description);
     if (members.empty()) add_first_members(collection);
     for (const auto& [name, value] : *record.members()) {
         if (!may_be_indexed(name) || (!members.contains(name) && is_full(members))) continue;
@@ -184,9 +204,9 @@ RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::st
     Terms terms;
     for (const auto& [name, member] : members)
         if (member.is_sorted)
-            for (auto& sort_key : sort_keys_of(name, key, record, collection.description))
+            for (auto& sort_key : sort_keys_of(name, key, record, *collection.description))
                 terms.sort_keys.emplace(name, std::move(sort_key));
-    terms.words = find_record_words(key, std::move(record), collection.description);
+    terms.words = find_record_words(key, std::move(record), *collection.description);
     return terms;
 }
 
@@ -207,12 +227,12 @@ void RecordIndex::add_member(Collection& collection, const std::string& name) {
 /// Adds the key, and the declared members, which a query may name before a record has them.
 void RecordIndex::add_first_members(Collection& collection) {
     for (const char* name : {"", kCollatedKey}) add_member(collection, name);
-    const auto& description = collection.description;
+    const auto& description = *collection.description;
     if (!description.is_declared) return;
-    for (const auto& name : description.members | std::views::take(kDeclaredMembersMax)) {
-        if (!may_be_indexed(name)) continue;
-        add_member(collection, name);
-        note_member(collection, name, description.type_of(name).is_private);
+    for (const auto& column : description.columns | std::views::take(kDeclaredMembersMax)) {
+        if (!may_be_indexed(column.name)) continue;
+        add_member(collection, column.name);
+        note_member(collection, column.name, column.type.is_private);
     }
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/json.hpp"
 #include "read_model/sort_keys.hpp"
+#include "registers/register.hpp"
 
 namespace read_model {
 
@@ -20,9 +21,9 @@ using Members = std::map<std::string, Member>;
 Members read_members(Database& database, std::int64_t collection);
 /// Whether further members of records get no row.
 bool is_full(const Members& members);
-/// Returns what the newest contract says about the collection, or null.
-base::Json read_collection_entry(Database& database, std::int64_t collection);
-registers::Table read_description(Database& database, std::int64_t collection);
+/// Returns what the newest contract says about the collection.  The table has neither a name nor
+/// labels.  Throws DamagedFile.
+registers::SharedTable read_description(Database& database, std::int64_t collection);
 
 /// Writes what follows from the current records: counts, members, sort keys and words.
 class RecordIndex {
@@ -36,7 +37,7 @@ class RecordIndex {
     void write();
     /// Keeps sort keys for these members from now on.  Requires: no changes are noted.
     void add_sorting(std::int64_t id, const std::set<std::string>& names);
-    /// Stores the entry of the collection in its contract.  If that changes the current form or the
+    /// Stores the result of registers::extract_table.  If that changes the current form or the
     /// order of records, reads them all again.  Requires: no changes are noted.
     void describe(std::int64_t id, const base::Json& entry);
 
@@ -53,7 +54,7 @@ class RecordIndex {
     struct Collection {
         std::int64_t id = 0;
         Members members;
-        registers::Table description;
+        registers::SharedTable description;
     };
     void write_update(std::int64_t record, const Update& update);
     void write_words(std::int64_t record, const std::string& before, const std::string& after);

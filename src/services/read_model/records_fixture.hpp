@@ -20,7 +20,7 @@ struct RecordsFixture {
         database.run("INSERT INTO collections (id, name) VALUES (1, 'fees')");
         const auto entry = base::parse_json(description).value();
         index.describe(1, entry);
-        erased_cells.describe(1, "fees", {}, registers::Table::parse(entry));
+        erased_cells.describe(1, "fees", {}, read_description(database, 1));
     }
 
     /// nullopt deletes the record.  Each private `[]` counts as erased.  A change counts after

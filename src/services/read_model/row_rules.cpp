@@ -14,7 +14,7 @@ RowRules::RowRules(Collection collection, const api::ReadRights& rights, PathSel
     collection_.may_read = [](const ledger::ValueId&) { return true; };
     for (const auto& held : rights.rules()) {
         const api::RecordQuery query{.collection = {}, .filters = held.filters};
-        Rule rule{make_filters(collection_.database, query, collection_.description)};
+        Rule rule{make_filters(collection_.database, query, *collection_.description)};
         rule.has_paths = !held.paths.empty();
         rule.is_indexed = !refuse_members(collection_, query, rule.filters, "");
         for (const auto& filter : rule.filters)
@@ -25,8 +25,8 @@ RowRules::RowRules(Collection collection, const api::ReadRights& rights, PathSel
 
 bool RowRules::leaves_out_rows() const { return std::ranges::all_of(rules_, &Rule::has_condition); }
 
-std::optional<Filter> RowRules::join_filters() const {
-    std::optional<Filter> joined;
+std::optional<SortKeyFilter> RowRules::join_filters() const {
+    std::optional<SortKeyFilter> joined;
     for (const auto& rule : rules_) {
         if (rule.filters.size() != 1 || rule.has_paths || rule.is_private || !rule.is_indexed)
             return std::nullopt;

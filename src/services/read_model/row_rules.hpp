@@ -25,7 +25,7 @@ class RowRules {
     /// Returns false if a rule has no condition.
     [[nodiscard]] bool leaves_out_rows() const;
     /// Returns a filter that selects the same records, if one public column decides.
-    [[nodiscard]] std::optional<Filter> join_filters() const;
+    [[nodiscard]] std::optional<SortKeyFilter> join_filters() const;
     /// Returns at least the number of matches, and less than the count of any private filter.
     [[nodiscard]] std::int64_t estimate_count();
     /// Returns those of the selected records, or of all, that the condition of a rule matches.
@@ -40,7 +40,7 @@ class RowRules {
 
   private:
     struct Rule {
-        std::vector<Filter> filters;
+        std::vector<SortKeyFilter> filters;
         bool is_private = false;        // a filter needs private values
         bool is_indexed = true;         // otherwise no record passes
         std::vector<bool> passed = {};  // by the number of the record

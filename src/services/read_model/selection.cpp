@@ -61,13 +61,13 @@ RecordIds subtract(const RecordIds& all, const RecordIds& others) {
 
 /// Of a value that the caller lacks, a filter uses only that it has a digest, which blocks show.
 Verdict test_private_cell(const Collection& collection, std::int64_t record,
-                          const PrivateTerms& terms, const Filter& filter) {
+                          const PrivateTerms& terms, const SortKeyFilter& filter) {
     static const auto kAbsent = sort_key_of(nullptr);  // also that of a value that is not here
     const auto sort_key = terms.find_sort_key(filter.member);
     if (!sort_key) return to_verdict(!is_items(filter.index) && filter.accepts(kAbsent));
     if ((sort_key == kAbsent || !collection.visible(record, terms, filter.member).exists) &&
         !terms.is_plain(filter.member)) {
-        if (filter.accepts_missing || !filter.tests_only_emptiness) return test_missing(filter);
+        if (filter.accepts_missing || !filter.needs_only_digest) return test_missing(filter);
         return to_verdict(filter.accepts(kContainerSortKey));
     }
     if (!is_items(filter.index)) return to_verdict(filter.accepts(*sort_key));
@@ -87,11 +87,11 @@ struct Candidates {
 };
 
 /// Treats an erased cell as an empty one.  `count` is that of Collection::count.
-RecordIds test_values(const Collection& collection, Selection selected, const Filter& filter,
+RecordIds test_values(const Collection& collection, Selection selected, const SortKeyFilter& filter,
                       std::int64_t count, RecordIds& undecided) {
     if (!collection.members.contains(filter.member)) {
         // No record has the member, so all pass or none.
-        if (!filter.passes(base::Json::object(), collection.description)) return {};
+        if (!filter.passes(base::Json::object(), *collection.description)) return {};
         return selected ? *selected : collection.list_records();
     }
     if (collection.is_private(filter.member))
@@ -103,15 +103,15 @@ RecordIds test_values(const Collection& collection, Selection selected, const Fi
     if (!selected || std::ssize(*selected) * kSortKeysPerRecord >= count)
         return intersect(selected, collection.list_in_ranges(filter));
     std::erase_if(*selected, [&](std::int64_t record) {
-        return !filter.passes(collection.read_record(record), collection.description);
+        return !filter.passes(collection.read_record(record), *collection.description);
     });
     return std::move(*selected);
 }
 
-void apply_filter(const Collection& collection, Candidates& candidates, const Filter& filter,
+void apply_filter(const Collection& collection, Candidates& candidates, const SortKeyFilter& filter,
                   std::int64_t count) {
     auto& [selected, undecided] = candidates;
-    const auto missing = filter.needs_whole_cell(collection.description)
+    const auto missing = filter.needs_whole_cell(*collection.description)
                              ? intersect(selected, collection.list_missing(filter.member))
                              : RecordIds{};
     RecordIds unread;
@@ -122,8 +122,8 @@ void apply_filter(const Collection& collection, Candidates& candidates, const Fi
 }
 
 Candidates find_candidates(const Collection& collection, Selection selected,
-                           const std::vector<Filter>& filters, RowRules* rules) {
-    std::multimap<std::int64_t, const Filter*> by_count;  // null means the rules
+                           const std::vector<SortKeyFilter>& filters, RowRules* rules) {
+    std::multimap<std::int64_t, const SortKeyFilter*> by_count;  // null means the rules
     for (const auto& filter : filters)
         if (!collection.is_derived(filter.member))
             by_count.emplace(collection.count(filter).value_or(INT64_MAX), &filter);
@@ -243,7 +243,7 @@ std::string Collection::read_key(std::int64_t record) const {
     return row.text(0);
 }
 
-RecordIds Collection::list_in_ranges(const Filter& filter) const {
+RecordIds Collection::list_in_ranges(const SortKeyFilter& filter) const {
     RecordIds ids;
     for (const auto& [first, end] : filter.ranges)
         for (auto row = database.query(
@@ -260,15 +260,16 @@ RecordIds Collection::list_in_ranges(const Filter& filter) const {
 const RecordIds& Collection::list_missing(const std::string& member) const {
     if (const auto known = known_missing.find(member); known != known_missing.end())
         return known->second;
-    auto records = list_erased_records(database, id, description, member);
-    if (description.replaced.contains(member) && members.contains(member)) {
+    auto records = list_erased_records(database, id, *description, member);
+    if (description->lineage.replaced.contains(member) && members.contains(member)) {
         const auto absent = sort_key_of(nullptr);
         records = unite(records, list_in_ranges({member, member, {{absent, kAfterSortKeys}}}));
     }
     // Otherwise each erased name leaves a gap, and the records need not be read.
-    if (description.replaced.contains(member) || description.defaults.contains(member))
+    if (description->lineage.replaced.contains(member) ||
+        description->lineage.defaults.contains(member))
         std::erase_if(records, [&](std::int64_t record) {
-            return !registers::resolve_cell(description, read_record(record),
+            return !registers::resolve_cell(*description, read_record(record),
                                             read_erased_names(database, record), member);
         });
     return known_missing[member] = std::move(records);
@@ -315,10 +316,10 @@ base::Json Collection::read_record(std::int64_t record) const {
     auto row = database.query("SELECT value FROM versions WHERE record = ? ORDER BY position DESC",
                               {record});
     if (!row.next()) throw DamagedFile{"a record is missing"};
-    return parse_members(row.view(0), description);
+    return parse_members(row.view(0), *description);
 }
 
-std::optional<std::int64_t> Collection::count(const Filter& filter) const {
+std::optional<std::int64_t> Collection::count(const SortKeyFilter& filter) const {
     if (!members.contains(filter.member) || is_key(filter.member) || is_private(filter.member) ||
         !list_missing(filter.member).empty())
         return std::nullopt;
@@ -336,7 +337,7 @@ std::optional<api::QueryRefusal> refuse_unindexed(const Collection& collection,
 
 std::optional<api::QueryRefusal> refuse_members(const Collection& collection,
                                                 const api::RecordQuery& query,
-                                                const std::vector<Filter>& filters,
+                                                const std::vector<SortKeyFilter>& filters,
                                                 const std::string& order) {
     if (auto why = refuse_member(collection, query, order)) return why;
     for (const auto& filter : filters)
@@ -344,7 +345,8 @@ std::optional<api::QueryRefusal> refuse_members(const Collection& collection,
     return std::nullopt;
 }
 
-std::string find_unknown_member(const Collection& collection, const std::vector<Filter>& filters,
+std::string find_unknown_member(const Collection& collection,
+                                const std::vector<SortKeyFilter>& filters,
                                 std::vector<std::string> members) {
     for (const auto& filter : filters) members.push_back(filter.member);
     std::erase_if(members, [&](const std::string& member) {
@@ -375,16 +377,16 @@ bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whol
 }
 
 std::optional<RecordIds> apply_filters(const Collection& collection, Selection selected,
-                                       const std::vector<Filter>& filters, RowRules* rules) {
+                                       const std::vector<SortKeyFilter>& filters, RowRules* rules) {
     auto candidates = find_candidates(collection, std::move(selected), filters, rules);
     candidates.drop_undecided();
     return std::move(candidates.selected);
 }
 
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
-                                        const std::vector<Filter>& filters) {
+                                        const std::vector<SortKeyFilter>& filters) {
     Selection named;
-    Filter keys;
+    SortKeyFilter keys;
     for (const auto& key : query.keys) keys.ranges.push_back({key, key + '\0'});
     if (!query.keys.empty()) named = collection.list_in_ranges(keys);
     if (query.only_outdated) named = intersect(named, collection.list_outdated());
@@ -403,7 +405,9 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
     }
     if (collection.links != nullptr)
         test_each(collection, candidates, std::bind_front(&LinkConditions::test, collection.links));
-    const auto is_derived = [&](const Filter& one) { return collection.is_derived(one.member); };
+    const auto is_derived = [&](const SortKeyFilter& one) {
+        return collection.is_derived(one.member);
+    };
     // Derived columns come last, so that they are computed for as few records as possible.
     if (std::ranges::any_of(filters, is_derived))
         test_each(collection, candidates,

@@ -42,7 +42,7 @@ struct Collection {
     bool reads_own = false;
     std::function<bool(const ledger::ValueId&)> may_read = {};
     Members members = read_members(database, id);
-    registers::Table description = read_description(database, id);
+    registers::SharedTable description = read_description(database, id);
     DerivedCells* derived = nullptr;  // if it is set, `description` includes these columns
     LinkConditions* links = nullptr;  // null unless the query has conditions on other records
     /// Each returns further matches of a search.
@@ -64,7 +64,7 @@ struct Collection {
     [[nodiscard]] std::optional<std::int64_t> find_record(const std::string& key) const;
     [[nodiscard]] std::string read_key(std::int64_t record) const;
     /// Returns the records that have a public sort key in the ranges.  Throws SortKeysMissing.
-    [[nodiscard]] RecordIds list_in_ranges(const Filter& filter) const;
+    [[nodiscard]] RecordIds list_in_ranges(const SortKeyFilter& filter) const;
     /// Returns the records in which this column is erased or not converted.
     [[nodiscard]] const RecordIds& list_missing(const std::string& member) const;
     [[nodiscard]] bool is_derived(const std::string& member) const;
@@ -81,7 +81,7 @@ struct Collection {
     [[nodiscard]] std::int64_t count_outdated() const;
     [[nodiscard]] RecordIds list_outdated() const;
     /// Returns how many sort keys pass, if that is the whole result.  Throws SortKeysMissing.
-    [[nodiscard]] std::optional<std::int64_t> count(const Filter& filter) const;
+    [[nodiscard]] std::optional<std::int64_t> count(const SortKeyFilter& filter) const;
 };
 
 /// Reading and testing one record takes about as long as reading this many sort keys.
@@ -93,10 +93,11 @@ std::optional<api::QueryRefusal> refuse_unindexed(const Collection& collection,
 /// Says why the query cannot have its filters, or cannot be sorted or grouped by `order`.
 std::optional<api::QueryRefusal> refuse_members(const Collection& collection,
                                                 const api::RecordQuery& query,
-                                                const std::vector<Filter>& filters,
+                                                const std::vector<SortKeyFilter>& filters,
                                                 const std::string& order);
 /// Returns one of these members, or of those of the filters, that no record has, or an empty text.
-std::string find_unknown_member(const Collection& collection, const std::vector<Filter>& filters,
+std::string find_unknown_member(const Collection& collection,
+                                const std::vector<SortKeyFilter>& filters,
                                 std::vector<std::string> members);
 
 /// Returns those of the selected records, or of all, that have the term in their own words.
@@ -109,13 +110,13 @@ bool has_term(std::string_view words, const text::SearchTerm& term, bool is_whol
 /// records.  A record about which a filter cannot decide does not pass.
 std::optional<RecordIds> apply_filters(const Collection& collection,
                                        std::optional<RecordIds> selected,
-                                       const std::vector<Filter>& filters,
+                                       const std::vector<SortKeyFilter>& filters,
                                        RowRules* rules = nullptr);
 
 /// Applies `keys`, `only_outdated`, the caller's rules, the filters, `links` and `search`.  Returns
 /// nullopt, which means all records, if the query has none of them.  Sets `undecided`.  Requires:
 /// `refuse_members` has no objection.
 std::optional<RecordIds> select_records(const Collection& collection, const api::RecordQuery& query,
-                                        const std::vector<Filter>& filters);
+                                        const std::vector<SortKeyFilter>& filters);
 
 }  // namespace read_model

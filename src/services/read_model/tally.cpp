@@ -9,13 +9,13 @@
 
 #include "contract/formats.hpp"
 #include "read_model/terms.hpp"
-#include "registers/action_description.hpp"
+#include "registers/action.hpp"
 
 namespace read_model {
 
 using api::QueryRefusal;
 using base::Json;
-using registers::MemberType;
+using registers::ColumnType;
 
 namespace {
 
@@ -23,13 +23,13 @@ namespace {
 constexpr const char* kOrderOfEmpty = "9";
 constexpr std::int64_t kUnitsMax = 999'999'999'999'999'999;
 
-bool is_number(const MemberType& type) {
+bool is_number(const ColumnType& type) {
     return type.is(registers::kIntegerType) || type.is(registers::kDecimalType);
 }
-bool is_time(const MemberType& type) {
+bool is_time(const ColumnType& type) {
     return type.kind->format == contract::Format::Kind::instant;
 }
-bool is_on_calendar(const MemberType& type) {
+bool is_on_calendar(const ColumnType& type) {
     return type.is(registers::kDateType) || is_time(type);
 }
 
@@ -55,14 +55,14 @@ std::optional<std::int64_t> parse_units(std::string_view sort_key, int decimals)
 }
 
 /// Returns nullopt unless the value has this type.  A member without a type needs whole numbers.
-std::optional<std::int64_t> read_measure(std::string_view sort_key, const MemberType& type) {
+std::optional<std::int64_t> read_measure(std::string_view sort_key, const ColumnType& type) {
     if (is_time(type)) return contract::parse_instant(sort_key.substr(1));
     if (type.is(registers::kDateType)) return contract::parse_date(sort_key.substr(1));
     return parse_units(sort_key, type.decimals);
 }
 
 /// Returns nullopt if the type cannot hold the value.
-std::optional<Json> write_measure(std::int64_t value, const MemberType& type) {
+std::optional<Json> write_measure(std::int64_t value, const ColumnType& type) {
     if (is_time(type)) return contract::write_instant(value);
     if (type.is(registers::kDateType)) return contract::write_date(value);
     if (type.decimals > 0) return contract::write_decimal(value, type.decimals);
@@ -85,17 +85,16 @@ QueryRefusal refuse_grouping(const api::Grouping& group) {
 }  // namespace
 
 std::vector<std::string> list_amounts(const registers::Table& description) {
-    auto members = description.members;
-    std::erase_if(members, [&](const std::string& name) {
-        return !is_number(description.type_of(name)) || name == registers::kRevisionArgument ||
-               std::ranges::count(description.key, name) > 0;
-    });
-    return members;
+    std::vector<std::string> names;
+    for (const auto& column : description.columns)
+        if (is_number(column.type) && column.name != registers::kRevisionArgument && !column.is_key)
+            names.push_back(column.name);
+    return names;
 }
 
-int count_mean_decimals(const MemberType& type) { return std::max(type.decimals, 2); }
+int count_mean_decimals(const ColumnType& type) { return std::max(type.decimals, 2); }
 
-std::optional<Json> restore_value(std::string_view sort_key, const MemberType& type) {
+std::optional<Json> restore_value(std::string_view sort_key, const ColumnType& type) {
     if (type.is(registers::kTextType)) return restore_text(sort_key);
     if (type.is(registers::kBooleanType) && sort_key.starts_with('3'))
         return Json{sort_key == "3true"};

@@ -21,12 +21,12 @@ namespace read_model {
 /// Returns the members that are numbers, apart from the key and the revision.
 std::vector<std::string> list_amounts(const registers::Table& description);
 /// Returns the decimals of the mean of a member.
-int count_mean_decimals(const registers::MemberType& type);
+int count_mean_decimals(const registers::ColumnType& type);
 
 /// Returns the value that has this sort key.  Returns nullopt if the key does not tell, as for a
 /// long text or a missing value, or if the value does not have this type.
 std::optional<base::Json> restore_value(std::string_view sort_key,
-                                        const registers::MemberType& type);
+                                        const registers::ColumnType& type);
 
 /// Collects records and their values, in any order.  All functions throw api::QueryRefusal.
 class Tally {
@@ -92,8 +92,8 @@ class Tally {
 
     const api::TotalsQuery& query_;
     text::TimeZone zone_ = find_zone(query_);
-    registers::MemberType grouped_type_;
-    std::vector<registers::MemberType> types_;  // of `of`
+    registers::ColumnType grouped_type_;
+    std::vector<registers::ColumnType> types_;  // of `of`
     std::vector<Group> groups_;
     std::map<std::string, std::uint32_t> numbers_;  // of the groups, by their order
     std::int64_t ungrouped_ = 0;

@@ -8,6 +8,7 @@
 #include "contract/disclosure.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/sqlite.hpp"
+#include "registers/catalog.hpp"
 #include "text/collation.hpp"
 #include "text/normal_form.hpp"
 #include "text/search.hpp"
@@ -156,8 +157,15 @@ SortKeyRange sort_keys_like(const std::string& sort_key) {
 Json parse_members(std::string_view text, const registers::Table& description) {
     auto value = base::parse_json(text);
     if (!value) throw DamagedFile{"a record is not JSON"};
-    return value->members() ? description.current_form(std::move(*value))
+    return value->members() ? description.lineage.current_form(std::move(*value))
                             : Json::object({{"value", *value}});
+}
+
+registers::SharedTable share_stored_table(std::string_view record, const std::string& collection) {
+    const auto version = registers::share_register(record);
+    if (version->name.empty() && !base::parse_json(record))
+        throw DamagedFile{"a record is not JSON"};
+    return registers::share_table(version, collection);
 }
 
 }  // namespace read_model

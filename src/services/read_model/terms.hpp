@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/json.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace read_model {
 
@@ -61,5 +61,7 @@ SortKeyRange sort_keys_like(const std::string& sort_key);
 /// Parses a record from the file, and returns its current form.  One that is not an object becomes
 /// `{"value":RECORD}`.  Throws DamagedFile.
 base::Json parse_members(std::string_view text, const registers::Table& description = {});
+/// Returns a table of a version of a contract, whose record is from the file.  Throws DamagedFile.
+registers::SharedTable share_stored_table(std::string_view record, const std::string& collection);
 
 }  // namespace read_model

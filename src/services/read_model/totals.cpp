@@ -56,7 +56,7 @@ class PrivateColumn {
 /// Returns the records whose cells make the totals of a member incomplete.
 RecordIds list_incomplete(const Collection& collection, const std::string& member) {
     const auto& missing = collection.list_missing(member);
-    return collection.description.computed.contains(member)
+    return collection.description->column(member).origin == registers::Origin::computed
                ? unite(missing, collection.list_outdated())
                : missing;
 }
@@ -66,8 +66,8 @@ using UnconvertedValues = std::map<std::int64_t, std::optional<std::string>>;
 
 UnconvertedValues read_unconverted(const Collection& collection, const std::string& member,
                                    const std::optional<RecordIds>& selected) {
-    const auto& table = collection.description;
-    const auto old = table.find_replaced(member);
+    const auto& table = *collection.description;
+    const auto old = table.lineage.find_replaced(member);
     if (old.empty()) return {};
     UnconvertedValues values;
     const PrivateColumn column{collection, old};
@@ -94,7 +94,7 @@ class TotalsReader {
   public:
     /// Only the constructor uses private terms.  `members` are all that `query` groups and adds up.
     TotalsReader(const Collection& collection, const api::TotalsQuery& query,
-                 const std::vector<Filter>& filters, const std::vector<std::string>& members)
+                 const std::vector<SortKeyFilter>& filters, const std::vector<std::string>& members)
         : collection_{collection},
           query_{query},
           selected_{collection.members.empty()
@@ -141,7 +141,7 @@ class TotalsReader {
             }
             auto row = database_.query("SELECT key, value FROM latest WHERE record = ?", {record});
             if (!row.next()) throw DamagedFile{"a record is missing"};
-            const auto members = parse_members(row.view(1), collection_.description);
+            const auto members = parse_members(row.view(1), *collection_.description);
             group.key = row.text(0);
             if (const auto* value = members.find(query_.group->member)) group.value = *value;
         });
@@ -168,8 +168,8 @@ class TotalsReader {
             const auto members = collection_.read_record(record);
             std::string sort_key;
             const auto find = [&](const std::string& member) {
-                sort_key =
-                    sort_key_of(members.find(member), collection_.description.type_of(member).kind);
+                sort_key = sort_key_of(members.find(member),
+                                       collection_.description->type_of(member).kind);
                 return reveal(find_private_column(member), number_of(record), sort_key);
             };
             const auto group =
@@ -248,7 +248,7 @@ class TotalsReader {
     const Collection& collection_;
     Database& database_ = collection_.database;
     const api::TotalsQuery& query_;
-    Tally tally_{query_, collection_.description};
+    Tally tally_{query_, *collection_.description};
     std::optional<RecordIds> selected_;
     bool reads_records_ = false;
     std::map<std::string, std::int64_t> member_ids_;  // of those that any record has
@@ -264,7 +264,7 @@ class TotalsReader {
 std::expected<api::Totals, api::QueryRefusal> read_totals(
     const Collection& collection, const api::TotalsQuery& query,
     const std::function<void()>& release_private_terms) {
-    const auto filters = make_filters(collection.database, query.records, collection.description);
+    const auto filters = make_filters(collection.database, query.records, *collection.description);
     const auto grouped = query.group ? query.group->member : "";
     auto why = refuse_members(collection, query.records, filters, grouped);
     for (const auto& member : query.of)

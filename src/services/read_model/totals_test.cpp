@@ -235,14 +235,14 @@ struct RandomFees : TotalledFees {
 
     /// Adds a random filter to the query, and removes from `keys` what it refuses.
     void add_random_filter(api::RecordQuery& query, bool is_reader, Words& keys) {
-        using enum api::FilterOperator;
+        using enum registers::Operator;
         const std::string member = std::array{"amount", "at", "day", "kind", "rank", "bonus"}.at(
             static_cast<std::size_t>(draw(is_reader ? 6 : 5)));
         const auto op = std::array{eq, ne, lt, ge, empty}.at(static_cast<std::size_t>(draw(5)));
         const auto limit = draw_value(member);
         const auto json = write_model_value(member, limit);
         const auto text = json.string() != nullptr ? *json.string() : base::write_json(json);
-        query.filters.push_back({member, op == empty ? "true" : text, op});
+        query.filters.push_back({member, op, op == empty ? "true" : text});
         std::erase_if(keys, [&](const std::string& key) {
             const auto& fee = model.at(key);
             if (std::ranges::count(fee.erased, member) > 0 || fee.lacks(member, is_reader))

@@ -16,6 +16,8 @@
 #include "read_model/histories.hpp"
 #include "read_model/schema.hpp"
 #include "read_model/terms.hpp"
+#include "registers/catalog.hpp"
+#include "registers/parser/parser.hpp"
 #include "text/normal_form.hpp"
 
 namespace read_model {
@@ -96,26 +98,26 @@ base::Height Writer::advance(const chain::ValidBlock& tip) {
 void Writer::follow_contracts(const ledger::State& state) {
     const auto texts = registers::list_contract_texts(state);
     if (contracts_ && std::ranges::equal(*contracts_, texts)) return;
-    auto entries = registers::list_collection_entries(state);
+    auto tables = registers::list_tables(state);
     for (auto row = database_.query("SELECT name FROM collections WHERE description != 'null'");
          row.next();)
-        entries.try_emplace(row.text(0));
+        tables.try_emplace(row.text(0), std::make_shared<const registers::Table>());
     hidden_.clear();
-    for (const auto& [name, entry] : entries) {
+    for (const auto& [name, table] : tables) {
         const auto id = find_or_add_collection(name).id;
-        const bool was_hidden = read_description(database_, id).is_hidden;
-        auto description = registers::Table::parse(entry);
-        const bool is_hidden = description.is_hidden;
+        const bool was_hidden = read_description(database_, id)->is_hidden;
+        const bool is_hidden = table->is_hidden;
         if (is_hidden ? database_.find_integer("SELECT 1 FROM records WHERE collection = ?", {id})
                             .has_value()
                       : was_hidden && has_records_or_trail(state, name))
             throw DamagedFile{"a contract has changed which collections are hidden"};
         if (is_hidden) hidden_.insert(name);
-        index_.describe(id, entry);
         const auto owner = ledger::find_collection_owner(state, name);
         const auto contract = ledger::contract_key(owner ? owner->contract : "");
-        outdated_.describe(id, name, contract, description.computed);
-        erased_cells_.describe(id, name, contract, std::move(description));
+        index_.describe(id,
+                        registers::extract_table(registers::read_record(state, contract), name));
+        outdated_.describe(id, name, contract, *table);
+        erased_cells_.describe(id, name, contract, table);
     }
     contracts_.emplace(texts.begin(), texts.end());
 }

@@ -6,7 +6,7 @@
 
 #include "base/loose_json.hpp"
 #include "ledger/organisations/staff_actions.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace service_accounts {
 
@@ -17,22 +17,18 @@ namespace {
 std::set<std::string> list_reading_roles(const ledger::Organisation& organisation,
                                          const ledger::State& state) {
     std::set<std::string> roles;
-    for (const auto& [name, entry] : registers::list_collection_entries(state))
-        if (registers::Table::parse(entry).has_private &&
-            ledger::may_give(organisation, "reads_" + name, state))
+    for (const auto& [name, table] : registers::list_tables(state))
+        if (table->has_private() && ledger::may_give(organisation, "reads_" + name, state))
             roles.insert("reads_" + name);
     return roles;
 }
 
-std::vector<std::string> list_generated_actions(const ledger::State& state, const char* verb) {
+std::vector<std::string> list_generated_actions(const ledger::State& state, registers::Verb verb) {
     std::vector<std::string> names;
-    for (const auto& record : registers::read_contract_records(state)) {
-        if (record.find("retired")) continue;
-        const auto& actions = loose::part_or_null(record, {"description", "actions"});
-        for (const auto& [name, action] : loose::members_or_none(actions))
-            if (contract::is_name(name) && loose::text_or_empty(action, "verb") == verb)
-                names.push_back(name);
-    }
+    for (const auto& one : registers::list_registers(state))
+        for (const auto& action : one->actions)
+            if (!one->is_retired && action.verb == verb && contract::is_name(action.name))
+                names.push_back(action.name);
     return names;
 }
 
@@ -48,7 +44,7 @@ std::vector<std::string> list_givable_roles(const ledger::Organisation& organisa
 std::vector<std::string> list_default_roles(const ledger::Organisation& organisation,
                                             const ledger::State& state) {
     auto roles = list_reading_roles(organisation, state);
-    for (const char* verb : {"create", "update"})
+    for (const auto verb : {registers::Verb::create, registers::Verb::update})
         for (const auto& name : list_generated_actions(state, verb)) {
             const auto version =
                 registers::read_version(registers::read_record(state, {"functions", name}));

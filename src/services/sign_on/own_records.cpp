@@ -10,7 +10,7 @@
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "ledger/functions.hpp"
-#include "registers/action_description.hpp"
+#include "registers/catalog.hpp"
 #include "registers/schema.hpp"
 
 namespace sign_on {
@@ -37,16 +37,14 @@ Json repeat_public_members(const Json& record, const Json& record_schema) {
 
 OwnRecords::OwnRecords(const ledger::State& state, const std::string& collection)
     : state_{state}, collection_{collection} {
-    auto owner = registers::find_owning_contract(state, collection);
-    const auto entry = registers::find_collection_entry(owner, collection);
-    table_ = registers::Table::parse(entry);
-    rights_ = registers::Rights::parse(entry);
-    update_ = registers::ActionDescription{std::move(owner), ""}.find_action(collection, "update");
-    const auto column = table_.current_name("account");
-    if (table_.key.size() == 1 && table_.type_of(column).is(registers::kWalletType) &&
-        std::ranges::count(loose::list_texts(entry, "unique"), column) > 0 &&
-        !registers::requires_member(loose::member_or_null(entry, "schema"), column))
-        column_ = column;
+    const auto owner = registers::find_owning_register(state, collection);
+    table_ = registers::share_table(owner, collection);
+    if (const auto* update = owner->find_action(collection, registers::Verb::update))
+        update_ = update->name;
+    const auto& account = table_->column(table_->lineage.current_name("account"));
+    if (table_->key.size() == 1 && account.type.is(registers::kWalletType) && account.is_unique &&
+        account.presence != registers::Presence::always_stored)
+        column_ = account.name;
 }
 
 std::optional<std::string> OwnRecords::find_mistake(bool is_filled_by_node) const {
@@ -59,15 +57,16 @@ std::optional<std::string> OwnRecords::find_mistake(bool is_filled_by_node) cons
         return right.covers(column_) && right.is_held_with({kLinkingRole}) && !right.needs_reason &&
                !right.needs_own_key;
     };
-    if (!is_filled_by_node || std::ranges::any_of(rights_.updates, lets_node)) return std::nullopt;
+    if (!is_filled_by_node || std::ranges::any_of(table_->rights.updates, lets_node))
+        return std::nullopt;
     return fmt::format("Single sign-on needs a right to give people their records. Add `update {0} "
                        "by {1} if !exists({0});` to the table {2}.",
                        column_, kLinkingRole, collection_);
 }
 
 bool OwnRecords::has_reader_among(const std::vector<std::string>& roles) const {
-    const auto own = Json::object({{"member", column_}, {"op", "eq"}, {"variable", "caller"}});
-    return std::ranges::any_of(rights_.reads, [&](const registers::ColumnRight& right) {
+    const registers::Condition own{.column = column_, .variable = registers::Variable::caller};
+    return std::ranges::any_of(table_->rights.reads, [&](const registers::ColumnRight& right) {
         return right.is_held_with(roles) && std::ranges::count(right.where, own) > 0;
     });
 }
@@ -75,7 +74,8 @@ bool OwnRecords::has_reader_among(const std::vector<std::string>& roles) const {
 std::optional<RecordLink> OwnRecords::find_link(const std::string& key,
                                                 const base::WalletId& wallet) const {
     if (column_.empty() || !contract::is_record_key(key)) return std::nullopt;
-    const auto stored = table_.current_form(registers::read_record(state_, {collection_, key}));
+    const auto stored =
+        table_->lineage.current_form(registers::read_record(state_, {collection_, key}));
     const auto present = loose::text_or_empty(stored, column_);
     if (stored.is_null() || present == base::text(wallet)) return std::nullopt;
     const auto update = ledger::find_function(state_, update_, cache_);

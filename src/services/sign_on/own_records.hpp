@@ -6,8 +6,7 @@
 #include <vector>
 
 #include "ledger/apply.hpp"
-#include "registers/rights.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace sign_on {
 
@@ -41,8 +40,7 @@ class OwnRecords {
     const ledger::State& state_;
     const std::string& collection_;
     mutable ledger::ValidationCache cache_;
-    registers::Table table_;
-    registers::Rights rights_;
+    registers::SharedTable table_;
     std::string update_;  // the name of the action
     std::string column_;  // empty unless the records can belong to people
 };

@@ -13,7 +13,7 @@
 #include "ledger/organisations/organisation.hpp"
 #include "os/random.hpp"
 #include "registers/action_description.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace sign_on {
 
@@ -33,10 +33,8 @@ Json read_signed_part(std::string_view part) {
 }
 
 bool is_sign_off(const std::string& function, const ledger::State& state) {
-    const auto owner = ledger::function_owner(state, function);
-    auto record =
-        registers::read_record(state, {ledger::kContractsCollection, "contract." + owner});
-    return registers::ActionDescription{std::move(record), function}.verb() == "sign";
+    auto owner = registers::find_register(state, ledger::function_owner(state, function));
+    return registers::ActionDescription{std::move(owner), function}.verb() == registers::Verb::sign;
 }
 
 }  // namespace

@@ -7,15 +7,13 @@
 #include "api/request.hpp"
 #include "base/hash.hpp"
 #include "base/loose_json.hpp"
-#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/proofs.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "contract/formats.hpp"
-#include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "registers/table.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace certificates {
 
@@ -79,77 +77,58 @@ std::vector<ledger::RecordKey> list_linked_rows(const Json& issued) {
     return keys;
 }
 
-DeclaredCertificate::DeclaredCertificate(Json contract, std::string collection)
-    : contract_{std::move(contract)}, collection_{std::move(collection)} {
-    for (const auto& [name, described] : loose::members_or_none(contract_, "collections"))
-        descriptions_[name] = registers::Table::parse(described);
-}
+DeclaredCertificate::DeclaredCertificate(registers::SharedRegister contract, std::string collection)
+    : contract_{std::move(contract)},
+      collection_{std::move(collection)},
+      declared_{contract_->table(collection_).certificate.value_or(registers::Certificate{})},
+      rows_{declared_.rows.value_or(registers::Certificate::Rows{})} {}
 
 std::vector<DeclaredCertificate> DeclaredCertificate::request_all(const Node& node) {
     std::vector<DeclaredCertificate> all;
     const auto answer = node.find("/v1/contracts").value_or(Json{});  // Older nodes lack it.
-    for (const Json& one : loose::items_or_none(loose::member_or_null(answer, "contracts")))
-        for (const auto& [name, described] : members_of(member_of(one, "collections"))) {
-            if (!loose::member_or_null(described, "certificate").members()) continue;
+    for (const Json& item : loose::items_or_none(loose::member_or_null(answer, "contracts"))) {
+        const auto one = registers::parse_register(item);
+        for (const auto& table : one->tables) {
+            if (!table.certificate) continue;
             // Another contract can have taken the collection from a retired one.
             const auto owner =
-                node.get(record_path("/v1/state", ledger::collection_owner_key(name)));
-            if (text_of(owner, "contract") == text_of(one, "name")) all.emplace_back(one, name);
+                node.get(record_path("/v1/state", ledger::collection_owner_key(table.name)));
+            if (text_of(owner, "contract") == one->name) all.emplace_back(one, table.name);
         }
+    }
     return all;
 }
 
-const registers::Table& DeclaredCertificate::describe(const std::string& collection) const {
-    static const registers::Table kUnknown;
-    const auto found = descriptions_.find(collection);
-    return found == descriptions_.end() ? kUnknown : found->second;
-}
-
-const Json& DeclaredCertificate::declared(std::string_view member) const {
-    return loose::part_or_null(contract_, {"collections", collection_, "certificate", member});
-}
-
-std::string DeclaredCertificate::title() const {
-    return declared("title").string() ? *declared("title").string() : "";
-}
-
 bool DeclaredCertificate::may_sign(const Json& wallet, const std::string& organisation) const {
-    auto allowed = loose::list_texts(declared("roles"));
+    auto allowed = declared_.roles;
     allowed.emplace_back("publisher");
     return !wallet.find("revoked") &&
            (!is_owned() || loose::text_or_empty(wallet, "organisation") == organisation) &&
            std::ranges::find_first_of(allowed, texts_of(wallet, "roles")) != allowed.end();
 }
 
-std::vector<RecordSelection::Condition> DeclaredCertificate::conditions(base::Time now) const {
-    return read_conditions(declared("where"), now);
+registers::Conditions DeclaredCertificate::conditions(base::Time now) const {
+    return bind_today(declared_.where, now);
 }
 
-std::string DeclaredCertificate::row_collection() const {
-    return loose::text_or_empty(declared("rows"), "collection");
-}
-
-std::vector<RecordSelection::Condition> DeclaredCertificate::row_conditions(base::Time now) const {
-    return read_conditions(loose::member_or_null(declared("rows"), "where"), now);
+registers::Conditions DeclaredCertificate::row_conditions(base::Time now) const {
+    return bind_today(rows_.where, now);
 }
 
 std::string DeclaredCertificate::find_row_parent(const Json& stored) const {
-    return loose::text_or_empty(stored, loose::text_or_empty(declared("rows"), "by"));
+    return loose::text_or_empty(stored, rows_.reference);
 }
 
-std::vector<RecordSelection::Condition> DeclaredCertificate::read_conditions(const Json& described,
-                                                                             base::Time now) const {
-    std::vector<RecordSelection::Condition> conditions;
-    for (const Json& one : loose::items_or_none(described)) {
-        const auto today = lang::read_utc_offset(contract_).day_of(now);
-        const auto day = contract::write_date(today + loose::number_or(one, "days", 0));
-        const auto value = one.find("value") ? *one.find("value") : Json{day.value_or("")};
-        const auto op = loose::text_or_empty(one, "op");
-        conditions.push_back({op == "eq" ? "where" : base::percent_encode(op),
-                              loose::text_or_empty(one, "member"),
-                              value.string() ? *value.string() : base::write_json(value)});
+registers::Conditions DeclaredCertificate::bind_today(const registers::Conditions& where,
+                                                      base::Time now) const {
+    registers::Conditions bound;
+    for (const auto& one : where) {
+        const auto day =
+            contract::write_date(contract_->utc_offset.day_of(now) + one.days.value_or(0));
+        bound.push_back(
+            {one.column, one.op, one.value.is_null() ? day.value_or("") : one.write_value()});
     }
-    return conditions;
+    return bound;
 }
 
 ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& records) const {
@@ -172,16 +151,17 @@ Json DeclaredCertificate::show_record(const ledger::RecordKey& own,
     auto values = Json::object();
     content.sources.try_emplace(own);
     if (!records.contains(own)) return values;
+    const auto& table = contract_->table(own.collection);
     for (const auto& path : paths) {
         const auto dot = path.find('.');
         auto key = own;
-        auto member = describe(own.collection).current_name(path.substr(0, dot));
+        auto member = table.lineage.current_name(path.substr(0, dot));
         if (dot != std::string::npos) {
-            const auto& target = describe(own.collection).type_of(member).target;
+            const auto& target = table.type_of(member).target;
             const auto referred = loose::text_or_empty(records.at(own).stored, member);
             if (target.empty() || referred.empty()) continue;
             key = {target, referred};
-            member = describe(key.collection).current_name(path.substr(dot + 1));
+            member = contract_->table(target).lineage.current_name(path.substr(dot + 1));
         }
         auto& digests = content.sources[key];
         if (!records.contains(key)) continue;
@@ -196,7 +176,7 @@ Json DeclaredCertificate::show_record(const ledger::RecordKey& own,
 }
 
 Json DeclaredCertificate::current_form(const std::string& collection, Json stored) const {
-    return describe(collection).current_form(std::move(stored));
+    return contract_->table(collection).lineage.current_form(std::move(stored));
 }
 
 }  // namespace certificates

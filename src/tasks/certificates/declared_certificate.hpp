@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The declaration `certificate` in the description of a contract, and what such a certificate
-// shows. The description can be any JSON.  clients/js/src/certificate_kinds.js must find the same
-// values.
+// The declaration `certificate` of a table, and what such a certificate shows.
+// clients/js/src/certificate_kinds.js must find the same values.
 #pragma once
 #include <map>
 #include <set>
@@ -12,7 +11,7 @@
 #include "client/node.hpp"
 #include "client/records.hpp"
 #include "ledger/state.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace certificates {
 
@@ -41,25 +40,23 @@ std::vector<ledger::RecordKey> list_linked_rows(const base::Json& issued);
 
 class DeclaredCertificate {
   public:
-    /// `contract` is an item of /v1/contracts, or the record of the contract.
-    DeclaredCertificate(base::Json contract, std::string collection);
+    DeclaredCertificate(registers::SharedRegister contract, std::string collection);
     /// Returns those of all contracts, including retired ones.
     static std::vector<DeclaredCertificate> request_all(const client::Node& node);
 
-    [[nodiscard]] const base::Json& contract() const { return contract_; }
+    [[nodiscard]] const registers::Register& contract() const { return *contract_; }
     [[nodiscard]] const std::string& collection() const { return collection_; }
     [[nodiscard]] std::string issued_collection() const { return collection_ + "_certificates"; }
-    [[nodiscard]] std::string title() const;
-    [[nodiscard]] std::string singular() const { return describe(collection_).singular; }
-    [[nodiscard]] bool is_owned() const { return describe(collection_).is_owned; }
+    [[nodiscard]] const std::string& title() const { return declared_.title; }
+    [[nodiscard]] std::string singular() const { return contract_->table(collection_).singular; }
+    [[nodiscard]] bool is_owned() const { return contract_->table(collection_).is_owned; }
     /// `wallet` is an answer of /v1/wallets.  `organisation` is empty unless `is_owned`.
     [[nodiscard]] bool may_sign(const base::Json& wallet, const std::string& organisation) const;
     /// Returns the conditions of `while`.
-    [[nodiscard]] std::vector<client::RecordSelection::Condition> conditions(base::Time now) const;
-    /// These two are empty unless it shows linked rows.
-    [[nodiscard]] std::string row_collection() const;
-    [[nodiscard]] std::vector<client::RecordSelection::Condition> row_conditions(
-        base::Time now) const;
+    [[nodiscard]] registers::Conditions conditions(base::Time now) const;
+    /// The collection and the conditions of linked rows are empty unless the certificate has some.
+    [[nodiscard]] const std::string& row_collection() const { return rows_.table; }
+    [[nodiscard]] registers::Conditions row_conditions(base::Time now) const;
     /// Returns the key of the record that a linked row belongs to.
     [[nodiscard]] std::string find_row_parent(const base::Json& stored) const;
     /// `issued` is the record of a certificate.  It can name members by their former names.
@@ -67,17 +64,17 @@ class DeclaredCertificate {
     [[nodiscard]] base::Json current_form(const std::string& collection, base::Json stored) const;
 
   private:
-    [[nodiscard]] std::vector<client::RecordSelection::Condition> read_conditions(
-        const base::Json& described, base::Time now) const;
+    /// Returns the conditions as a request has them, with a date in place of `today`.
+    [[nodiscard]] registers::Conditions bind_today(const registers::Conditions& where,
+                                                   base::Time now) const;
     /// Returns the values of one record, and adds their sources to `content`.
     base::Json show_record(const ledger::RecordKey& own, const std::vector<std::string>& paths,
                            const SourceRecords& records, ShownContent& content) const;
-    [[nodiscard]] const registers::Table& describe(const std::string& collection) const;
-    [[nodiscard]] const base::Json& declared(std::string_view member) const;
 
-    base::Json contract_;
+    registers::SharedRegister contract_;
     std::string collection_;
-    std::map<std::string, registers::Table> descriptions_;
+    registers::Certificate declared_;
+    registers::Certificate::Rows rows_;
 };
 
 }  // namespace certificates

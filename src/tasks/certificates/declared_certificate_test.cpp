@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "certificates/declared_certificate.hpp"
 
+#include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <zlib.h>
@@ -13,6 +14,7 @@
 #include "contract/file_schema.hpp"
 #include "lang/compiler.hpp"
 #include "registers/differences/certificate_difference.hpp"
+#include "registers/parser/parser.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace certificates {
@@ -32,20 +34,17 @@ constexpr const char* kToolCertificate = R"(certificate "Tool" for tools {
 
 Json json_of(const std::string& text) { return base::parse_json(text).value(); }
 
-Json describe_tools(const std::string& certificate) {
-    return lang::compile(R"(contract lab;
+registers::SharedRegister describe_tools(const std::string& certificate) {
+    const auto compiled = lang::compile(R"(contract lab;
 collection makers { key id: string(1..9); title: private string was name; create; }
 collection tools owned {
     key id: string(1..9); maker?: ref makers; code?: private int; size: int; last: date;
     report?: private file(1 MB); create;
-})" + certificate)
-        .value()
-        .collections;
+})" + certificate);
+    return registers::parse_register(compiled.value());
 }
 
-DeclaredCertificate declare_tool() {
-    return {Json::object({{"collections", describe_tools(kToolCertificate)}}), "tools"};
-}
+DeclaredCertificate declare_tool() { return {describe_tools(kToolCertificate), "tools"}; }
 
 const std::string kSealed = R"([{"...":")" + std::string(43, 'A') + R"("}])";
 const Json kIssuedTool = json_of(R"({"record":"T1","members":["code","maker.name","report"]})");
@@ -76,8 +75,9 @@ TEST(DeclaredCertificate, finds_the_key_of_a_public_file_at_any_depth) {
 
 TEST(DeclaredCertificate, turns_its_condition_into_filters) {
     std::vector<std::string> filters;
-    for (const auto& [op, member, value] : declare_tool().conditions({2 * 86'400 + 5}))
-        filters.push_back((op + ' ').append(member).append(" ").append(value));
+    for (const auto& one : declare_tool().conditions({2 * 86'400 + 5}))
+        filters.push_back(
+            fmt::format("{} {} {}", name_operator(one.op), one.column, one.write_value()));
     EXPECT_THAT(filters, ElementsAre("ge last 1970-01-02", "in size [1,2]"));
 }
 
@@ -98,7 +98,9 @@ TEST(DeclaredCertificate, reads_any_description) {
         for (const char* part : {"certificate", "schema", "was", "singular"})
             entry.set(part, json_of(junk));
         const DeclaredCertificate declared{
-            Json::object({{"collections", Json::object({{"tools", entry}})}}), "tools"};
+            registers::parse_register(
+                Json::object({{"collections", Json::object({{"tools", entry}})}})),
+            "tools"};
         const auto tool = json_of(R"({"code":1,"maker":"M1"})");
         EXPECT_EQ(
             declared.show(kIssuedTool, {{{"tools", "T1"}, {"T1", tool, registers::Row{tool}}}})
@@ -112,7 +114,7 @@ TEST(DeclaredCertificate, reads_any_description) {
 TEST(DeclaredCertificate, can_be_added_and_changed_but_not_removed) {
     const auto compare = [](const std::string& before, const std::string& after) {
         registers::ContractDifference result;
-        registers::describe_certificate_changes(describe_tools(before), describe_tools(after),
+        registers::describe_certificate_changes(*describe_tools(before), *describe_tools(after),
                                                 result);
         return result;
     };

@@ -4,13 +4,13 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "base/loose_json.hpp"
 #include "certificates/publication.hpp"
 #include "certificates/record_credential.hpp"
 #include "certificates/status_list.hpp"
 #include "lang/compiler.hpp"
 #include "lang/format.hpp"
 #include "registers/differences/certificate_difference.hpp"
+#include "registers/parser/parser.hpp"
 #include "test_node/test_node.hpp"
 
 namespace certificates {
@@ -40,9 +40,11 @@ certificate "Logbook" for pilots {{ {} issue by clerk; }})",
 std::string compile_logbook(const std::string& source) {
     const auto compiled = lang::compile(source);
     if (!compiled) return compiled.error().front().message + " | " + compiled.error().front().hint;
-    return base::loose::text_or_empty(
-        base::loose::part_or_null(compiled->collections, {"pilots", "certificate", "rows"}),
-        "formulas");
+    return registers::parse_register(*compiled)
+        ->table("pilots")
+        .certificate.value()
+        .rows.value()
+        .formulas;
 }
 
 /// The pilots 1 and 2 each have the flight with their number.  All flights show the same values.
@@ -134,7 +136,10 @@ TEST(LinkedRows, have_only_formulas_that_follow_from_the_shown_values) {
 }
 
 TEST(LinkedRows, appear_in_the_review_of_a_version) {
-    const auto old = lang::compile(write_logbook(kFlownRows)).value().collections;
+    const auto parse = [](const std::string& body) {
+        return registers::parse_register(lang::compile(write_logbook(body)).value());
+    };
+    const auto old = parse(kFlownRows);
     for (const auto& [body, expected] : std::vector<std::pair<std::string, std::string>>{
              {"show flights by pilot where flown: id;", "show linked rows of flights with id."},
              {"show flights by pilot: plane.name, hours;", "another condition for its rows"},
@@ -142,8 +147,7 @@ TEST(LinkedRows, appear_in_the_review_of_a_version) {
              {"show pilots by trainer: id;", "with such rows become out of date"},
              {"show id;", "lacks its linked rows"}}) {
         registers::ContractDifference result;
-        registers::describe_certificate_changes(
-            old, lang::compile(write_logbook(body)).value().collections, result);
+        registers::describe_certificate_changes(*old, *parse(body), result);
         EXPECT_THAT(list_english(body == "show id;" ? result.obstacles : result.sentences),
                     testing::Contains(testing::HasSubstr(expected)));
     }

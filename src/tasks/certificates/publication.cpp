@@ -132,13 +132,12 @@ Publication::Summary Publication::write(const std::vector<Site>& sites) {
 
 void Publication::read(const std::string& collection, const RecordSelection& selection,
                        const std::function<void(ListedRecord)>& visit, Values values) {
-    auto all = request_collections(node_);
-    const auto listed = std::ranges::find(all, collection, &ListedCollection::name);
-    if (listed == all.end() || listed->count == 0) return;
-    // A condition can name an optional member that no record has had yet.
+    if (request_record_count(node_, collection) == 0) return;
+    auto listed = std::make_shared<registers::Table>(*request_collection(node_, collection));
+    // A condition can name an optional column that no record has had yet.
     for (const auto& condition : selection.conditions)
-        if (!listed->find(condition.member)) listed->members.push_back({condition.member});
-    RecordReader reader{node_, *listed, wallet_};
+        if (!listed->find(condition.column)) listed->columns.push_back({condition.column});
+    RecordReader reader{node_, listed, wallet_};
     if (values == Values::only_public) reader.skip_private_values();
     bool has_private = listed->has_private();
     const auto require_access = [&] {

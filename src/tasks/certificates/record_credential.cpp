@@ -16,7 +16,6 @@
 #include "client/private_values.hpp"
 #include "client/proofs.hpp"
 #include "contract/formats.hpp"
-#include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 
@@ -32,10 +31,11 @@ class CredentialProver {
   public:
     CredentialProver(const Publication& publication, const Site& site)
         : publication_{publication}, site_{site}, declared_{site.declared.value()} {
-        const auto contract = text_of(declared_.contract(), "name");
+        const auto& contract = declared_.contract();
         expect(ledger::collection_owner_key(declared_.collection()),
-               Json::object({{"contract", contract}}), {"contract"});
-        expect(ledger::contract_key(contract), declared_.contract(), {"version"});
+               Json::object({{"contract", contract.name}}), {"contract"});
+        expect(ledger::contract_key(contract.name), Json::object({{"version", contract.version}}),
+               {"version"});
         expect(site.key, site.record, {"name", "url"});
         add_signer();
     }
@@ -129,10 +129,9 @@ std::string name_status_list(const Site& site) {
     return "status-" + site.declared.value().collection() + ".jwt";
 }
 
-std::optional<std::int64_t> find_expiry(const Json& issued, const Json& declaring) {
+std::optional<std::int64_t> find_expiry(const Json& issued, const registers::Register& declaring) {
     const auto day = contract::parse_date(base::loose::text_or_empty(issued, "expires"));
-    return day ? std::optional{lang::read_utc_offset(declaring).start_of(*day + 1).seconds}
-               : std::nullopt;
+    return day ? std::optional{declaring.utc_offset.start_of(*day + 1).seconds} : std::nullopt;
 }
 
 bool fits_one_proof(const ShownContent& content) {

@@ -12,7 +12,8 @@ namespace certificates {
 
 std::string name_status_list(const Site& site);
 /// Returns the first second after the last day of a certificate's record, if it has such a day.
-std::optional<std::int64_t> find_expiry(const base::Json& issued, const base::Json& declaring);
+std::optional<std::int64_t> find_expiry(const base::Json& issued,
+                                        const registers::Register& declaring);
 
 /// Returns whether one request for a proof can name all sources.  clients/js/src/linked_rows.js
 /// applies the same limits before a certificate is issued.

@@ -78,7 +78,7 @@ RecordPublisher::RecordPublisher(Publication& publication, const Site& site)
 RecordSelection RecordPublisher::select_own() const {
     RecordSelection selection;
     if (declared_.is_owned())
-        selection.conditions.push_back({"where", "owner", site_.organisation});
+        selection.conditions.push_back({"owner", registers::Operator::eq, site_.organisation});
     return selection;
 }
 

@@ -27,9 +27,9 @@ void remove_known_ids(const client::Node& node, std::set<std::string>& ids) {
     std::set<std::string> names{"certificates"};
     for (const auto& kind : DeclaredCertificate::request_all(node))
         names.insert(kind.issued_collection());
-    for (const auto& collection : client::request_collections(node)) {
-        if (ids.empty() || collection.count == 0 || !names.contains(collection.name)) continue;
-        client::RecordReader reader{node, collection, nullptr};
+    for (const auto& [name, count] : client::request_record_counts(node)) {
+        if (ids.empty() || count == 0 || !names.contains(name)) continue;
+        client::RecordReader reader{node, client::request_collection(node, name), nullptr};
         reader.skip_private_values();
         reader.read({}, [&](const client::ListedRecord& record) {
             const auto state = loose::text_or_empty(record.stored, "state");

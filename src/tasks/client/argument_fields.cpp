@@ -9,10 +9,10 @@
 
 #include "api/request.hpp"
 #include "base/nearest.hpp"
-#include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
+#include "client/lists/collections.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
 #include "contract/decimal_range.hpp"
@@ -118,7 +118,7 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
 /// Inside a list or an object, JSON already has the types, but a decimal can lack its zeros,
 /// and a time can have an offset or a fraction.
 bool respell_part(const registers::SchemaPart& part, Json& value) {
-    if (const auto type = registers::read_member_type(part.schema);
+    if (const auto type = registers::read_column_type(part.schema);
         (type.is(registers::kDecimalType) || type.is(registers::kInstantType)) &&
         (value.string() || value.integer()))
         value = type.kind->read(value.string() ? *value.string() : base::write_json(value), type);
@@ -242,7 +242,7 @@ std::expected<Json, std::string> ArgumentField::convert(std::string_view text) c
     if (is_date() && !is_calendar_date(text))
         return std::unexpected{path +
                                " is a day that does not exist. Check the month and the day."};
-    const auto type = registers::read_member_type(schema);
+    const auto type = registers::read_column_type(schema);
     const std::string meant{find_meant_choice(*this, text)};
     auto value = type.kind->read != nullptr ? type.kind->read(meant, type) : Json{meant};
     try {
@@ -293,16 +293,22 @@ ArgumentFields ArgumentFields::request(const Node& node, const std::string& acti
                           action + " was retired in block " + base::write_json(*retired)}};
     const auto function = node.get(path + '@' + std::to_string(number_of(*current, "version")));
     if (!current->find("contract")) return {action, member_of(function, "params")};
-    auto contract =
-        node.get("/v1/contracts/" + base::percent_encode(text_of(*current, "contract")));
-    return {action, member_of(function, "params"), {std::move(contract), action}};
+    return {action,
+            member_of(function, "params"),
+            {request_register(node, text_of(*current, "contract")), action}};
+}
+
+std::string ArgumentFields::find_update() const {
+    const auto* update =
+        description_.contract().find_action(description_.table().name, registers::Verb::update);
+    return update == nullptr ? "" : update->name;
 }
 
 void ArgumentFields::add_fields(const ArgumentField& parent) {
     for (const auto& [name, property] : registers::list_member_schemas(parent.schema)) {
         if (parent.path.empty() && name == contract::kReadersArgument) continue;
-        if (description_.verb() == "update" && name == contract::kRemoveFilesMember &&
-            parent.steps.size() == 1)
+        if (description_.verb() == registers::Verb::update &&
+            name == contract::kRemoveFilesMember && parent.steps.size() == 1)
             continue;
         const auto plain = checked_plain_schema(property);
         const auto file = contract::read_file_limits(property);

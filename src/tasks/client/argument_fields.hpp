@@ -60,6 +60,8 @@ class ArgumentFields {
     [[nodiscard]] const std::string& action() const { return action_; }
     [[nodiscard]] const contract::Schema& schema() const { return schema_; }
     [[nodiscard]] const registers::ActionDescription& description() const { return description_; }
+    /// Returns the name of the generated `update` of the same table, or an empty text.
+    [[nodiscard]] std::string find_update() const;
     /// They have the order of the source, if the function belongs to a contract.
     [[nodiscard]] const std::vector<ArgumentField>& fields() const { return fields_; }
     /// Returns null if there is no field with this path or short path.

@@ -21,6 +21,7 @@
 namespace client {
 
 using base::Json;
+using registers::Operator;
 
 namespace {
 
@@ -28,9 +29,10 @@ std::string write_selection(const RecordSelection& selection, base::Time now, bo
     std::string query;
     for (const auto& [member, value] : selection.where)
         query += "&where." + base::percent_encode(member) + '=' + base::percent_encode(value);
-    for (const auto& [op, member, value] : selection.conditions)
-        query += '&' + base::percent_encode(op) + '.' + base::percent_encode(member) + '=' +
-                 base::percent_encode(value);
+    for (const auto& condition : selection.conditions)
+        query += fmt::format("&{}.{}={}", registers::name_list_parameter(condition.op),
+                             base::percent_encode(condition.column),
+                             base::percent_encode(condition.write_value()));
     if (!selection.view.empty()) query += "&view=" + base::percent_encode(selection.view);
     // Older nodes do not know this parameter.
     if (const auto today = selection.today.value_or(find_utc_offset(now).day_of(now));
@@ -57,20 +59,22 @@ std::string write_where_list(const std::string& text) {
     return base::write_json(items);
 }
 
-RecordSelection::Condition parse_where_option(const std::string& option) {
-    const auto member = option.substr(0, option.find_first_of("=!<> "));
-    const auto start = std::min(option.find_first_not_of(' ', member.size()), option.size());
+registers::Condition parse_where_option(const std::string& option) {
+    const auto column = option.substr(0, option.find_first_of("=!<> "));
+    const auto start = std::min(option.find_first_not_of(' ', column.size()), option.size());
     const auto rest = option.substr(start);
-    if (!member.empty() && (rest == "is empty" || rest == "is not empty"))
-        return {"empty", member, rest == "is empty" ? "true" : "false"};
-    const std::pair<std::string_view, std::string_view> signs[] = {
-        {"=", "where"}, {"!=", "ne"}, {"<=", "le"},  {"<", "lt"},
-        {">=", "ge"},   {">", "gt"},  {"in ", "in"}, {"refers to ", "refers"}};
+    if (!column.empty() && (rest == "is empty" || rest == "is not empty"))
+        return {column, Operator::empty, rest == "is empty" ? "true" : "false"};
+    const std::pair<std::string_view, Operator> signs[] = {
+        {"=", Operator::eq},   {"!=", Operator::ne},
+        {"<=", Operator::le},  {"<", Operator::lt},
+        {">=", Operator::ge},  {">", Operator::gt},
+        {"in ", Operator::in}, {"refers to ", Operator::refers}};
     for (const auto& [sign, op] : signs) {
-        if (member.empty() || !rest.starts_with(sign)) continue;
+        if (column.empty() || !rest.starts_with(sign)) continue;
         auto value = rest.substr(sign.size());
-        if (start > member.size()) value.erase(0, value.find_first_not_of(' '));
-        return {std::string{op}, member, op == "in" ? write_where_list(value) : value};
+        if (start > column.size()) value.erase(0, value.find_first_not_of(' '));
+        return {column, op, op == Operator::in ? write_where_list(value) : value};
     }
     throw UsageError{std::string{"--where needs "} + kWhereForms +
                      ". Quote it for the shell: --where 'valid_until<=2027-01-25'."};
@@ -78,15 +82,14 @@ RecordSelection::Condition parse_where_option(const std::string& option) {
 
 }  // namespace
 
-std::vector<RecordSelection::Condition> parse_where_options(
-    const std::vector<std::string>& options) {
-    std::vector<RecordSelection::Condition> conditions;
+registers::Conditions parse_where_options(const std::vector<std::string>& options) {
+    registers::Conditions conditions;
     std::ranges::transform(options, std::back_inserter(conditions), parse_where_option);
     return conditions;
 }
 
 std::string describe_outdated(const Node& node, const std::string& collection) {
-    if (!request_collection_entry(node, collection).find("computed")) return "";
+    if (!request_table(node, collection)->has_column_of(registers::Origin::computed)) return "";
     const auto page = node.get("/v1/records/" + base::percent_encode(collection) + "?limit=0");
     const auto count = page.find("outdated") ? number_of(page, "outdated") : 0;
     if (count == 0) return "";
@@ -94,24 +97,25 @@ std::string describe_outdated(const Node& node, const std::string& collection) {
            ". Run `jotchain recompute " + collection + "`.";
 }
 
-ListedView request_view(const Node& node, const std::string& collection, const std::string& name) {
-    const auto answer = node.get("/v1/contracts");
-    const auto view = api::ContractView::find(list_of(answer, "contracts"), collection, name);
+registers::View request_view(const Node& node, const std::string& collection,
+                             const std::string& name) {
+    if (name.empty()) return {};
+    const auto all = request_registers(node);
+    const auto view = api::find_view(all, collection, name);
     if (!view) throw UsageError{view.error()};
-    return {view->sort(), view->needs_caller(), view->columns(), view->group(),
-            view->list_tested()};
+    return **view;
 }
 
-RecordReader::RecordReader(Node node, ListedCollection collection, jose::Signer* wallet)
+RecordReader::RecordReader(Node node, registers::SharedTable collection, jose::Signer* wallet)
     : node_{std::move(node)}, collection_{std::move(collection)}, wallet_{wallet} {}
 
 bool RecordReader::can_read_private() {
     if (skips_private_) return false;
     if (!has_access_) {
         // This request has no conditions, so that a mistake in them does not look like a refusal.
-        note_ = try_private_request(collection_.name, [this] {
+        note_ = try_private_request(collection_->name, [this] {
             node_.get_signed_in(
-                "/v1/private/" + base::percent_encode(collection_.name) + "?limit=0", wallet_);
+                "/v1/private/" + base::percent_encode(collection_->name) + "?limit=0", wallet_);
         });
         has_access_ = note_.empty();
     }
@@ -124,7 +128,7 @@ Json RecordReader::request_public(const std::string& path) {
 }
 
 std::string RecordReader::write_query(const RecordSelection& selection) const {
-    return write_selection(selection, node_.clock().now(), !collection_.derived.empty());
+    return write_selection(selection, node_.clock().now(), !collection_->derived.empty());
 }
 
 std::string RecordReader::note() const {
@@ -143,7 +147,7 @@ RowsAnswer RecordReader::request(NewerParameters& newer, const std::string& priv
 
 RowsAnswer RecordReader::request_either(const std::string& private_path,
                                         const std::string& public_path) {
-    if (!collection_.has_private() || !can_read_private()) {
+    if (!collection_->has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
         auto answer = request_public(public_path);
         if (!has_digests(answer) || !can_read_private()) return RowsAnswer{std::move(answer)};
@@ -156,49 +160,51 @@ RowsAnswer RecordReader::request_either(const std::string& private_path,
     return page;
 }
 
-void RecordReader::check_member(const std::string& name) {
-    if (std::ranges::count(collection_.derived, name, &ListedCollection::Member::name) > 0) return;
-    const auto* member = collection_.find(name);
-    if (member && member->is_private && !can_read_private())
+std::int64_t RecordReader::count_records() const {
+    return request_record_count(node_, collection_->name);
+}
+
+void RecordReader::check_column(const std::string& name) {
+    if (registers::find_path(collection_->derived, name) != nullptr) return;
+    const auto* column = collection_->find(name);
+    if (column && column->type.is_private && !can_read_private())
         throw RefusedError{"The member " + name +
                            " is private, so records cannot be selected or sorted by it without "
                            "reading its values." +
                            (note_.empty() ? "" : ' ' + note_)};
-    // The members are not known before the first record.
-    if (member || (collection_.count == 0 && collection_.members.empty())) return;
-    std::vector<std::string> known;
-    for (const auto& other : collection_.members) known.push_back(other.name);
-    throw UsageError{"No record in " + collection_.name + " has the member " + name + '.' +
-                     suggest_listed_name(name, known)};
+    // The columns are not known before the first record.
+    if (column || (collection_->columns.empty() && count_records() == 0)) return;
+    throw UsageError{"No record in " + collection_->name + " has the member " + name + '.' +
+                     suggest_listed_name(name, collection_->list_names())};
 }
 
-ListedView RecordReader::prepare(const RecordSelection& selection) {
-    for (const auto& filter : selection.where) check_member(filter.first);
-    for (const auto& [op, member, value] : selection.conditions)
-        check_member(op == "refers" ? member.substr(0, member.find('.')) : member);
-    auto view = selection.view.empty() ? ListedView{}
-                                       : request_view(node_, collection_.name, selection.view);
-    for (const auto& member : view.tested)
-        if (const auto* known = collection_.find(member); known && known->is_private)
-            check_member(member);
-    needs_caller_ = view.needs_caller;
+registers::View RecordReader::prepare(const RecordSelection& selection) {
+    for (const auto& filter : selection.where) check_column(filter.first);
+    for (const auto& one : selection.conditions)
+        check_column(one.op == Operator::refers ? one.column.substr(0, one.column.find('.'))
+                                                : one.column);
+    auto view = request_view(node_, collection_->name, selection.view);
+    bool has_paths = false;
+    for (const auto& condition : view.where) {
+        if (collection_->type_of(condition.column).is_private) check_column(condition.column);
+        has_paths = has_paths || condition.column.contains('.');
+    }
+    needs_caller_ = view.needs_caller();
     const bool has_private_inputs =
         selection.with_derived &&
-        std::ranges::any_of(collection_.derived, &ListedCollection::Member::is_private);
-    const bool has_paths =
-        std::ranges::any_of(view.tested, [](const std::string& one) { return one.contains('.'); });
+        std::ranges::any_of(collection_->derived, &registers::Column::has_private_part);
     // Without a login, the derived cells have marks.
     const auto sign_in = [this] { node_.get_signed_in("/v1/collections", wallet_); };
     reads_linked_ = (has_private_inputs || has_paths || selection.searches_titles) &&
-                    !skips_private_ && try_private_request(collection_.name, sign_in).empty();
+                    !skips_private_ && try_private_request(collection_->name, sign_in).empty();
     return view;
 }
 
 Json RecordReader::read_totals(const RecordSelection& selection, const std::string& parameters) {
     prepare(selection);
-    const auto path = "/v1/totals/" + base::percent_encode(collection_.name);
+    const auto path = "/v1/totals/" + base::percent_encode(collection_->name);
     const auto query = '?' + write_query(selection) + parameters;
-    auto answer = collection_.has_private() && can_read_private()
+    auto answer = collection_->has_private() && can_read_private()
                       ? node_.get_signed_in(path + "/private" + query, wallet_)
                       : request_public(path + query);
     undecided_ = base::loose::number_or(answer, "undecided", 0);
@@ -209,9 +215,9 @@ void RecordReader::read(const RecordSelection& selection,
                         const std::function<void(ListedRecord)>& visit) {
     const auto view = prepare(selection);
     const auto sort = selection.sort.substr(selection.sort.starts_with('-') ? 1 : 0);
-    if (!sort.empty() && sort != "key") check_member(sort);
+    if (!sort.empty() && sort != "key") check_column(sort);
     const auto request_page = [this](const std::string& query) {
-        const auto rest = base::percent_encode(collection_.name) + '?' + query.substr(1);
+        const auto rest = base::percent_encode(collection_->name) + '?' + query.substr(1);
         return request(list_parameters_, "/v1/private/" + rest, "/v1/records/" + rest);
     };
     Rows rows{collection_, request_page, visit, selection.limit.value_or(INT64_MAX)};
@@ -226,13 +232,13 @@ std::int64_t RecordReader::read_history(const std::string& key,
                                         const std::function<void(Json)>& visit) {
     reads_linked_ = false;
     std::int64_t begins_at = 0;
-    const auto record = base::percent_encode(collection_.name) + '/' + base::percent_encode(key);
+    const auto record = base::percent_encode(collection_->name) + '/' + base::percent_encode(key);
     for_each_page([&](const std::string& after) {
         const auto query = "?limit=50" + after;
         auto page = request(history_parameters_, "/v1/private/" + record + "/history" + query,
                             "/v1/history/" + record + query);
         for (const Json& item : list_of(page.document, "versions")) {
-            auto version = skips_private_ ? item : page.read_version(collection_, item);
+            auto version = skips_private_ ? item : page.read_version(*collection_, item);
             version.erase("emptied");
             version.erase("missing");
             visit(std::move(version));

@@ -22,11 +22,6 @@ namespace client {
 /// A record must meet all conditions.
 struct RecordSelection {
     using Filters = std::vector<std::pair<std::string, std::string>>;  // member and value
-    struct Condition {
-        std::string op;  // the prefix of its parameter in the API, such as `le`
-        std::string member;
-        std::string value;
-    };
 
     std::vector<std::string> keys = {};  // any number, but not with `sort`; empty: all keys
     Filters where = {};
@@ -34,7 +29,7 @@ struct RecordSelection {
     std::string sort = {};                   // MEMBER, -MEMBER, or - for the keys in reverse
     std::optional<std::int64_t> at = {};     // a height; not with `search` and `sort`
     std::optional<std::int64_t> limit = {};  // for all pages together
-    std::vector<Condition> conditions = {};
+    registers::Conditions conditions = {};   // comparisons with values
     std::string view = {};
     std::optional<std::int64_t> today = {};  // by default that of this machine
     bool only_outdated = false;              // not with `at`
@@ -48,27 +43,22 @@ inline constexpr const char* kWhereForms =
     "MEMBER=VALUE, or with !=, <, <=, > or >=; 'MEMBER in A,B' or with a list in JSON; 'MEMBER is "
     "empty'; 'MEMBER is not empty'; 'MEMBER refers to KEY'";
 /// Reads the values of `--where`, which have one of kWhereForms.  Throws UsageError.
-std::vector<RecordSelection::Condition> parse_where_options(
-    const std::vector<std::string>& options);
+registers::Conditions parse_where_options(const std::vector<std::string>& options);
 
 /// Returns a warning if some records were last written before a formula, or else "".
 std::string describe_outdated(const Node& node, const std::string& collection);
-struct ListedView {
-    std::string sort;
-    bool needs_caller = false;
-    std::vector<std::string> columns = {};
-    std::string group = {};
-    std::vector<std::string> tested = {};  // the members of its conditions
-};
-/// Throws UsageError, with a similar name, if the collection has no such view.
-ListedView request_view(const Node& node, const std::string& collection, const std::string& name);
+/// Returns a view of all records for an empty name.  Throws UsageError, with a similar name, if the
+/// collection has no such view.
+registers::View request_view(const Node& node, const std::string& collection,
+                             const std::string& name);
 
 /// Reads one collection.  If it has private members, the reader signs in.  If the node refuses
 /// that, it continues without the private values.
 class RecordReader {
   public:
-    /// Signs in with `wallet`, or opens the wallet of the options when it needs one.
-    RecordReader(Node node, ListedCollection collection, jose::Signer* wallet = nullptr);
+    /// `collection` is from `request_collection`.  The reader signs in with `wallet`, or opens the
+    /// wallet of the options when it needs one.
+    RecordReader(Node node, registers::SharedTable collection, jose::Signer* wallet = nullptr);
 
     /// The reader then does not sign in.
     void skip_private_values() { skips_private_ = true; }
@@ -87,7 +77,9 @@ class RecordReader {
     /// `skip_private_values`. Returns the height of the snapshot at which the history begins, or 0.
     std::int64_t read_history(const std::string& key, const std::function<void(base::Json)>& visit);
 
-    [[nodiscard]] const ListedCollection& collection() const { return collection_; }
+    [[nodiscard]] const registers::SharedTable& collection() const { return collection_; }
+    /// Asks the node for the number of all records.
+    [[nodiscard]] std::int64_t count_records() const;
     /// Says which values and records were missing in what was read so far.  Empty if none were.
     [[nodiscard]] std::string note() const;
 
@@ -98,12 +90,12 @@ class RecordReader {
     RowsAnswer request_either(const std::string& private_path, const std::string& public_path);
     base::Json request_public(const std::string& path);
     [[nodiscard]] std::string write_query(const RecordSelection& selection) const;
-    void check_member(const std::string& name);
-    /// Checks the members of the conditions, and returns the view.
-    ListedView prepare(const RecordSelection& selection);
+    void check_column(const std::string& name);
+    /// Checks the columns of the conditions, and returns the view.
+    registers::View prepare(const RecordSelection& selection);
 
     Node node_;
-    ListedCollection collection_;
+    registers::SharedTable collection_;
     jose::Signer* wallet_;
     NewerParameters list_parameters_{"&compact=true&following=true"};
     NewerParameters history_parameters_;

@@ -72,7 +72,7 @@ std::vector<std::string> seal_actions(const Node& node, std::vector<Json>& actio
                                        ? *mistake
                                        : "Action " + std::to_string(i + 1) + ": " + *mistake);
         action = seal_action(node, functions.at(name), action, disclosures);
-        if (functions.at(name).description().verb() == "sign")
+        if (functions.at(name).description().verb() == registers::Verb::sign)
             sign_offs.push_back("You give this sign-off: " +
                                 functions.at(name).write_for_shell(action));
     }

@@ -49,7 +49,7 @@ bool has_read_model(const Node& node) {
 }
 
 /// Reads keys from the list of a collection.  Without `wanted`, it reads all of them.
-std::set<std::string> read_listed_keys(const Node& node, ListedCollection collection,
+std::set<std::string> read_listed_keys(const Node& node, registers::SharedTable collection,
                                        std::vector<std::string> wanted) {
     RecordReader reader{node, std::move(collection)};
     reader.skip_private_values();
@@ -131,8 +131,9 @@ StoredKeys find_stored_keys(const Node& node, const std::set<std::string>& texts
     std::ranges::copy_if(texts, std::back_inserter(wanted), may_be_key);
     if (wanted.size() <= kSingleRequestsMax || !has_read_model(node))
         return {find_keys_in_state(node, wanted), {}};
+    auto counts = request_record_counts(node);
     for (const auto& collection : request_collections(node))
-        if (!collection.is_protocol && collection.count > 0)
+        if (!contract::is_protocol_collection(collection->name) && counts[collection->name] > 0)
             stored.current.merge(read_listed_keys(node, collection, wanted));
     return stored;
 }

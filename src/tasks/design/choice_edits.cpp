@@ -56,11 +56,13 @@ void replace_retired(EditedCollection& edited, const std::string& name,
     text.insert_before(item.last, write_retired(retired));
 }
 
-/// Labels the choice of an edit.  An empty language means all.
-void add_choice_label(SourceText& text, const Edit& edit, const std::string& language,
+/// An empty language means all.
+void add_choice_label(EditedCollection& edited, const std::string& column,
+                      const std::string& choice, const std::string& language,
                       const std::string& label) {
-    const auto statement = fmt::format("{}.{}.{}: {};", edit.collection, edit.member.name,
-                                       base::quote_json(edit.value), base::quote_json(label));
+    auto& text = edited.text();
+    const auto statement = fmt::format("{}.{}.{}: {};", edited.collection().name, column,
+                                       base::quote_json(choice), base::quote_json(label));
     const auto declarations = text.list_declarations();
     for (const auto block : declarations)
         if (text.is(block.first, "labels") &&
@@ -85,80 +87,82 @@ void require_stored_choice(const EditedCollection& edited, const std::string& me
         refuse("no_choice", "The column has no such choice.");
 }
 
-void add_choices(EditedCollection& edited, const Member& member) {
-    auto retired = edited.find_rules(member.name).retired_choices;
+void apply_change(EditedCollection& edited, const AddChoices& change) {
+    auto retired = edited.find_rules(change.column).retired_choices;
     std::size_t restored = 0;
     std::string added;
-    for (const auto& choice : member.choices) {
-        const auto known = find_named_choice(edited, member.name, choice);
+    for (const auto& choice : change.choices) {
+        const auto known = find_named_choice(edited, change.column, choice);
         if (!known) added += ", " + base::quote_json(choice);
         restored += std::erase_if(retired, [&](const auto& one) { return one.text == known; });
     }
     if (added.empty() && restored == 0) refuse("no_choices", "Name at least one new choice.");
     auto& text = edited.text();
-    text.insert_before(find_end_of_choices(text, edited.find_member(member.name)), added);
-    if (restored > 0) replace_retired(edited, member.name, retired);
+    text.insert_before(find_end_of_choices(text, edited.find_member(change.column)), added);
+    if (restored > 0) replace_retired(edited, change.column, retired);
 }
 
-void label_choice(EditedCollection& edited, const Edit& edit) {
-    require_stored_choice(edited, edit.member.name, edit.value);
-    const auto& name = edit.member.name;
-    const auto label = require_label(edit.member.label);
+void apply_change(EditedCollection& edited, const RenameChoice& change) {
+    require_stored_choice(edited, change.column, change.choice);
+    const auto& name = change.column;
+    const auto label = require_label(change.label);
     // An import takes both the stored text and the label, so neither may mean two choices.
-    if (find_named_choice(edited, name, label).value_or(edit.value) != edit.value)
+    if (find_named_choice(edited, name, label).value_or(change.choice) != change.choice)
         refuse("choice_taken", "Another choice has or had this name. Choose another one.");
     auto& text = edited.text();
     bool has_common_label = false;
     for (const auto& [entry, language] : edited.list_labels(name)) {
-        if (!is_label_of_choice(text, entry, edit.value)) continue;
+        if (!is_label_of_choice(text, entry, change.choice)) continue;
         if (language.empty()) has_common_label = true;
-        if (language.empty() || language == edit.language)
+        if (language.empty() || language == change.language)
             text.replace(entry.last - 1, base::quote_json(label));
     }
-    if (!has_common_label) add_choice_label(text, edit, "", label);
+    if (!has_common_label) add_choice_label(edited, change.column, change.choice, "", label);
 }
 
-void set_choice_colour(EditedCollection& edited, const Edit& edit) {
+void apply_change(EditedCollection& edited, const ColourChoice& change) {
     constexpr std::array kColours{"grey",  "red",  "orange", "yellow",
                                   "green", "blue", "purple", "brown"};
-    require_stored_choice(edited, edit.member.name, edit.value);
-    const auto& colour = edit.member.label;
+    require_stored_choice(edited, change.column, change.choice);
+    const auto& colour = change.colour;
     if (!colour.empty() && std::ranges::count(kColours, colour) == 0)
         refuse("bad_colour", fmt::format("The colours are {}.", fmt::join(kColours, ", ")));
     // The import of an earlier release takes any label for its choice, and a cell can say "red".
     const auto label = "tint-" + colour;
     auto& text = edited.text();
-    for (const auto& [entry, language] : edited.list_labels(edit.member.name))
-        if (language == registers::kColourLanguage && is_label_of_choice(text, entry, edit.value))
+    for (const auto& [entry, language] : edited.list_labels(change.column))
+        if (language == registers::kColourLanguage &&
+            is_label_of_choice(text, entry, change.choice))
             return colour.empty() ? text.remove(entry)
                                   : text.replace(entry.last - 1, base::quote_json(label));
-    if (!colour.empty()) add_choice_label(text, edit, registers::kColourLanguage, label);
+    if (!colour.empty())
+        add_choice_label(edited, change.column, change.choice, registers::kColourLanguage, label);
 }
 
-void withdraw_choice(EditedCollection& edited, const Edit& edit) {
-    require_stored_choice(edited, edit.member.name, edit.value);
-    const auto& rules = edited.find_rules(edit.member.name);
+void apply_change(EditedCollection& edited, const RetireChoice& change) {
+    require_stored_choice(edited, change.column, change.choice);
+    const auto& rules = edited.find_rules(change.column);
     auto retired = rules.retired_choices;
-    if (std::ranges::count(retired, edit.value, &lang::Token::text) > 0) return;
-    retired.emplace_back().text = edit.value;
+    if (std::ranges::count(retired, change.choice, &lang::Token::text) > 0) return;
+    retired.emplace_back().text = change.choice;
     if (retired.size() == require_choices(edited, rules.name).size())
         refuse("last_choice", "At least one choice must remain.");
-    if (rules.value && rules.value->text == edit.value)
+    if (rules.value && rules.value->text == change.choice)
         refuse("default_choice", "New records get this choice, so it cannot be retired.");
-    require_no_step_to(edited, rules.name, edit.value);
+    require_no_step_to(edited, rules.name, change.choice);
     replace_retired(edited, rules.name, retired);
 }
 
-void make_first_choice(EditedCollection& edited, const Edit& edit) {
-    require_stored_choice(edited, edit.member.name, edit.value);
+void apply_change(EditedCollection& edited, const SetFirstState& change) {
+    require_stored_choice(edited, change.column, change.choice);
     auto& text = edited.text();
-    const auto item = edited.find_member(edit.member.name);
+    const auto item = edited.find_member(change.column);
     const auto type = find_plain_type(text, item);
     if (const auto word = text.find({type.last, item.last}, "default"))
-        return text.replace(word + 1, base::quote_json(edit.value));
-    auto member = edited.describe(edit.member.name);
-    std::erase(member.choices, edit.value);
-    member.choices.insert(member.choices.begin(), edit.value);
+        return text.replace(word + 1, base::quote_json(change.choice));
+    auto member = edited.describe(change.column);
+    std::erase(member.choices, change.choice);
+    member.choices.insert(member.choices.begin(), change.choice);
     text.replace(type, write_member_type(member));
 }
 

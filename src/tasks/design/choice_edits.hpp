@@ -11,12 +11,12 @@
 namespace design {
 
 /// A retired choice is offered again.
-void add_choices(EditedCollection& edited, const Member& member);
-void label_choice(EditedCollection& edited, const Edit& edit);
-void set_choice_colour(EditedCollection& edited, const Edit& edit);
-void withdraw_choice(EditedCollection& edited, const Edit& edit);
+void apply_change(EditedCollection& edited, const AddChoices& change);
+void apply_change(EditedCollection& edited, const RenameChoice& change);
+void apply_change(EditedCollection& edited, const ColourChoice& change);
+void apply_change(EditedCollection& edited, const RetireChoice& change);
 /// With steps, a new record has the default, or else the first choice.  This sets that one.
-void make_first_choice(EditedCollection& edited, const Edit& edit);
+void apply_change(EditedCollection& edited, const SetFirstState& change);
 void require_stored_choice(const EditedCollection& edited, const std::string& member,
                            const std::string& choice);
 

@@ -12,10 +12,11 @@
 #include <vector>
 
 #include "base/loose_json.hpp"
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
-#include "registers/labels.hpp"
+#include "registers/parser/parser.hpp"
+#include "tables/remark.hpp"
 #include "test_node/test_node.hpp"
 
 namespace design {
@@ -180,9 +181,13 @@ TEST(ChoiceColours, follow_renamings_and_are_no_names_of_choices) {
     const auto source = edit_people({colour("red"), kRenameFull, colour("green"),
                                      R"("verb":"rename","member":"tariff","label":"Rate")"});
     EXPECT_THAT(source, HasSubstr("\"x-colour\" {\n    people.rate.\"full\": \"tint-green\";\n}"));
-    const auto payload = lang::contract_payload(lang::compile(source).value(), source, {});
-    EXPECT_THAT(registers::list_labels(payload, "people.rate="),
-                testing::ElementsAre(testing::Field(&registers::Label::text, "Adult")));
+    const auto parsed = registers::parse_register(lang::compile(source).value());
+    std::vector<std::string> labels;
+    for (const auto& choice : parsed->table("people").column("rate").choices) {
+        EXPECT_EQ(choice.colour.empty(), choice.value != "full");
+        for (const auto& label : choice.labels.by_language) labels.push_back(label.second);
+    }
+    EXPECT_THAT(labels, testing::ElementsAre("Adult"));
     const auto plain = edit_people({colour("red"), colour("")});
     EXPECT_FALSE(plain.contains("tint-"));
     EXPECT_TRUE(lang::compile(plain).has_value());

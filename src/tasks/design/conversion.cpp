@@ -26,18 +26,17 @@ using base::Json;
 
 namespace {
 
-bool has_same_type(const Member& old, const Member& next) {
+bool has_same_type(const Member& old, const NewType& next) {
     return old.kind == next.kind && (old.kind != Kind::decimal || old.decimals == next.decimals);
 }
 
-bool is_convertible(const Member& old, const Edit& edit) {
-    const auto& next = edit.member;
+bool is_convertible(const Member& old, const NewType& next) {
     const auto is_one_of = [](Kind kind, std::initializer_list<Kind> kinds) {
         return std::ranges::count(kinds, kind) > 0;
     };
     if (old.is_private && !next.is_private && !is_one_of(next.kind, {Kind::choice, Kind::ref}))
         return false;
-    if (has_same_type(old, next) && edit.characters) return true;
+    if (has_same_type(old, next) && next.characters) return true;
     if (has_same_type(old, next))
         return old.is_private != next.is_private && !is_one_of(old.kind, {Kind::ref, Kind::file});
     if (is_one_of(old.kind, {Kind::integer, Kind::decimal}))
@@ -47,7 +46,7 @@ bool is_convertible(const Member& old, const Edit& edit) {
                                  Kind::boolean, Kind::ref});
 }
 
-void require_changeable(EditedCollection& edited, const Member& old, const Edit& edit) {
+void require_changeable(EditedCollection& edited, const Member& old, const NewType& next) {
     const auto& declared = edited.declared();
     if (find_formula(edited.text(), edited.find_member(old.name)).first != 0 ||
         edited.find_rules(old.name).is_key || edited.find_rules(old.name).is_initial)
@@ -55,7 +54,7 @@ void require_changeable(EditedCollection& edited, const Member& old, const Edit&
     if (std::ranges::any_of(declared.members, [](auto& one) { return !one.successor.empty(); }))
         refuse("conversion_open",
                "Another type in this collection is changing. Finish that first.");
-    if (!is_convertible(old, edit))
+    if (!is_convertible(old, next))
         refuse("bad_conversion", "A text can become a choice, a number, a date, a truth value or a "
                                  "reference. A number can get more decimals. A public value "
                                  "can become private, and a private choice public.");
@@ -97,19 +96,20 @@ std::string write_unconverted_case(const std::string& old, bool tells_by_member)
     return tells_by_member ? " || exists(" + old + ')' : " || revision > 1";
 }
 
-std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
+std::string begin_conversion(EditedCollection& edited, const ConvertColumn& change) {
     auto& text = edited.text();
-    auto old = edited.describe(edit.member.name);
-    auto next = edit.member;
-    require_changeable(edited, old, edit);
+    const auto& table = edited.collection().name;
+    auto old = edited.describe(change.column);
+    auto next = change.type.make_column(change.old_label);
+    require_changeable(edited, old, change.type);
     const auto item = edited.find_member(old.name);
     const auto& rules = edited.find_rules(old.name);
     const auto old_type = text.spell(find_plain_type(text, item));
-    const bool keeps_type = has_same_type(old, next);
+    const bool keeps_type = has_same_type(old, change.type);
     if (keeps_type) next.choices = old.choices;
     edited.prepare_member(next);
     old.readers = next.readers;
-    old.label = require_label(edit.member.label);
+    old.label = require_label(change.old_label);
     next.name = edited.list_used_names().add(old.name, edited.declared().singular);
     convert_in_rights(edited, old.name, next);
     next.label = move_labels(edited, old, next);
@@ -120,7 +120,7 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
         old_type.contains(".."))
         type = fmt::format("decimal({}, {}", next.decimals,
                            text::clean(old_type.substr(old_type.find_last_of("(,") + 1)));
-    if (keeps_type && edit.characters) type = write_resized_type(edited, edit);
+    if (keeps_type && change.type.characters) type = write_resized_type(edited, change);
 
     text.replace(item, fmt::format("{}?: {}{}{}{};", next.name,
                                    next.is_private ? "private" + next.readers + ' ' : "", type,
@@ -134,15 +134,14 @@ std::string begin_conversion(EditedCollection& edited, const Edit& edit) {
     if (!old.is_optional)
         text.add_after(edited.list_members().back(),
                        fmt::format("check exists({}){}, {};", next.name, unconverted,
-                                   base::quote_json(require_label(edit.value))));
+                                   base::quote_json(require_label(change.missing_message))));
     for (const auto& [check, condition] : edited.list_checks("exists(" + old.name + ')'))
         text.insert_before(condition.last + 1, unconverted);
     edited.replace_in_title(old.name, '{' + next.name + '}');
-    rename_uses(text, {edit.collection, edited.declared().singular, old.name, next.name, false});
+    rename_uses(text, {table, edited.declared().singular, old.name, next.name, false});
     rename_derived_input(edited, old.name, next.name);
     auto source = text.finish();
-    require_no_use_left(apply_edit(source, {Edit::Verb::remove, edit.collection, edit.member}),
-                        "member_used");
+    require_no_use_left(apply_edit(source, {table, RemoveColumn{old.name}}), "member_used");
     return source;
 }
 

@@ -5,7 +5,7 @@
 // 1. A new member takes the label, the place, the title, the views and the checks of the old one.
 //    The old one gets `replaced by`, so nobody can give it another value.
 // 2. The page converts the records.  The description tells any browser what is left to do.
-// 3. The edit `remove` takes the old member away.
+// 3. RemoveColumn takes the old member away.
 #pragma once
 #include <cstddef>
 #include <span>
@@ -20,10 +20,9 @@
 
 namespace design {
 
-/// Returns the source for the first step.  `edit.member` has the old name, the new type, and the
-/// label for the old member.  `edit.value` is the message for a record that lacks a required value.
-/// Throws tables::ImportError, also if the last step would not compile.
-std::string begin_conversion(EditedCollection& edited, const Edit& edit);
+/// Returns the source for the first step.  Throws tables::ImportError, also if the last step would
+/// not compile.
+std::string begin_conversion(EditedCollection& edited, const ConvertColumn& change);
 /// Returns what follows `check exists(NEW)` until the old member is removed.  It accepts a record
 /// that is not converted yet, because not all who may change the record may convert it.
 /// `tells_by_member` says that exactly such records have the old member.  Otherwise the check

@@ -4,9 +4,12 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
+#include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
 #include "registers/differences/record_hazards.hpp"
+#include "registers/parser/parser.hpp"
+#include "tables/remark.hpp"
 #include "workbench/testing.hpp"
 
 namespace design {
@@ -59,12 +62,10 @@ std::vector<std::string> list_tool_hazards(const std::string& before, const std:
     const auto describe = [](const std::string& source) {
         const auto compiled = lang::compile(source);
         EXPECT_TRUE(compiled) << lang::format_diagnostic(compiled.error()[0], source, "converted");
-        return *compiled.value().collections.find("tools");
+        return registers::share_table(registers::parse_register(compiled.value()), "tools");
     };
-    const auto old_entry = describe(before);
-    const auto new_entry = describe(after);
-    return registers::find_record_hazards({.entry = old_entry, .origin = "the last version"},
-                                          {.name = "tools", .entry = new_entry});
+    return registers::find_record_hazards({*describe(before), "the last version"},
+                                          {*describe(after)});
 }
 
 TEST(Conversion, gives_the_place_and_the_uses_of_a_member_to_its_successor) {
@@ -101,13 +102,13 @@ TEST(Conversion, has_two_versions_that_the_stored_records_suit) {
               R"(group_2?: private string("a", "b") label "Group";)"},
              {"fee", R"("type":"decimal","decimals":4,"public":true)", "fee_2?: decimal(4)"}}) {
         const auto begun = convert_tools(R"("member":")" + member + "\"," + type, plain);
-        const Edit last{Edit::Verb::remove, "tools", {member}};
+        const Edit last{"tools", RemoveColumn{member}};
         const auto finished = edit_source(begun, {&last, 1});
         EXPECT_THAT(list_tool_hazards(plain, begun), IsEmpty());
         EXPECT_THAT(list_tool_hazards(begun, finished), IsEmpty());
         EXPECT_THAT(finished, HasSubstr(declared));
         EXPECT_THAT(finished, Not(HasSubstr("replaced")));
-        EXPECT_THAT(apply_edit(finished, {Edit::Verb::remove, "tools", {member + "_2"}}),
+        EXPECT_THAT(apply_edit(finished, {"tools", RemoveColumn{member + "_2"}}),
                     Not(HasSubstr("check exists")));
         EXPECT_THAT(find_conversion_refusal(R"("member":"kind","type":"string")", begun),
                     HasSubstr("conversion_open"));

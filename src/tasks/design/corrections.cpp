@@ -65,9 +65,7 @@ Sentence declare_erase(std::string& source, const lang::RightsFault& fault) {
 
 Sentence rename_ambiguous(std::string& source, const lang::RightsFault& fault) {
     const auto label = fault.member + " value";
-    source = apply_edit(source, {.verb = Edit::Verb::rename,
-                                 .collection = fault.collection,
-                                 .member = {.name = fault.member, .label = label}});
+    source = apply_edit(source, {fault.collection, RenameColumn{fault.member, label}});
     auto sentence =
         make_sentence({"correction.renamed", "The column {} of {} is renamed, because conditions "
                                              "could not tell it from the built-in value."},

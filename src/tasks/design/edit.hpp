@@ -1,131 +1,230 @@
 // SPDX-License-Identifier: Apache-2.0
-// One change of a register, as the user has chosen it in a form.
+// One change of a register, as the user has chosen it in a form.  A `column` is a name in the
+// source, a `choice` is a stored text, and a `label` is what people read.
 #pragma once
-#include <array>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
+#include <utility>
+#include <variant>
 #include <vector>
 
 #include "design/choices.hpp"
 #include "design/member.hpp"
 #include "design/retiring/retired_names.hpp"
+#include "registers/condition.hpp"
 
 namespace design {
 
-/// Compares a member with `values`, with `variable`, or with the member `other`.
-struct Comparison {
-    std::string member = {};
-    std::string relation = {};  // eq, ne, lt, le, gt, ge, in, empty or not_empty
-    std::vector<std::string> values = {};
-    std::string variable = {};  // today, caller or organisation
-    std::int64_t days = 0;      // after today
-    std::string other = {};
+/// The type of a new or a converted column.
+struct NewType {
+    Kind kind = Kind::string;
+    bool is_private = false;
+    std::size_t decimals = 2;
+    std::vector<std::string> choices = {};
+    std::string target = {};                      // the table of a reference
+    std::optional<std::int64_t> characters = {};  // the greatest length of a text
+
+    /// The result lacks `characters`, which require_length must check first.
+    [[nodiscard]] Member make_column(std::string label) const {
+        return {.label = std::move(label),
+                .kind = kind,
+                .decimals = decimals,
+                .choices = choices,
+                .target = target,
+                .is_private = is_private};
+    }
 };
 
-struct ViewChoices {
-    bool needs_attention = false;
-    std::string sort = {};   // MEMBER or -MEMBER
-    std::string group = {};  // MEMBER, month:MEMBER or year:MEMBER
-    std::vector<std::string> columns = {};
-    std::vector<std::string> published = {};
+struct AddColumn {
+    std::string label;
+    NewType type = {};
+    /// What old records get, as the ledger spells it.  Without it, the column is optional.
+    std::string default_value = {};
 };
 
-/// A formula is a text, or has two operands that are each a member or a number.
+struct RenameColumn {
+    std::string column;
+    std::string label;          // the new name is made of it
+    std::string language = {};  // the label in this language changes too
+};
+
+struct RemoveColumn {
+    std::string column;
+};
+
+/// See conversion.hpp.
+struct ConvertColumn {
+    std::string column;
+    std::string old_label;  // of the values that are not converted yet
+    NewType type = {};
+    std::string missing_message = {};  // for a record that lacks a required value
+};
+
+struct SetLength {
+    std::string column;
+    std::optional<std::int64_t> characters = {};
+};
+
+struct SetRequired {
+    std::string column;
+    bool is_required = true;
+};
+
+/// A formula is a text, or has two operands that are each a column or a number.
 struct Calculation {
     std::string left = {};
     std::string sign = {};  // + - * / or months
     std::string right = {};
     std::optional<std::string> text = {};
-    std::optional<std::size_t> decimals = {};  // of the result of `text`
+    std::optional<std::size_t> decimals = {};  // of the result
 };
 
-/// A right, or a step of `Edit::member`, whose label is that of the button.
-struct RightChoices {
-    std::string verb = {};  // create, create_any, update, delete, erase or read
+struct SetFormula {
+    std::string column = {};  // empty for a new one
+    std::string label = {};   // of a new column
+    Calculation calculation = {};
+    std::string language = {};  // of the labels in the formula
+};
+
+struct AddChoices {
+    std::string column;
+    std::vector<std::string> choices;
+};
+
+struct RenameChoice {
+    std::string column;
+    std::string choice;
+    std::string label;
+    std::string language = {};  // the label in this language changes too
+};
+
+struct ColourChoice {
+    std::string column;
+    std::string choice;
+    std::string colour;  // empty for none
+};
+
+struct RetireChoice {
+    std::string column;
+    std::string choice;
+};
+
+struct SetFirstState {
+    std::string column;
+    std::string choice;
+};
+
+struct AddCheck {
+    registers::Conditions where;
+    std::string message = {};
+};
+
+struct RemoveCheck {
+    std::string condition;  // as registers::Check::source has it
+};
+
+struct AddSignOff {
+    SignOffChoices sign_off;
+};
+
+struct SetCertificate {
+    std::string title;
+    std::vector<std::string> columns;
+    std::vector<std::string> roles;    // that issue it
+    registers::Conditions where = {};  // it is valid while they hold
+    std::string until = {};            // the column with its last day, if there is one
+};
+
+struct AddView {
+    std::string name;
+    registers::Conditions where = {};
+    bool needs_attention = false;
+    std::string sort = {};   // COLUMN or -COLUMN
+    std::string group = {};  // COLUMN, month:COLUMN or year:COLUMN
+    std::vector<std::string> columns = {};
+    std::vector<std::string> published = {};
+};
+
+struct PublishView {
+    std::string name;
+    std::vector<std::string> columns;  // without any, the view is no longer published
+};
+
+struct RemoveView {
+    std::string name;
+};
+
+struct SetForm {
+    std::string name;
+    std::vector<std::string> columns = {};
+    std::string introduction = {};
+    bool is_new = true;  // otherwise it replaces the form with this name
+};
+
+struct RemoveForm {
+    std::string name;
+};
+
+struct SetRight {
+    std::string verb;  // create, create_any, update, delete, erase, limit or read
     std::vector<std::string> roles = {};
     std::vector<std::string> columns = {};  // empty for all
-    // Only a step has these.
-    std::string from = {};
-    std::string to = {};
+    registers::Conditions where = {};       // only for `read`
+    bool is_given = true;                   // otherwise the roles lose it
+};
+
+/// The change of a column from one choice to another.
+struct Transition {
+    std::string column;
+    std::string from;
+    std::string to;
+};
+
+struct SetStep {
+    Transition transition;
+    std::vector<std::string> roles = {};
+    std::string label = {};  // of its button
     bool needs_reason = false;
 };
 
-struct Edit {
-    enum class Verb : std::uint8_t {
-        rename,
-        add,
-        remove,
-        correct,          // changes nothing
-        add_choice,       // `member.choices`
-        compute,          // adds a computed member, or replaces the formula of `member.name`
-        convert,          // see conversion.hpp
-        add_check,        // `conditions`, with `value` as the message
-        remove_check,     // `value` is its condition, as the description has it
-        add_sign_off,     // `sign_off`
-        set_certificate,  // see rights/certificate_edits.hpp
-        add_view,         // `value` is its name
-        remove_view,      // the same
-        add_collection,   // `value` is its label.  It gets `member` and the roles of `collection`.
-        rename_choice,    // `value` is the stored choice, and `member.label` what users read
-        retire_choice,    // `value` is the stored choice
-        set_length,       // `characters`
-        give_right,       // `right`, and `conditions` for reading
-        take_right,       // `right`
-        set_step,         // `right`
-        remove_step,      // `right`
-        set_first_state,  // `value` is the stored choice
-        publish_view,     // `value` is its name.  Without `view.published`, it is unpublished.
-        add_form,         // `value` is its name; it has `view.columns` and `introduction`
-        change_form,      // the same
-        remove_form,      // `value` is its name
-        require,
-        make_optional,
-        colour_choice,      // `value` is the stored choice, and `member.label` its colour or empty
-        close_collection,   // see retiring/table_edits.hpp
-        close_contract,     // the same
-        remove_collection,  // the same
-        set_time_zone,      // `value` is its name, or empty
-    };
-    Verb verb = Verb::rename;
-    std::string collection = {};
-    /// `rename` and `remove` use its `name`.  `rename` and `add` make the new name of its `label`.
-    Member member = {};
-    /// For `add`: what old records get, as the ledger spells it.  Without it, the member is
-    /// optional.
-    std::string value = {};
-    /// For `rename`: the label in this language changes too.
-    std::string language = {};
-    std::vector<Comparison> conditions = {};
-    ViewChoices view = {};
-    Calculation calculation = {};
-    SignOffChoices sign_off = {};
-    std::string number_label = "No.";  // of the key of a new collection
-    /// The greatest length of a text, for `set_length`, `add` and `convert`.
-    std::optional<std::int64_t> characters = {};
-    RightChoices right = {};
-    RetiredNames retired = {};  // for `add_collection`
-    std::string introduction = {};
+struct RemoveStep {
+    Transition transition;
 };
 
-inline constexpr std::array<std::string_view, 33> kEditVerbNames{
-    "rename",          "add",
-    "remove",          "correct",
-    "add_choice",      "compute",
-    "convert",         "add_check",
-    "remove_check",    "add_sign_off",
-    "set_certificate", "add_view",
-    "remove_view",     "add_collection",
-    "rename_choice",   "retire_choice",
-    "set_length",      "give_right",
-    "take_right",      "set_step",
-    "remove_step",     "set_first_state",
-    "publish_view",    "add_form",
-    "change_form",     "remove_form",
-    "require",         "make_optional",
-    "colour_choice",   "close_collection",
-    "close_contract",  "remove_collection",
-    "set_time_zone"};
+/// The new table has a running number and one text column.  It follows the table of the edit in its
+/// roles, owners and history.
+struct AddTable {
+    std::string label;
+    std::string column_label;
+    bool is_column_private = false;
+    std::string number_label = "No.";
+    RetiredNames retired = {};
+};
+
+// retiring/table_edits.hpp describes the following three.
+struct CloseTable {};
+struct CloseAllTables {};
+struct RemoveTable {};
+
+struct SetTimeZone {
+    std::string name;  // empty for none
+};
+
+/// Makes a version that has only the corrections of corrections.hpp.
+struct NoChange {};
+
+using Change =
+    std::variant<NoChange, AddColumn, RenameColumn, RemoveColumn, ConvertColumn, SetLength,
+                 SetRequired, SetFormula, AddChoices, RenameChoice, ColourChoice, RetireChoice,
+                 SetFirstState, AddCheck, RemoveCheck, AddSignOff, SetCertificate, AddView,
+                 PublishView, RemoveView, SetForm, RemoveForm, SetRight, SetStep, RemoveStep,
+                 AddTable, CloseTable, CloseAllTables, RemoveTable, SetTimeZone>;
+
+struct Edit {
+    std::string table;  // NoChange and SetTimeZone need none
+    Change change;
+};
 
 }  // namespace design

@@ -32,7 +32,7 @@ void remove_from_view_columns(EditedCollection& edited, const std::string& name)
         for (auto& clause : list_column_clauses(text, view)) {
             if (std::erase_if(clause.columns, is_lost) == 0) continue;
             if (clause.columns.empty() && text.is(view.first, "form"))
-                delete_form(edited, text.at(view.first + 1).text);
+                apply_change(edited, RemoveForm{text.at(view.first + 1).text});
             else
                 rewrite_clause(text, clause);
         }
@@ -68,11 +68,11 @@ void require_entered_value(const EditedCollection& edited, const std::string& na
 
 }  // namespace
 
-void rename_member(EditedCollection& edited, const Edit& edit) {
+void apply_change(EditedCollection& edited, const RenameColumn& change) {
     auto& text = edited.text();
-    const auto& old_name = edit.member.name;
+    const auto& old_name = change.column;
     const auto item = edited.find_member(old_name);
-    const auto label = require_label(edit.member.label);
+    const auto label = require_label(change.label);
     auto name = edited.choose_name(label, old_name);
     // It has no `was`, so saved filters and programs would not find it under another name.
     if (edited.is_derived(old_name)) name = old_name;
@@ -81,7 +81,7 @@ void rename_member(EditedCollection& edited, const Edit& edit) {
         text.replace(entry.first + 2, name);
         if (!text.is(entry.first + 3, ":")) continue;  // of a choice or a nested member
         if (language.empty()) has_label = true;
-        if (language.empty() || language == edit.language)
+        if (language.empty() || language == change.language)
             text.replace(entry.first + 4, base::quote_json(label));
     }
     if (name != old_name) {
@@ -91,7 +91,7 @@ void rename_member(EditedCollection& edited, const Edit& edit) {
         while (!former.empty() && !(text.is(was, former[0]) && text.is(was - 1, "was"))) --was;
         text.insert_before(was, former.empty() ? " was " + old_name : old_name + ", ");
         edited.replace_in_title(old_name, '{' + name + '}');
-        rename_uses(text, {edit.collection, edited.declared().singular, old_name, name});
+        rename_uses(text, {edited.collection().name, edited.declared().singular, old_name, name});
         rename_in_rights(edited, old_name, name);
         rename_derived_input(edited, old_name, name);
     }
@@ -101,34 +101,34 @@ void rename_member(EditedCollection& edited, const Edit& edit) {
         text.insert_before(item.last, write_label(name, label));
 }
 
-void add_member(EditedCollection& edited, const Edit& edit) {
-    auto member = edit.member;
-    member.label = require_label(member.label);
+void apply_change(EditedCollection& edited, const AddColumn& change) {
+    auto member = change.type.make_column(require_label(change.label));
     member.name = edited.choose_name(member.label, {});
-    member.is_optional = edit.value.empty();
-    if (edit.characters) member.characters = require_length(edit);
-    if (!edit.value.empty() && (member.is_private || member.kind == Kind::ref))
+    member.is_optional = change.default_value.empty();
+    if (change.type.characters) member.characters = require_length(change.type.characters);
+    if (!change.default_value.empty() && (member.is_private || member.kind == Kind::ref))
         refuse("bad_default", "The value of " + member.label +
                                   " must be empty, because the member is private or a reference.");
-    if (!edit.value.empty()) member.default_literal = write_literal(member, edit.value);
+    if (!change.default_value.empty())
+        member.default_literal = write_literal(member, change.default_value);
     edited.prepare_member(member);
     edited.text().add_after(edited.list_members().back(), write_member(member));
 }
 
-void require_value(EditedCollection& edited, const std::string& name) {
-    require_entered_value(edited, name);
-    const auto condition = "exists(" + name + ')';
-    // A message of its own would keep the old label after a renaming.
-    if (edited.describe(name).is_optional && edited.list_checks(condition).empty())
-        edited.text().add_after(edited.list_members().back(), "check " + condition + ';');
-}
-
-void allow_empty_value(EditedCollection& edited, const std::string& name) {
+void apply_change(EditedCollection& edited, const SetRequired& change) {
+    const auto& name = change.column;
     require_entered_value(edited, name);
     auto& text = edited.text();
-    remove_requirement(edited, name);
-    if (!edited.describe(name).is_optional)
-        text.replace(find_member_name(text, edited.find_member(name)), name + '?');
+    const bool is_optional = edited.describe(name).is_optional;
+    const auto condition = "exists(" + name + ')';
+    if (!change.is_required) {
+        remove_requirement(edited, name);
+        if (!is_optional)
+            text.replace(find_member_name(text, edited.find_member(name)), name + '?');
+    } else if (is_optional && edited.list_checks(condition).empty()) {
+        // A message of its own would keep the old label after a renaming.
+        text.add_after(edited.list_members().back(), "check " + condition + ';');
+    }
 }
 
 void declare_removed(EditedCollection& edited, const std::string& name) {
@@ -147,7 +147,8 @@ void declare_removed(EditedCollection& edited, const std::string& name) {
         text.add_after(items.back(), fmt::format("removed {};", fmt::join(names, ", ")));
 }
 
-void remove_member(EditedCollection& edited, const std::string& name) {
+void apply_change(EditedCollection& edited, const RemoveColumn& change) {
+    const auto& name = change.column;
     require_no_certified_use(edited, name);
     auto& text = edited.text();
     if (!edited.is_derived(name)) {

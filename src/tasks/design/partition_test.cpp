@@ -54,17 +54,12 @@ TEST(Partition, gives_twelve_sheets_of_25_columns_contracts_with_room_for_change
     EXPECT_EQ(contracts[5].name, "survey_part_6");
     std::vector<Edit> edits;
     while (edits.size() < 15)
-        edits.push_back({.verb = Edit::Verb::add,
-                         .collection = "site_11",
-                         .member = {.label = fmt::format("Further value ({})", edits.size()),
-                                    .is_private = true}});
-    edits.push_back({.verb = Edit::Verb::convert,
-                     .collection = "site_10",
-                     .member = {.name = "measured_value_0",
-                                .label = "Old",
-                                .kind = Kind::date,
-                                .is_private = true},
-                     .value = "It needs a value"});
+        edits.push_back({"site_11", AddColumn{fmt::format("Further value ({})", edits.size()),
+                                              {.is_private = true}}});
+    edits.push_back({"site_10", ConvertColumn{"measured_value_0",
+                                              "Old",
+                                              {.kind = Kind::date, .is_private = true},
+                                              "It needs a value"}});
     const auto changed = lang::compile(edit_source(contracts[5].source, edits));
     ASSERT_TRUE(changed) << changed.error().front().message;
     EXPECT_THAT(base::write_json(changed->description),
@@ -120,10 +115,8 @@ TEST(Partition, gives_a_register_with_a_table_of_64_columns_that_works_as_one) {
     founder.register_source(contracts[1].source);
     alice.import_table("site_0", make_workbook({named[0]}));
     alice.import_table("site_1", make_workbook({named[1]}));
-    founder.change_register("survey_part_2", {{.verb = Edit::Verb::add,
-                                               .collection = "site_1",
-                                               .member = {.label = "Room"},
-                                               .value = "Hall"}});
+    founder.change_register("survey_part_2",
+                            {{"site_1", AddColumn{.label = "Room", .default_value = "Hall"}}});
     EXPECT_THAT(alice.export_table("site_0"), HasSubstr("value 62"));
     EXPECT_THAT(alice.export_table("site_1"), HasSubstr("Hall"));
     EXPECT_NO_THROW(founder.make_statement({{"site_0", "site_1"}}, node.path_of("statement.zip")));

@@ -11,9 +11,10 @@
 
 #include "base/loose_json.hpp"
 #include "client/errors.hpp"
-#include "design/design_json.hpp"
+#include "design/json/design_json.hpp"
 #include "design/workbook_fixture.hpp"
 #include "lang/compiler.hpp"
+#include "registers/parser/parser.hpp"
 #include "tables/import_file.hpp"
 #include "tables/record_comparison.hpp"
 #include "workbench/calls.hpp"
@@ -66,9 +67,7 @@ std::optional<Converted> convert(const std::string& header, const std::vector<st
     const auto& action =
         *std::ranges::find(compiled.actions, "create_tool", &lang::CompiledAction::name);
     const client::ArgumentFields fields{
-        action.name,
-        action.params,
-        {lang::contract_payload(compiled, proposal.source, {}), action.name}};
+        action.name, action.params, {registers::parse_register(compiled), action.name}};
     client::NormalTexts texts{[](const auto&) { return client::StoredKeys{}; }};
     Converted converted;
     for (const auto& row :
@@ -87,13 +86,13 @@ std::optional<Converted> convert(const std::string& header, const std::vector<st
 std::string import_own_rows(std::string_view file, const Proposal& proposal, std::size_t& saved) {
     const auto compiled = lang::compile(proposal.source);
     if (!compiled) return lang::format_diagnostic(compiled.error()[0], proposal.source, "proposal");
-    const auto payload = lang::contract_payload(*compiled, proposal.source, {});
+    const auto parsed = registers::parse_register(*compiled);
     workbench::Records records;
     for (const auto index : proposal.order) {
         const auto& sheet = proposal.sheets[index];
         const auto& action = *std::ranges::find(compiled->actions, "create_" + sheet.singular,
                                                 &lang::CompiledAction::name);
-        const client::ArgumentFields fields{action.name, action.params, {payload, action.name}};
+        const client::ArgumentFields fields{action.name, action.params, {parsed, action.name}};
         const tables::ImportFile read{file, fields, sheet.import};
         client::NormalTexts texts{[](const auto&) { return client::StoredKeys{}; }};
         const auto function = workbench::make_function(action);

@@ -4,12 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
+#include <map>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "base/loose_json.hpp"
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
 #include "design/proposed_source.hpp"
@@ -19,10 +20,19 @@
 
 namespace design {
 
+using registers::Condition;
+using registers::Operator;
+using registers::Variable;
+
 namespace {
 
-[[noreturn]] void refuse_comparison(const Comparison& comparison) {
-    refuse("bad_condition", "The condition for " + comparison.member + " is incomplete.");
+[[noreturn]] void refuse_condition(const Condition& condition) {
+    refuse("bad_condition", "The condition for " + condition.column + " is incomplete.");
+}
+
+std::vector<std::string> list_compared_values(const Condition& condition) {
+    if (const auto* text = condition.value.string()) return {*text};
+    return base::loose::list_texts(condition.value);
 }
 
 /// A contract cannot read a private value.
@@ -48,45 +58,49 @@ bool may_be_secret(const EditedCollection& edited, const Member& member, const s
     return std::ranges::count(member.choices, value) == 0;
 }
 
-/// Whether the comparison is a limit for a derived number, as in "the balance is at least 100".
+/// Whether the condition is a limit for a derived number, as in "the balance is at least 100".
 /// Two equal limits select one value, which can be that of a person.
-bool is_derived_limit(const Member& member, const Comparison& comparison,
-                      const std::vector<Comparison>& all) {
-    const auto is_limit = [&](const Comparison& one) {
-        return one.member == member.name && one.values.size() == 1 &&
-               std::ranges::count(std::array{"lt", "le", "gt", "ge"}, one.relation) > 0;
+bool is_derived_limit(const Member& member, const Condition& condition,
+                      const registers::Conditions& all) {
+    const auto is_upper = [](const Condition& one) {
+        return one.op == Operator::lt || one.op == Operator::le;
     };
-    const auto is_equal_opposite = [&](const Comparison& one) {
-        return is_limit(one) &&
-               one.relation.starts_with('l') != comparison.relation.starts_with('l') &&
-               write_literal(member, one.values[0]) == write_literal(member, comparison.values[0]);
+    const auto is_limit = [&](const Condition& one) {
+        return one.column == member.name && one.value.string() != nullptr &&
+               (is_upper(one) || one.op == Operator::gt || one.op == Operator::ge);
+    };
+    const auto is_equal_opposite = [&](const Condition& one) {
+        return is_limit(one) && is_upper(one) != is_upper(condition) &&
+               write_literal(member, one.write_value()) ==
+                   write_literal(member, condition.write_value());
     };
     return member.is_derived && (member.kind == Kind::integer || member.kind == Kind::decimal) &&
-           is_limit(comparison) && std::ranges::none_of(all, is_equal_opposite);
+           is_limit(condition) && std::ranges::none_of(all, is_equal_opposite);
 }
 
 std::string write_operand(const EditedCollection& edited, const Member& member,
-                          const Comparison& comparison, const Edit& edit) {
-    const auto& [name, relation, values, variable, days, other] = comparison;
-    if (!other.empty()) return describe_checked(edited, other).name;
-    if (variable == "today" && days != 0)
+                          const Condition& condition, const registers::Conditions& all,
+                          ConditionUse use) {
+    if (!condition.other.empty()) return describe_checked(edited, condition.other).name;
+    if (const auto days = condition.days.value_or(0);
+        condition.variable == Variable::today && days != 0)
         return fmt::format("today {} {} days", days < 0 ? '-' : '+', std::abs(days));
-    if (variable == "today" || variable == "now" || variable == "caller" ||
-        variable == "organisation")
-        return variable;
-    if (values.empty() || (values.size() > 1 && relation != "in")) refuse_comparison(comparison);
-    auto literals = values;
+    if (condition.variable != Variable::none && condition.variable != Variable::invalid)
+        return std::string{registers::name_variable(condition.variable)};
+    const bool is_list = condition.op == Operator::in;
+    auto literals = list_compared_values(condition);
+    if (literals.empty() || (literals.size() > 1 && !is_list)) refuse_condition(condition);
     for (auto& literal : literals) {
         // A view can come from the filters of a list.  The user types the value of a right for it.
-        if (edit.verb == Edit::Verb::add_view && may_be_secret(edited, member, literal) &&
-            !is_derived_limit(member, comparison, edit.conditions))
+        if (use == ConditionUse::view && may_be_secret(edited, member, literal) &&
+            !is_derived_limit(member, condition, all))
             refuse("private_literal", "A view of the register is public permanently, so it can "
                                       "compare a private column only with a choice, yes or no, "
                                       "zero or today, and a derived number also with a limit. Save "
                                       "the view for yourself instead.");
         literal = write_literal(member, literal);
     }
-    return relation == "in" ? fmt::format("[{}]", fmt::join(literals, ", ")) : literals[0];
+    return is_list ? fmt::format("[{}]", fmt::join(literals, ", ")) : literals[0];
 }
 
 /// Returns an empty text if there are no columns.
@@ -105,7 +119,7 @@ TokenRange find_view_declaration(const SourceText& text, const std::string& name
     refuse("no_view", "The source has no such view.");
 }
 
-std::string write_view_options(const EditedCollection& edited, const ViewChoices& view) {
+std::string write_view_options(const EditedCollection& edited, const AddView& view) {
     std::string text;
     if (const std::size_t sign = view.sort.starts_with('-') ? 1 : 0; !view.sort.empty())
         text += " sort " + view.sort.substr(0, sign) + edited.describe(view.sort.substr(sign)).name;
@@ -138,12 +152,13 @@ TokenRange find_form_declaration(const EditedCollection& edited, const std::stri
     refuse("no_form", "The table has no such form.");
 }
 
-std::string write_form(const EditedCollection& edited, const std::string& name, const Edit& edit) {
-    const auto& introduction = edit.introduction;
-    if (const auto mistake = lang::find_form_mistake(name, edit.view.columns.size(), introduction))
+std::string write_form(const EditedCollection& edited, const std::string& name,
+                       const SetForm& form) {
+    const auto& introduction = form.introduction;
+    if (const auto mistake = lang::find_form_mistake(name, form.columns.size(), introduction))
         refuse("bad_form", fmt::format("The form is not valid: {}.", *mistake));
-    return fmt::format("form {} = {}{}{};", base::quote_json(name), edit.collection,
-                       write_column_clause(edited, " ask ", edit.view.columns),
+    return fmt::format("form {} = {}{}{};", base::quote_json(name), edited.collection().name,
+                       write_column_clause(edited, " ask ", form.columns),
                        introduction.empty() ? ""
                                             : " introduction " + base::quote_json(introduction));
 }
@@ -160,94 +175,89 @@ void add_declaration(SourceText& text, std::initializer_list<std::string_view> a
 
 }  // namespace
 
-std::string write_comparisons(const EditedCollection& edited, const Edit& edit) {
-    constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kSigns{{{"eq", "=="},
-                                                                                   {"ne", "!="},
-                                                                                   {"lt", "<"},
-                                                                                   {"le", "<="},
-                                                                                   {"gt", ">"},
-                                                                                   {"ge", ">="},
-                                                                                   {"in", "in"}}};
+std::string write_conditions(const EditedCollection& edited, const registers::Conditions& where,
+                             ConditionUse use) {
+    static const std::map<Operator, std::string_view> kSigns{
+        {Operator::eq, "=="}, {Operator::ne, "!="}, {Operator::lt, "<"}, {Operator::le, "<="},
+        {Operator::gt, ">"},  {Operator::ge, ">="}, {Operator::in, "in"}};
     std::vector<std::string> terms;
-    for (const auto& one : edit.conditions) {
-        const auto member = edit.verb != Edit::Verb::add_check
-                                ? edited.describe(one.member)
-                                : describe_checked(edited, one.member);
-        const auto* sign =
-            std::ranges::find(kSigns, one.relation, &decltype(kSigns)::value_type::first);
-        if (one.relation == "empty" || one.relation == "not_empty")
+    for (const auto& one : where) {
+        const auto column = use == ConditionUse::check ? describe_checked(edited, one.column)
+                                                       : edited.describe(one.column);
+        if (one.op == Operator::empty)
             terms.push_back(
-                fmt::format("{}exists({})", one.relation == "empty" ? "!" : "", member.name));
-        else if (sign != kSigns.end())
-            terms.push_back(fmt::format("{} {} {}", member.name, sign->second,
-                                        write_operand(edited, member, one, edit)));
+                fmt::format("{}exists({})", one.write_value() == "false" ? "" : "!", column.name));
+        else if (kSigns.contains(one.op))
+            terms.push_back(fmt::format("{} {} {}", column.name, kSigns.at(one.op),
+                                        write_operand(edited, column, one, where, use)));
         else
-            refuse_comparison(one);
+            refuse_condition(one);
     }
     return fmt::format("{}", fmt::join(terms, " && "));
 }
 
-void declare_check(EditedCollection& edited, const Edit& edit) {
-    if (edit.conditions.empty()) refuse("bad_condition", "A check needs a condition.");
-    const auto message = make_label(edit.value);
+void apply_change(EditedCollection& edited, const AddCheck& change) {
+    if (change.where.empty()) refuse("bad_condition", "A check needs a condition.");
+    const auto message = make_label(change.message);
     edited.text().add_after(edited.list_members().back(),
-                            fmt::format("check {}{};", write_comparisons(edited, edit),
+                            fmt::format("check {}{};",
+                                        write_conditions(edited, change.where, ConditionUse::check),
                                         message.empty() ? "" : ", " + base::quote_json(message)));
 }
 
-void delete_check(EditedCollection& edited, const std::string& condition) {
+void apply_change(EditedCollection& edited, const RemoveCheck& change) {
     auto& text = edited.text();
     for (const auto& check : edited.declared().checks)
         for (const auto item : edited.list_items())
             if (text.at(item.first + 1).position == check.tokens.front().position &&
-                lang::spell(check.tokens) == condition)
+                lang::spell(check.tokens) == change.condition)
                 return text.remove(item);
     refuse("no_check", "The collection has no such check.");
 }
 
-void declare_sign_off(EditedCollection& edited, const SignOffChoices& sign_off) {
+void apply_change(EditedCollection& edited, const AddSignOff& change) {
+    const auto& sign_off = change.sign_off;
     check_sign_off(sign_off);
     auto names = edited.list_used_names();
     edited.text().add_after(edited.list_items().back(),
                             write_sign_off(name_sign_off(sign_off, names), sign_off));
 }
 
-void declare_view(EditedCollection& edited, const Edit& edit) {
-    const auto name = require_free_name(edited.file(), edit.value);
-    const auto conditions = write_comparisons(edited, edit);
+void apply_change(EditedCollection& edited, const AddView& change) {
+    const auto name = require_free_name(edited.file(), change.name);
+    const auto conditions = write_conditions(edited, change.where, ConditionUse::view);
     add_declaration(edited.text(), {"collection", "view"},
                     fmt::format("view {}{} = {}{}{};", base::quote_json(name),
-                                edit.view.needs_attention ? " attention" : "", edit.collection,
+                                change.needs_attention ? " attention" : "",
+                                edited.collection().name,
                                 conditions.empty() ? "" : " where " + conditions,
-                                write_view_options(edited, edit.view)));
+                                write_view_options(edited, change)));
 }
 
-void set_published_columns(EditedCollection& edited, const Edit& edit) {
+void apply_change(EditedCollection& edited, const PublishView& change) {
     auto& text = edited.text();
-    const auto view = find_view_declaration(text, edit.value);
-    if (!text.is(find_view_collection(text, view), edit.collection))
+    const auto view = find_view_declaration(text, change.name);
+    if (!text.is(find_view_collection(text, view), edited.collection().name))
         refuse("no_view", "The source has no such view.");
     for (const auto& clause : list_column_clauses(text, view))
         if (text.is(clause.tokens.first, "publish")) text.remove_with_space(clause.tokens);
-    text.insert_before(view.last, write_column_clause(edited, " publish ", edit.view.published));
+    text.insert_before(view.last, write_column_clause(edited, " publish ", change.columns));
 }
 
-void delete_view(EditedCollection& edited, const std::string& name) {
-    edited.text().remove(find_view_declaration(edited.text(), name));
-    edited.remove_translations(name);
+void apply_change(EditedCollection& edited, const RemoveView& change) {
+    edited.text().remove(find_view_declaration(edited.text(), change.name));
+    edited.remove_translations(change.name);
 }
 
-void declare_form(EditedCollection& edited, const Edit& edit) {
-    add_declaration(edited.text(), {"collection", "view", "form"},
-                    write_form(edited, require_free_name(edited.file(), edit.value), edit));
-}
-
-void replace_form(EditedCollection& edited, const Edit& edit) {
+void apply_change(EditedCollection& edited, const SetForm& change) {
     auto& text = edited.text();
-    const auto& name = edit.value;
-    text.replace(find_form_declaration(edited, name), write_form(edited, name, edit));
+    const auto& name = change.name;
+    if (change.is_new)
+        return add_declaration(text, {"collection", "view", "form"},
+                               write_form(edited, require_free_name(edited.file(), name), change));
+    text.replace(find_form_declaration(edited, name), write_form(edited, name, change));
     if (std::ranges::find(edited.file().forms, name, &lang::Form::name)->introduction ==
-        edit.introduction)
+        change.introduction)
         return;
     for (const auto block : text.list_declarations()) {
         if (!text.is(block.first, "labels")) continue;
@@ -257,27 +267,28 @@ void replace_form(EditedCollection& edited, const Edit& edit) {
     }
 }
 
-void delete_form(EditedCollection& edited, const std::string& name) {
-    edited.text().remove(find_form_declaration(edited, name));
-    edited.remove_translations(name);
+void apply_change(EditedCollection& edited, const RemoveForm& change) {
+    edited.text().remove(find_form_declaration(edited, change.name));
+    edited.remove_translations(change.name);
 }
 
-void declare_collection(EditedCollection& model, const Edit& edit) {
+void apply_change(EditedCollection& model, const AddTable& change) {
     auto taken = list_taken_names(model.file());
-    ProposedSheet sheet{.label = require_label(edit.value), .columns = {{edit.member}}};
+    ProposedSheet sheet{.label = require_label(change.label)};
     const auto table =
-        edit.retired.name_table(sheet.label, "list", taken.collections, taken.singulars);
+        change.retired.name_table(sheet.label, "list", taken.collections, taken.singulars);
     sheet.collection = table.collection;
     sheet.singular = table.singular;
     sheet.is_owned = model.collection().is_owned;
     auto& members = taken.members;
     members.reserve(sheet.collection);
-    auto& first = sheet.columns[0].member;
-    first = {.label = require_label(first.label), .is_private = first.is_private};
+    Member first{.label = require_label(change.column_label),
+                 .is_private = change.is_column_private};
     first.name = members.add(first.label, sheet.singular);
     if (sheet.is_owned) first.readers = "(owner)";
+    sheet.columns = {{first}};
     sheet.number = {
-        .label = require_label(edit.number_label), .kind = Kind::number, .is_key = true};
+        .label = require_label(change.number_label), .kind = Kind::number, .is_key = true};
     sheet.number->name = members.add(sheet.number->label, sheet.singular);
 
     const auto choices = follow_table(model.declared(), {});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The edits of checks, sign-offs, views, forms and collections.  All throw tables::ImportError.
 #pragma once
+#include <cstdint>
 #include <string>
 
 #include "design/edit.hpp"
@@ -8,20 +9,22 @@
 
 namespace design {
 
-/// Returns the conditions of a check, a view or a reading right as one expression.
-std::string write_comparisons(const EditedCollection& edited, const Edit& edit);
+/// A check cannot read a private column.  A view cannot compare one with a text that may be secret.
+enum class ConditionUse : std::uint8_t { check, view, other };
 
-void declare_check(EditedCollection& edited, const Edit& edit);
-void delete_check(EditedCollection& edited, const std::string& condition);
-void declare_sign_off(EditedCollection& edited, const SignOffChoices& sign_off);
-void declare_view(EditedCollection& edited, const Edit& edit);
-void set_published_columns(EditedCollection& edited, const Edit& edit);
-void delete_view(EditedCollection& edited, const std::string& name);
-void declare_form(EditedCollection& edited, const Edit& edit);
+/// Returns the conditions as one expression.  Each value is a text, or a list of texts for `in`.
+std::string write_conditions(const EditedCollection& edited, const registers::Conditions& where,
+                             ConditionUse use);
+
+void apply_change(EditedCollection& edited, const AddCheck& change);
+void apply_change(EditedCollection& edited, const RemoveCheck& change);
+void apply_change(EditedCollection& edited, const AddSignOff& change);
+void apply_change(EditedCollection& edited, const AddView& change);
+void apply_change(EditedCollection& edited, const PublishView& change);
+void apply_change(EditedCollection& edited, const RemoveView& change);
 /// A new introduction also removes the translations of the old one.
-void replace_form(EditedCollection& edited, const Edit& edit);
-void delete_form(EditedCollection& edited, const std::string& name);
-/// The new collection has a running number.  It follows `model` in its roles, owners and history.
-void declare_collection(EditedCollection& model, const Edit& edit);
+void apply_change(EditedCollection& edited, const SetForm& change);
+void apply_change(EditedCollection& edited, const RemoveForm& change);
+void apply_change(EditedCollection& model, const AddTable& change);
 
 }  // namespace design

@@ -4,8 +4,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
+#include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
+#include "tables/remark.hpp"
 
 namespace design {
 

@@ -3,17 +3,21 @@
 
 #include <chrono>
 #include <utility>
+#include <variant>
 
 #include "api/json_response.hpp"
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
 #include "client/contracts/role_limit.hpp"
+#include "client/lists/collections.hpp"
 #include "client/node.hpp"
 #include "design/corrections.hpp"
-#include "design/design_json.hpp"
 #include "design/formulas/formula_edits.hpp"
+#include "design/json/design_json.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/partition.hpp"
 #include "design/second_workbook/extension.hpp"
+#include "design/source_edits.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/signed_writes.hpp"
@@ -99,15 +103,14 @@ api::Response answer_proposal(const tables::TableCall& call) {
     return api::json_response(Json::object({{"proposal", std::move(described)}}));
 }
 
-Json describe_diagnostics(const std::vector<lang::Diagnostic>& diagnostics,
-                          const std::string& source) {
+Json describe_errors(const std::vector<lang::Diagnostic>& diagnostics, const std::string& source) {
     Json::Array list;
     for (const auto& one : diagnostics)
         list.push_back(Json::object({{"hint", one.hint},
                                      {"line", one.position.line},
                                      {"message", one.message},
                                      {"text", lang::line_of(source, one.position.line)}}));
-    return list;
+    return Json::object({{"errors", std::move(list)}, {"source", source}});
 }
 
 std::vector<registers::Sentence> list_draft_warnings(const lang::File& file) {
@@ -127,16 +130,13 @@ std::vector<registers::Sentence> list_draft_warnings(const lang::File& file) {
 
 /// Does what `jotchain contract register` does before it signs, except that it runs no tests.
 Json compile_draft(const client::Node& node, const std::string& source,
-                   const std::function<void()>& tick) {
-    auto answer = Json::object({{"source", source}});
+                   const std::function<void()>& tick) try {
     auto compiled = lang::compile(source, client::request_generation(node));
     tick();
-    if (!compiled) {
-        answer.set("errors", describe_diagnostics(compiled.error(), source));
-        return answer;
-    }
+    if (!compiled) return describe_errors(compiled.error(), source);
     if (compiled->file.name.empty())
         refuse("no_contract", "The source must begin with `contract NAME`.");
+    auto answer = Json::object({{"source", source}});
     registers::set_sentences(answer, "warnings", list_draft_warnings(compiled->file));
     const client::ComparedContract contract{node, {"", source, std::move(*compiled)}};
     const auto& difference = contract.difference;
@@ -149,6 +149,8 @@ Json compile_draft(const client::Node& node, const std::string& source,
     registers::set_sentences(draft, "takeovers", difference.takeovers);
     answer.set("draft", std::move(draft));
     return answer;
+} catch (const client::NextVersionError& error) {
+    return describe_errors(error.diagnostics, source);
 }
 
 /// The template gets the time zone of the other contracts, so that the days of reports stay.
@@ -156,8 +158,7 @@ api::Response answer_template(const tables::TableCall& call, const Json& name) {
     const auto* found = templates::find_built_in(name.string() != nullptr ? *name.string() : "");
     if (found == nullptr || found->sources.size() != 1) return refuse_design_body("a DesignSource");
     const auto tick = start_time_limit(call);
-    const auto zone = registers::choose_utc_offset(
-        client::list_of(call.node.get("/v1/contracts"), "contracts"), {});
+    const auto zone = registers::choose_utc_offset(client::request_registers(call.node), {});
     const auto& file = found->sources.front();
     const auto source = client::compile_template(file.path, file.text, zone, lang::kGeneration);
     return api::json_response(
@@ -206,8 +207,8 @@ api::Response answer_compiler(const tables::TableCall& call) {
     const auto tick = start_time_limit(call);
     check_grants(call.node, grants);
     for (auto& edit : edits)
-        if (edit.verb == Edit::Verb::add_collection)
-            edit.retired = request_retired_names(call.node);
+        if (auto* added = std::get_if<AddTable>(&edit.change))
+            added->retired = request_retired_names(call.node);
     const auto next = edits.empty() ? CorrectedSource{source, {}}
                                     : correct_source(edit_source(source, edits),
                                                      client::request_generation(call.node));

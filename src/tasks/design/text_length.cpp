@@ -27,27 +27,28 @@ lang::TypeExpr find_text_type(const EditedCollection& edited, const std::string&
 
 }  // namespace
 
-std::size_t require_length(const Edit& edit) {
-    const auto characters = edit.characters.value_or(0);
+std::size_t require_length(std::optional<std::int64_t> chosen) {
+    const auto characters = chosen.value_or(0);
     if (characters < 1 || std::cmp_greater(characters, kTextCharactersMax))
         refuse("bad_length", "The length must be from 1 to 10,000 characters.");
     return static_cast<std::size_t>(characters);
 }
 
-std::string write_resized_type(const EditedCollection& edited, const Edit& edit) {
-    const auto type = find_text_type(edited, edit.member.name);
-    return fmt::format("{}({}..{})", type.name, type.min.value_or(0), require_length(edit));
+std::string write_resized_type(const EditedCollection& edited, const ConvertColumn& change) {
+    const auto type = find_text_type(edited, change.column);
+    return fmt::format("{}({}..{})", type.name, type.min.value_or(0),
+                       require_length(change.type.characters));
 }
 
-void lengthen_text(EditedCollection& edited, const Edit& edit) {
-    const auto characters = require_length(edit);
-    const auto old = find_text_type(edited, edit.member.name).max;
+void apply_change(EditedCollection& edited, const SetLength& change) {
+    const auto characters = require_length(change.characters);
+    const auto old = find_text_type(edited, change.column).max;
     if (!old || std::cmp_less(characters, *old))
         refuse("shorter_text", "Records can have longer texts. To shorten the column, change its "
                                "type.");
     auto& text = edited.text();
     // The limit stands before the closing bracket.
-    text.replace(find_plain_type(text, edited.find_member(edit.member.name)).last - 1,
+    text.replace(find_plain_type(text, edited.find_member(change.column)).last - 1,
                  std::to_string(characters));
 }
 

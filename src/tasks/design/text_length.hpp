@@ -3,6 +3,8 @@
 // shorter one is a change of type (conversion.hpp).  All throw tables::ImportError.
 #pragma once
 #include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <string>
 
 #include "design/edit.hpp"
@@ -10,10 +12,10 @@
 
 namespace design {
 
-/// Returns `edit.characters`.
-std::size_t require_length(const Edit& edit);
-/// Returns the type of the member with the length of the edit, without `private`.
-std::string write_resized_type(const EditedCollection& edited, const Edit& edit);
-void lengthen_text(EditedCollection& edited, const Edit& edit);
+/// Refuses a length that is missing or out of range.
+std::size_t require_length(std::optional<std::int64_t> chosen);
+/// Returns the type of the column with its new length, without `private`.
+std::string write_resized_type(const EditedCollection& edited, const ConvertColumn& change);
+void apply_change(EditedCollection& edited, const SetLength& change);
 
 }  // namespace design

@@ -159,13 +159,12 @@ TEST(PlainApi, names_the_field_of_a_wrong_value) {
 
 void add_person_and_convert(const Office& office, const std::string& column) {
     office.expect(201, "POST", kPeople, kPerson);
-    office.node.user("founder").change_register("club", {{.verb = design::Edit::Verb::convert,
-                                                          .collection = "people",
-                                                          .member = {.name = column,
-                                                                     .label = "Old",
-                                                                     .kind = design::Kind::integer,
-                                                                     .is_private = true},
-                                                          .value = "It is missing"}});
+    office.node.user("founder").change_register(
+        "club",
+        {{"people", design::ConvertColumn{column,
+                                          "Old",
+                                          {.kind = design::Kind::integer, .is_private = true},
+                                          "It is missing"}}});
 }
 
 TEST(PlainApi, empties_a_column_that_waits_for_its_conversion) {
@@ -231,9 +230,7 @@ TEST(PlainApi, names_the_field_of_a_blank_text) {
 TEST(PlainApi, writes_a_column_by_its_former_name) {
     const Office office;
     office.node.user("founder").change_register("club",
-                                                {{.verb = design::Edit::Verb::rename,
-                                                  .collection = "people",
-                                                  .member = {.name = "town", .label = "City"}}});
+                                                {{"people", design::RenameColumn{"town", "City"}}});
     const auto made = office.expect(201, "POST", kPeople, kPerson);
     EXPECT_EQ(made["city"], "Kiel");
     EXPECT_EQ(made["town"], "absent");

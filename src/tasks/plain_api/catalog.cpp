@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plain_api/catalog.hpp"
 
-#include <algorithm>
-#include <optional>
 #include <string_view>
 #include <utility>
 
@@ -12,10 +10,9 @@
 #include "base/nearest.hpp"
 #include "contract/contract.hpp"
 #include "contract/disclosure.hpp"
-#include "ledger/contracts/registration.hpp"
 #include "plain_api/refusal.hpp"
+#include "registers/catalog.hpp"
 #include "registers/schema.hpp"
-#include "registers/table.hpp"
 
 namespace plain_api {
 
@@ -26,12 +23,7 @@ namespace {
 
 constexpr const char* kFunctionsCollection = "functions";
 
-std::optional<Table> describe_table(const ledger::State& state, const std::string& name) {
-    auto owner = registers::find_owning_contract(state, name);
-    auto columns = registers::Table::parse_listed(registers::find_collection_entry(owner, name));
-    if (columns.is_hidden || columns.members.empty()) return std::nullopt;
-    return Table{name, std::move(owner), std::move(columns)};
-}
+bool is_served(const Table& table) { return !table.is_hidden && !table.columns.empty(); }
 
 /// Gives the columns in an earlier version of a generated action their present names.  Otherwise
 /// each new public column would count as a renamed private one, and stop all programs.
@@ -44,7 +36,7 @@ Json follow_renames(Json earlier, const client::ArgumentFields& action) {
     const Json& taken = registers::find_member_schema(action.schema().document(), kRecordArgument);
     auto columns = loose::member_or_null(record, "properties");
     for (const auto& [name, schema] : registers::list_member_schemas(record)) {
-        const auto present = now.current_name(name);
+        const auto present = now.lineage.current_name(name);
         if (columns.find(present) || !registers::find_member_schema(taken, name).is_null())
             continue;
         columns.erase(name);
@@ -60,33 +52,17 @@ Json follow_renames(Json earlier, const client::ArgumentFields& action) {
 
 }  // namespace
 
-std::string Table::name_action(const std::string& verb) const {
-    return registers::ActionDescription{contract, {}}.find_action(name, verb);
-}
-
-Json Table::find_schema(const std::string& column) const {
-    const Json& entry = loose::part_or_null(contract, {"collections", name});
-    for (const Json& one : loose::items_or_none(loose::member_or_null(entry, "derived")))
-        if (loose::text_or_empty(one, "name") == column)
-            return loose::member_or_null(one, "schema");
-    const Json& record = loose::member_or_null(entry, "schema");
-    return description.has_objects ? registers::find_member_schema(record, column) : record;
-}
-
-bool Table::has_column(const std::string& column) const {
-    return std::ranges::count(description.members, column) > 0;
-}
-
-bool Table::has_formula(const std::string& column) const {
-    return description.computed.contains(column) ||
-           std::ranges::count(description.derived, column) > 0;
-}
-
 std::vector<Table> list_tables(const ledger::State& state) {
     std::vector<Table> all;
-    for (const auto& [name, entry] : registers::list_collection_entries(state))
-        if (auto table = describe_table(state, name)) all.push_back(std::move(*table));
+    for (const auto& [name, table] : registers::list_tables(state))
+        if (is_served(*table)) all.push_back(table->with_derived());
     return all;
+}
+
+std::string name_action(const ledger::State& state, const Table& table, registers::Verb verb) {
+    const auto owner = registers::find_owning_register(state, table.name);
+    const auto* action = owner->find_action(table.name, verb);
+    return action == nullptr ? "" : action->name;
 }
 
 std::vector<std::string> list_actions(const ledger::State& state) {
@@ -101,7 +77,8 @@ std::vector<std::string> list_actions(const ledger::State& state) {
 }
 
 Table find_table(const ledger::State& state, const std::string& name) {
-    if (auto table = describe_table(state, name)) return std::move(*table);
+    if (const auto table = registers::find_table(state, name); is_served(*table))
+        return table->with_derived();
     std::vector<std::string> known;
     for (const auto& table : list_tables(state)) known.push_back(table.name);
     throw Refusal{api::not_found("There is no such table. GET /v1/tables lists all." +
@@ -117,16 +94,17 @@ client::ArgumentFields find_action(const ledger::State& state, const std::string
                                      suggest_name(name, list_actions(state)))};
     const auto key = name + '@' + std::to_string(registers::read_version(current));
     const auto function = registers::read_record(state, {kFunctionsCollection, key});
-    auto owner = ledger::find_contract(state, loose::text_or_empty(current, "contract"));
-    return {
-        name, loose::member_or_null(function, "params"), {std::move(owner).value_or(Json{}), name}};
+    auto owner = registers::find_register(state, loose::text_or_empty(current, "contract"));
+    return {name, loose::member_or_null(function, "params"), {std::move(owner), name}};
 }
 
 client::ArgumentFields find_action(const ledger::State& state, const Table& table,
-                                   const std::string& verb) {
-    if (const auto name = table.name_action(verb); !name.empty()) return find_action(state, name);
+                                   registers::Verb verb) {
+    if (const auto name = name_action(state, table, verb); !name.empty())
+        return find_action(state, name);
     throw Refusal{api::problem(403, "Forbidden",
-                               "The table " + table.name + " gives nobody the right `" + verb +
+                               "The table " + table.name + " gives nobody the right `" +
+                                   std::string{registers::name_verb(verb)} +
                                    "`. Use one of its own actions with POST /v1/actions/NAME.")};
 }
 

@@ -7,25 +7,18 @@
 #include "base/json.hpp"
 #include "client/argument_fields.hpp"
 #include "ledger/state.hpp"
+#include "registers/action.hpp"
 #include "registers/table.hpp"
 
 namespace plain_api {
 
-/// A collection that a contract describes and does not hide.
-struct Table {
-    std::string name;
-    base::Json contract;
-    registers::Table description;  // with the derived columns
+/// Each table of the plain API has its derived columns among its `columns`.
+using registers::Table;
 
-    /// Returns the name of the generated action, or an empty text.
-    [[nodiscard]] std::string name_action(const std::string& verb) const;
-    /// Returns the schema of a stored or a derived column.
-    [[nodiscard]] base::Json find_schema(const std::string& column) const;
-    [[nodiscard]] bool has_column(const std::string& column) const;
-    [[nodiscard]] bool has_formula(const std::string& column) const;
-};
-
+/// Returns the collections that a contract describes and does not hide.
 std::vector<Table> list_tables(const ledger::State& state);
+/// Returns the name of a generated action, or an empty text.
+std::string name_action(const ledger::State& state, const Table& table, registers::Verb verb);
 /// Returns the functions that are not retired.
 std::vector<std::string> list_actions(const ledger::State& state);
 
@@ -33,7 +26,7 @@ std::vector<std::string> list_actions(const ledger::State& state);
 Table find_table(const ledger::State& state, const std::string& name);
 client::ArgumentFields find_action(const ledger::State& state, const std::string& name);
 client::ArgumentFields find_action(const ledger::State& state, const Table& table,
-                                   const std::string& verb);
+                                   registers::Verb verb);
 
 /// Returns the arguments that an earlier version of the action has restricted to organisations, and
 /// that have more readers now.

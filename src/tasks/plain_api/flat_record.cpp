@@ -19,7 +19,7 @@ namespace {
 
 /// Replaces the missing parts of one column by null, and notes their cause.
 struct ColumnFlattener {
-    const registers::Table& description;
+    const Table& table;
     std::optional<Cause> cause = {};
 
     Json flatten(const Json& value, const std::string& path) {
@@ -40,11 +40,11 @@ struct ColumnFlattener {
     /// A public column can have been private.  A list inside a private object can be merely empty.
     [[nodiscard]] bool is_cleared(const Json& value, const std::string& path) const {
         if (!registers::is_cleared(value)) return false;
-        const auto& type = description.type_of(path);
+        const auto& type = table.type_of(path);
         if (registers::is_removed_value(value, type)) return true;
         const auto dot = path.rfind('.');
         const bool is_inside =
-            dot != std::string::npos && description.type_of(path.substr(0, dot)).is_private;
+            dot != std::string::npos && table.type_of(path.substr(0, dot)).is_private;
         return type.is_private && !is_inside;
     }
 };
@@ -55,14 +55,14 @@ Json flatten(const Table& table, const client::ListedRecord& record) {
     const auto& cells = record.cells;
     auto flat = Json::object();
     auto missing = Json::object();
-    for (const auto& column : table.description.members) {
-        ColumnFlattener flattener{table.description};
-        if (const auto cause = cells.find_cause(column))
+    for (const auto& column : table.columns) {
+        const auto& name = column.name;
+        ColumnFlattener flattener{table};
+        if (const auto cause = cells.find_cause(name))
             flattener.cause = registers::count_expiry_as_erasure(*cause);
-        flat.set(column, table.description.has_objects
-                             ? flattener.flatten(cells.value(column), column)
-                             : flattener.flatten(cells.to_record(), column));
-        if (flattener.cause) missing.set(column, std::string{name_cause(*flattener.cause)});
+        flat.set(name, table.has_objects ? flattener.flatten(cells.value(name), name)
+                                         : flattener.flatten(cells.to_record(), name));
+        if (flattener.cause) missing.set(name, std::string{name_cause(*flattener.cause)});
     }
     flat.set(kKeyMember, record.key);
     if (!missing.members()->empty()) flat.set(kMissingMember, std::move(missing));
@@ -80,8 +80,8 @@ std::string make_entity_tag(const Json& flat) {
 }
 
 std::vector<std::string> list_csv_columns(const Table& table) {
-    auto columns = table.description.members;
-    if (table.description.key.size() != 1) columns.insert(columns.begin(), kKeyMember);
+    auto columns = table.list_names();
+    if (table.key.size() != 1) columns.insert(columns.begin(), kKeyMember);
     return columns;
 }
 

@@ -14,12 +14,14 @@
 #include "contract/disclosure.hpp"
 #include "plain_api/catalog.hpp"
 #include "plain_api/flat_record.hpp"
+#include "registers/catalog.hpp"
 #include "registers/schema.hpp"
 
 namespace plain_api {
 
 namespace loose = base::loose;
 using base::Json;
+using registers::Verb;
 
 namespace {
 
@@ -92,9 +94,9 @@ Json describe_body(const Table& table, const client::ArgumentFields& action) {
         properties.set(name, translate_schema(schema, Members::as_declared, !is_required));
         if (is_required) required.emplace_back(name);
     };
-    const bool creates = action.description().verb() == "create";
+    const bool creates = action.description().verb() == Verb::create;
     for (const auto& [name, schema] : registers::list_member_schemas(record))
-        if (table.has_column(name))
+        if (table.find(name) != nullptr)
             add(name, schema, creates && registers::requires_member(record, name));
     const Json& reason = registers::find_member_schema(params, client::kReasonArgument);
     if (!reason.is_null())
@@ -105,8 +107,8 @@ Json describe_body(const Table& table, const client::ArgumentFields& action) {
 Json describe_flat_record(const Table& table) {
     auto properties = Json::object(
         {{kKeyMember, make_type("string")}, {kMissingMember, refer_to_schema("MissingValues")}});
-    for (const auto& name : table.description.members)
-        properties.set(name, translate_schema(table.find_schema(name), Members::optional, true));
+    for (const auto& column : table.columns)
+        properties.set(column.name, translate_schema(column.schema, Members::optional, true));
     return make_object_type(properties, Json::Array(1, Json{kKeyMember}));
 }
 
@@ -137,11 +139,10 @@ Json::Array describe_list_parameters(const Table& table) {
                     make_parameter("query", "view", "The name of a view."),
                     make_parameter("query", "limit", "At most 1000; by default 50.", "integer"),
                     make_parameter("query", "after", "The member next of the page before.")};
-    for (const auto& name : table.description.members) {
-        const auto& type = table.description.type_of(name);
-        if (!type.is(registers::kListType) && !type.is(registers::kObjectType))
-            all.push_back(make_parameter("query", "where." + name, "The column has this value."));
-    }
+    for (const auto& column : table.columns)
+        if (!column.type.is(registers::kListType) && !column.type.is(registers::kObjectType))
+            all.push_back(
+                make_parameter("query", "where." + column.name, "The column has this value."));
     return all;
 }
 
@@ -197,21 +198,21 @@ class DocumentWriter {
                          .summary = "Returns a record.",
                          .parameters = Json::Array(1, key),
                          .answer = record});
-        add_write(table, "create", name,
+        add_write(table, Verb::create, name,
                   {.method = "post",
                    .path = all,
                    .id = "create" + name,
                    .summary = "Creates a record.",
                    .status = "201",
                    .answer = record});
-        add_write(table, "update", name,
+        add_write(table, Verb::update, name,
                   {.method = "patch",
                    .path = one,
                    .id = "update" + name,
                    .summary = "Changes the given columns. null empties a column.",
                    .parameters = {key, revision},
                    .answer = record});
-        add_write(table, "delete", name,
+        add_write(table, Verb::remove, name,
                   {.method = "delete",
                    .path = one,
                    .id = "delete" + name,
@@ -223,7 +224,7 @@ class DocumentWriter {
     /// Leaves out the actions that a table has as methods, and those that no account can call.
     void add_action(const client::ArgumentFields& action) {
         const auto& about = action.description();
-        if (about.takes_record() || about.verb() == "delete" || about.verb() == "sign" ||
+        if (about.takes_record() || about.verb() == Verb::remove || about.verb() == Verb::sign ||
             about.needs_own_key())
             return;
         const auto name = take_name("action", action.action());
@@ -239,8 +240,7 @@ class DocumentWriter {
 
     [[nodiscard]] Json finish() const {
         std::int64_t version = 0;  // grows with each change of a contract
-        for (const Json& one : registers::read_contract_records(state_))
-            version += registers::read_version(one);
+        for (const auto& one : registers::list_registers(state_)) version += one->version;
         const auto bearer = Json::object({{"scheme", "bearer"}, {"type", "http"}});
         const auto components = Json::object(
             {{"schemas", schemas_}, {"securitySchemes", Json::object({{"apiKey", bearer}})}});
@@ -273,17 +273,17 @@ class DocumentWriter {
         return refer_to_schema(name);
     }
 
-    void add_write(const Table& table, const std::string& verb, const std::string& name,
-                   Operation operation) {
-        const auto action = table.name_action(verb);
+    void add_write(const Table& table, Verb verb, const std::string& name, Operation operation) {
+        const auto action = name_action(state_, table, verb);
         if (std::ranges::count(actions_, action) == 0) return;
         const auto fields = find_action(state_, action);
         for (auto& parameter : describe_consent(fields))
             operation.parameters.push_back(std::move(parameter));
         auto body = describe_body(table, fields);
         // Not all clients can send a DELETE with a body, so it has one only if it must.
-        if (verb != "delete" || body.find("required") != nullptr)
-            operation.body = add_schema(name + write_pascal_case(verb), std::move(body));
+        if (verb != Verb::remove || body.find("required") != nullptr)
+            operation.body =
+                add_schema(name + write_pascal_case(registers::name_verb(verb)), std::move(body));
         add(table.name, std::move(operation));
     }
 

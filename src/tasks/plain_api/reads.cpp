@@ -11,7 +11,6 @@
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
-#include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
 #include "csv/table.hpp"
 #include "plain_api/flat_record.hpp"
@@ -32,7 +31,7 @@ std::string read_problem(const http::HttpReply& reply, const char* member) {
 Json request_list(const Call& call, const Table& table, const std::string& query) {
     const auto rest = table.name + "?emptied=true&compact=true" + query;
     const auto public_path = "/v1/records/" + rest + "&linked=true";
-    if (!table.description.has_private) return read_or_pass_on(call.node.send("GET", public_path));
+    if (!table.has_private()) return read_or_pass_on(call.node.send("GET", public_path));
     const auto private_reply = call.node.send("GET", "/v1/private/" + rest);
     if (private_reply.status != 403) return read_or_pass_on(private_reply);
 
@@ -54,7 +53,7 @@ client::Rows open_rows(const Call& call, const Table& table, client::Rows::Visit
     const auto request = [&call, &table](const std::string& query) {
         return client::RowsAnswer{request_list(call, table, query)};
     };
-    return {{table.name}, request, std::move(visit)};
+    return {client::make_bare_table(table.name), request, std::move(visit)};
 }
 
 bool wants_csv(const api::Request& request) {
@@ -106,14 +105,12 @@ api::Response answer_csv(const Call& call, const Table& table, std::string query
 
 Json summarise_table(const Table& table) {
     Json::Array columns;
-    for (const auto& name : table.description.members) {
-        const auto schema = table.find_schema(name);
-        const auto plain = contract::plain_schema(schema).value_or(schema);
-        columns.push_back(Json::object({{"name", name},
-                                        {"private", table.description.type_of(name).is_private},
-                                        {"type", registers::write_type_source(plain)}}));
-    }
-    const auto& key = table.description.key;
+    for (const auto& column : table.columns)
+        columns.push_back(
+            Json::object({{"name", column.name},
+                          {"private", column.type.is_private},
+                          {"type", registers::write_type_source(column.plain_schema())}}));
+    const auto& key = table.key;
     return Json::object(
         {{"columns", columns}, {"key", Json::Array(key.begin(), key.end())}, {"name", table.name}});
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "plain_api/record_actions.hpp"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -30,8 +29,9 @@ const Json& find_argument_schema(const RecordWrite& write, const char* name) {
     return registers::find_member_schema(write.fields.schema().document(), name);
 }
 
-bool is_key_column(const Table& table, const std::string& name) {
-    return std::ranges::count(table.description.key, name) > 0;
+bool has_formula(const registers::Column& column) {
+    return column.origin == registers::Origin::computed ||
+           column.origin == registers::Origin::derived;
 }
 
 /// Returns the action with its name and its reason.
@@ -40,7 +40,7 @@ Json begin_action(const RecordWrite& write) {
     const Json& reason = loose::member_or_null(write.body, kReasonMember);
     const Json& schema = find_argument_schema(write, kReasonArgument);
     const bool is_key =
-        !write.fields.description().takes_record() && is_key_column(write.table, kReasonArgument);
+        !write.fields.description().takes_record() && write.table.column(kReasonArgument).is_key;
     if (schema.is_null() || is_key) {
         if (!reason.is_null()) refuse_field(kReasonMember, "This change takes no _reason.");
     } else if (!reason.is_null() && !(reason.string() && text::clean(*reason.string()).empty())) {
@@ -71,13 +71,14 @@ Json select_writable(const RecordWrite& write, const Json& present) {
         if (name == kKeyMember || name == kMissingMember || name == kReasonMember ||
             name == registers::kRevisionArgument)
             continue;
-        if (!table.has_column(name)) {
-            auto known = table.description.members;
+        const auto* column = table.find(name);
+        if (column == nullptr) {
+            auto known = table.list_names();
             known.emplace_back(kReasonMember);
             refuse_field(name, "There is no column " + name + '.' + suggest_name(name, known));
         }
         // The result of a formula can have changed since the caller has read the record.
-        const bool is_read_result = table.has_formula(name) && write.body.find(kKeyMember);
+        const bool is_read_result = has_formula(*column) && write.body.find(kKeyMember);
         if (!registers::find_member_schema(schema, name).is_null())
             columns.set(name, value);
         else if (!is_read_result && value != loose::member_or_null(present, name))
@@ -123,7 +124,7 @@ class ColumnChanges {
         if (given.is_null()) return clear(name, schema);
         auto value = read_value(name, schema, merges ? merge_patch(schema, old, given) : given);
         if (value == old) return;
-        if (is_key_column(write_.table, name))
+        if (write_.table.column(name).is_key)
             refuse_field(name, name + " belongs to the key, which cannot change.");
         // A correction would merge an object with the old one, and ignore an empty private list.
         if (value.members() != nullptr || value.array() != nullptr) {
@@ -148,15 +149,15 @@ class ColumnChanges {
   private:
     /// A body that repeats the old member is a record that was read, and empties nothing.
     [[nodiscard]] bool has_unconverted_value(const std::string& name) const {
-        const auto replaced = write_.table.description.find_replaced(name);
+        const auto replaced = write_.table.lineage.find_replaced(name);
         return find_missing_cause(flat_, name) == registers::Cause::not_converted &&
                loose::member_or_null(write_.body, replaced).is_null();
     }
 
     void clear(const std::string& name, const Json& schema) {
-        const auto path = kRecordArgument + ('.' + name);
-        if (write_.fields.description().describe_field(path).needs_value)
+        if (!write_.table.column(name).may_be_emptied())
             refuse_field(name, name + " cannot be empty.");
+        const auto path = kRecordArgument + ('.' + name);
         const auto* field = write_.fields.find(path);
         if (field != nullptr) update_.blank.insert(path);
         const bool has_private_part = registers::has_private_part(schema);
@@ -201,7 +202,7 @@ Json make_delete(const RecordWrite& write, const Row& present) {
         if (name != kReasonMember && name != registers::kRevisionArgument)
             refuse_field(name, "The body of a deletion can have only _reason and revision.");
     auto action = begin_action(write);
-    for (const auto& name : write.table.description.key)
+    for (const auto& name : write.table.key)
         action.set(name, client::member_of(present.listed.stored, name));
     return action;
 }

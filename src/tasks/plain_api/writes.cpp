@@ -55,7 +55,7 @@ Json admit_write(const api::Request& request) {
 Json use_current_names(const Table& table, const Json& body) {
     auto renamed = Json::object();
     for (const auto& [name, value] : loose::members_or_none(body)) {
-        const auto current = table.has_column(name) ? name : table.description.current_name(name);
+        const auto current = table.find(name) != nullptr ? name : table.lineage.current_name(name);
         if (renamed.find(current) != nullptr)
             refuse_field(current,
                          current +
@@ -151,7 +151,7 @@ api::Response create_record(const Call& call) {
     const auto body = admit_write(call.request);
     const auto table = find_table(call.state, call.request.route.values.at("table"));
     const auto written = submit_write(call, body, [&] {
-        auto fields = find_action(call.state, table, "create");
+        auto fields = find_action(call.state, table, registers::Verb::create);
         auto action = make_create({call.node, table, fields, use_current_names(table, body)});
         return Draft{std::move(fields), std::move(action)};
     });
@@ -170,7 +170,7 @@ api::Response update_record(const Call& call) {
     const auto& path = call.request.route.values;
     const auto table = find_table(call.state, path.at("table"));
     const auto written = submit_write(call, body, [&] {
-        auto fields = find_action(call.state, table, "update");
+        auto fields = find_action(call.state, table, registers::Verb::update);
         const bool merges = api::has_content_type(call.request, api::kMergePatchType);
         auto action =
             make_update({call.node, table, fields, use_current_names(table, body), merges},
@@ -184,7 +184,7 @@ api::Response delete_record(const Call& call) {
     const auto body = admit_write(call.request);
     const auto table = find_table(call.state, call.request.route.values.at("table"));
     const auto written = submit_write(call, body, [&] {
-        auto fields = find_action(call.state, table, "delete");
+        auto fields = find_action(call.state, table, registers::Verb::remove);
         auto action =
             make_delete({call.node, table, fields, body}, read_expected_row(call, table, body));
         return Draft{std::move(fields), std::move(action)};

@@ -12,7 +12,7 @@ void ForeignEntries::add(const statements::Entry& entry) {
     auto& row = rows_[entry.key];
     rules_.advance(row.signing, entry);
     const bool is_named = scope_.names_owner(
-        scope_.description.current_form(base::loose::member_or_null(entry.body, "value")));
+        scope_.description.lineage.current_form(base::loose::member_or_null(entry.body, "value")));
     // Without the entry that removes the name, the record would seem to have it still.
     if (std::exchange(row.is_named, is_named) || is_named) chosen_.insert(entry.number);
     if (is_named || !scope_.is_foreign(entry.label))

@@ -17,7 +17,7 @@ class ForeignEntries {
   public:
     /// The scope must outlive it.
     explicit ForeignEntries(const statements::Scope& scope)
-        : scope_{scope}, rules_{scope.declaration} {}
+        : scope_{scope}, rules_{scope.description} {}
 
     [[nodiscard]] bool may_choose() const {
         return scope_.owner && (!scope_.parties.empty() || !rules_.names().empty());

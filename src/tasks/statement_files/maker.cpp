@@ -8,9 +8,9 @@
 #include <set>
 #include <utility>
 
-#include "base/loose_json.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/lists/collections.hpp"
 #include "client/outsiders/vouched_proofs.hpp"
 #include "client/records.hpp"
 #include "client/user_files.hpp"
@@ -25,7 +25,6 @@
 
 namespace statement_files {
 
-namespace loose = base::loose;
 using base::Json;
 using client::UsageError;
 using statements::Contents;
@@ -34,20 +33,19 @@ using statements::Subject;
 
 namespace {
 
-bool has_owned_collection(const Json::Array& contracts, const std::vector<std::string>& names) {
-    for (const Json& contract : contracts)
+bool has_owned_collection(const registers::Registers& contracts,
+                          const std::vector<std::string>& names) {
+    for (const auto& contract : contracts)
         for (const auto& name : names)
-            if (!loose::part_or_null(contract, {"collections", name, "owned"}).is_null())
-                return true;
+            if (contract->table(name).is_owned) return true;
     return false;
 }
 
 /// A failure of the ledger concerns each of its collections.
-void add_incidents(std::vector<std::string>& names, const Json::Array& contracts) {
+void add_incidents(std::vector<std::string>& names, const registers::Registers& contracts) {
     const std::string name = statements::kIncidents;
-    const auto declares_them = [&](const Json& contract) {
-        return loose::text_or_empty(contract, "name") == name &&
-               !loose::part_or_null(contract, {"collections", name}).is_null();
+    const auto declares_them = [&](const registers::SharedRegister& contract) {
+        return contract->name == name && contract->find_table(name) != nullptr;
     };
     if (std::ranges::none_of(contracts, declares_them) || std::ranges::binary_search(names, name))
         return;
@@ -68,13 +66,13 @@ Subject choose_subject(NodeSource& source, const Order& order) {
         throw UsageError{"The owner must be the id of an organisation."};
     // A mistyped name would get a true statement that the collection is empty.
     for (const auto& name : names)
-        if (client::request_collection(source.node(), name).is_protocol)
+        if (contract::is_protocol_collection(client::request_collection(source.node(), name)->name))
             throw UsageError{name + " belongs to the protocol. Each statement has the changes of "
                                     "the contracts, and those of the wallets of its authors."};
     Subject subject{.collections = {names.begin(), names.end()},
                     .owner = order.owner,
                     .language = order.language};
-    const auto contracts = client::list_of(source.node().get("/v1/contracts"), "contracts");
+    const auto contracts = client::request_registers(source.node());
     subject.zone =
         order.zone.value_or(registers::choose_utc_offset(contracts, subject.collections));
     const bool is_owned = has_owned_collection(contracts, subject.collections);

@@ -77,10 +77,6 @@ api::Response serve_statement(const tables::TableCall& call) try {
 } catch (const client::TooLargeError& error) {
     return api::problem(413, "Payload Too Large",
                         std::string{error.what()} + " `jotchain statement` makes larger ones.");
-} catch (const client::UsageError& error) {
-    return api::problem(400, "Bad Request", error.what());
-} catch (const client::RefusedError& error) {
-    return api::problem(409, "Conflict", error.what());
 }
 
 }  // namespace statement_files

@@ -42,10 +42,9 @@ void check_chosen_members(const DisclosureChoice& choice,
                           const std::map<std::string, Scope>& scopes) {
     for (const auto& name : choice.members) {
         const auto has_it = [&](const Scope& scope) {
-            const auto& description = scope.description;
-            return description.members.empty() ||
-                   std::ranges::count(description.members, name) > 0 ||
-                   std::ranges::count(description.removed, name) > 0;
+            const auto& table = scope.description;
+            return table.columns.empty() || table.find(name) != nullptr ||
+                   table.lineage.is_removed(name);
         };
         if (name != kReasons && std::ranges::none_of(scopes | std::views::values, has_it))
             throw client::UsageError{"These collections have no member " + name +

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <span>
 #include <utility>
@@ -54,19 +55,17 @@ bool includes_name_part(std::string_view name, std::string_view part) {
     return false;
 }
 
-bool names_one_of(const std::vector<std::string>& columns,
-                  const registers::ActionDescription& action, const std::string& header) {
-    return std::ranges::any_of(columns, [&](const std::string& column) {
-        auto names = action.describe_field(registers::kRecordArgument + ('.' + column)).labels;
-        names.push_back(column);
-        return std::ranges::count(names, text::fold_name(header), text::fold_name) > 0;
+bool names_one_of(const std::vector<registers::Column>& columns, const std::string& header) {
+    const auto folded = text::fold_name(header);
+    return std::ranges::any_of(columns, [&](const registers::Column& column) {
+        return text::fold_name(column.name) == folded ||
+               std::ranges::count(column.labels.by_language | std::views::values, folded,
+                                  text::fold_name) > 0;
     });
 }
 
 bool names_derived_column(const registers::ActionDescription& action, const std::string& header) {
-    return action.takes_record() && action.collection_entry().find("derived") &&
-           names_one_of(registers::Table::parse_listed(action.collection_entry()).derived, action,
-                        header);
+    return action.takes_record() && names_one_of(action.table().derived, header);
 }
 
 }  // namespace
@@ -118,13 +117,13 @@ bool ImportColumns::is_export() const {
 
 bool ImportColumns::fits() const {
     const auto& action = fields_.description();
-    std::vector<std::string> known;
-    if (action.takes_record()) {
-        known = registers::Table::parse_listed(action.collection_entry()).members;
-        known.emplace_back(registers::kRevisionArgument);
-    }
+    const auto is_known = [&action](const std::string& header) {
+        return names_one_of(action.table().columns, header) ||
+               names_derived_column(action, header) ||
+               text::fold_name(header) == registers::kRevisionArgument;
+    };
     for (const auto column : columns_of(""))
-        if (!names_one_of(known, action, header_[column])) return false;
+        if (!action.takes_record() || !is_known(header_[column])) return false;
     return !header_.empty() && std::ranges::none_of(questions_, [](const Question& question) {
         return question.remark.code == "no_column";
     });
@@ -197,7 +196,7 @@ ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
         return {};
     if (!is_export()) return meaning;
     // An export from the middle of a change of type has the old member beside the new one.
-    if (const auto& present = fields_.description().table().find_column(name);
+    if (const auto& present = fields_.description().table().lineage.find_column(name);
         present != name && fields_.find(name) == nullptr &&
         std::ranges::count(header_, present) > 0)
         return {};
@@ -210,7 +209,7 @@ ColumnNames::Meaning ImportColumns::find_meaning(std::size_t column) const {
     const auto has_titles_for = [&](const std::string& other) {
         if (!name.starts_with(other + " (")) return false;
         return std::ranges::any_of(names_.find(other).paths, [this](const auto& path) {
-            return !registers::read_member_type(fields_.find(path)->schema).target.empty();
+            return !registers::read_column_type(fields_.find(path)->schema).target.empty();
         });
     };
     const auto has_label = [&](const auto& path) {
@@ -362,9 +361,9 @@ void ImportColumns::check_matches() {
                 "No column matches {}. {} has these columns: \"{}\". Rename one, or choose one{}. "
                 "If another row names the columns, pass --header-row.",
                 field.path, row, fmt::join(header_, "\", \""), option);
-            const auto& described = fields_.description();
-            if (const auto update = described.find_action(described.collection(), "update");
-                !field.about.is_key && described.verb() == "create" && !update.empty())
+            if (const auto update = fields_.find_update();
+                !field.about.is_key && fields_.description().verb() == registers::Verb::create &&
+                !update.empty())
                 question.remark.message +=
                     " If the file only corrects records, use --action " + update + '.';
             columns = columns_of("");

@@ -104,9 +104,8 @@ DryRunner::DryRunner(Node node, std::string wallet, jose::Signer* signer, const 
 
 const registers::Table& DryRunner::describe(const std::string& collection) {
     if (!descriptions_.contains(collection))
-        descriptions_[collection] =
-            registers::Table::parse(request_collection_entry(node_, collection));
-    return descriptions_.at(collection);
+        descriptions_[collection] = request_table(node_, collection);
+    return *descriptions_.at(collection);
 }
 
 RecordReader& DryRunner::reader(const std::string& collection) {
@@ -199,7 +198,7 @@ void DryRunner::finish_part(Part& part, std::vector<ActionEffect>& all) {
             for (Json* record : {&change.before, &change.after}) {
                 if (part.reveals) *record = contract::reveal(*record, open);
                 if (!record->members() || !describe(change.collection).is_declared) continue;
-                *record = describe(change.collection).current_form(std::move(*record));
+                *record = describe(change.collection).lineage.current_form(std::move(*record));
                 record->erase(registers::kRevisionArgument);
             }
         }

@@ -61,7 +61,7 @@ class DryRunner {
     std::string wallet_;
     const RowSealer& sealer_;
     std::atomic<std::size_t> actions_max_ = api::kSeparateActionsMax;  // of a request
-    std::map<std::string, registers::Table> descriptions_;
+    std::map<std::string, registers::SharedTable> descriptions_;
     std::map<std::string, client::RecordReader> readers_;
 };
 

@@ -346,7 +346,7 @@ std::expected<std::string, Remark> FieldReader::read_decimal(const sheets::Cell&
     if (auto number = numbers_.read_cell(cell, clean); number && !has_lost_digits) {
         if (!rounds_) return std::move(*number);
         auto rounded = round_number(
-            *number, static_cast<std::size_t>(registers::read_member_type(field_.schema).decimals));
+            *number, static_cast<std::size_t>(registers::read_column_type(field_.schema).decimals));
         if (rounded != *number)
             warnings.push_back(make_remark("rounded", "is rounded to the decimals of its column."));
         return rounded;

@@ -53,8 +53,8 @@ std::string find_needed_roles(const Node& node, const std::string& action, const
 void check_import_role(const Node& node, const ArgumentFields& fields, const Json& wallet) {
     const auto needed = find_needed_roles(node, fields.action(), wallet);
     if (needed.empty()) return;
-    if (const auto& description = fields.description(); description.verb() == "create") {
-        const auto update = description.find_action(description.collection(), "update");
+    if (fields.description().verb() == registers::Verb::create) {
+        const auto update = fields.find_update();
         if (!update.empty() && find_needed_roles(node, update, wallet).empty()) return;
     }
     throw RefusedError{fields.action() + " needs the role " + needed + ". " + api::kWhoGivesRoles +
@@ -100,11 +100,10 @@ bool has_reason_column(const ImportColumns& columns) {
 ArgumentFields request_import_fields(const Node& node, const std::string& name) {
     if (!contract::is_name(name) || node.find("/v1/state/functions/" + name))
         return require_only_key(ArgumentFields::request(node, name));
-    const auto answer = node.get("/v1/contracts");
-    for (const Json& contract : list_of(answer, "contracts")) {
-        if (contract.find("retired") || !member_of(contract, "collections").find(name)) continue;
-        const auto create = registers::ActionDescription{contract, {}}.find_action(name, "create");
-        if (!create.empty()) return ArgumentFields::request(node, create);
+    for (const auto& contract : request_registers(node)) {
+        if (contract->is_retired || contract->find_table(name) == nullptr) continue;
+        if (const auto* create = contract->find_action(name, registers::Verb::create))
+            return ArgumentFields::request(node, create->name);
         throw RefusedError{"The collection " + name +
                            " has no generated `create`. Pass --action with one of the actions "
                            "that `jotchain actions` lists."};
@@ -145,9 +144,10 @@ void Import::find_correction() {
 void Import::prepare_sealer() {
     sealer_.add_function(columns_.fields());
     const auto& description = columns_.fields().description();
-    const auto correction = settings_.correction.empty() && description.verb() == "create"
-                                ? description.find_action(description.collection(), "update")
-                                : settings_.correction;
+    const auto correction =
+        settings_.correction.empty() && description.verb() == registers::Verb::create
+            ? columns_.fields().find_update()
+            : settings_.correction;
     if (!correction.empty()) sealer_.add_function(ArgumentFields::request(node_, correction));
     if (settings_.reason) sealer_.set_reason(*settings_.reason);
 }
@@ -208,8 +208,8 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     require_same_fields(node_, settings_.action, columns_.fields().schema());
     recognise_sent_rows(valid);
     if (std::ranges::any_of(valid, [&](const auto* row) { return numbers.is_unnumbered(*row); })) {
-        auto& reader = runner.reader(columns_.fields().description().collection());
-        if (!settings_.adds_unnumbered) numbers.refuse_unnumbered(valid, reader.collection().count);
+        auto& reader = runner.reader(columns_.fields().description().table().name);
+        if (!settings_.adds_unnumbered) numbers.refuse_unnumbered(valid, reader.count_records());
         if (settings_.seeks_equal_records) warn_of_equal_records(node_, reader, columns_, valid);
     }
     refuse_duplicates(&ImportRow::record);

@@ -342,7 +342,8 @@ std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::No
             continue;
         }
         const auto cell = join_cells(source_row, source, joined);
-        if (columns_.fields().description().table().predecessors.contains(field.short_path()))
+        if (columns_.fields().description().table().lineage.predecessors.contains(
+                field.short_path()))
             row.spellings[field.short_path()] = cell.shown;
         auto value = source.reader.read(cell, row.warnings);
         if (value && parties != nullptr)

@@ -122,7 +122,7 @@ TEST_F(UsualTable, does_not_get_an_erased_value_back_from_an_old_file) {
 TEST_F(UsualTable, gets_each_row_once_if_the_answer_to_a_batch_is_lost) {
     node.lose(Loss::answer, "POST", "/v1/batches");
     EXPECT_THAT(import_people(make_people_csv(70)), Each(added));  // several transactions
-    EXPECT_EQ(client::request_collection(clerk.node, "people").count, 70);
+    EXPECT_EQ(client::request_record_count(clerk.node, "people"), 70);
 }
 
 TEST_F(UsualTable, gives_no_partial_export_if_an_answer_is_lost) {

@@ -48,8 +48,8 @@ std::set<RecordSelection::Filters> select_filters(const auto& groups) {
 }  // namespace
 
 RecordSearch::RecordSearch(RecordReader& reader, const RowList& rows) : reader_{reader} {
-    for (const auto& member : reader_.collection().members)
-        if (!member.is_private) members_.push_back(member.name);
+    for (const auto& column : reader_.collection()->columns)
+        if (!column.type.is_private) members_.push_back(column.name);
     for (const auto* row : rows) {
         const auto values = values_of_action(row->action);
         std::erase_if(members_, [&values](const std::string& name) {
@@ -62,7 +62,7 @@ RecordSearch::RecordSearch(RecordReader& reader, const RowList& rows) : reader_{
     for (auto* row : rows) {
         const auto values = values_of_action(row->action);
         const auto in_key = std::ranges::find_if(*values.members(), [this](const auto& member) {
-            return reader_.collection().find(member.name) == nullptr;
+            return reader_.collection()->find(member.name) == nullptr;
         });
         rows_[make_filters(values)].emplace(
             in_key == values.members()->end() ? "" : write_cell(in_key->value), row);
@@ -77,7 +77,7 @@ RecordSelection::Filters RecordSearch::make_filters(const Json& values) const {
 }
 
 void RecordSearch::mark_unchanged(const std::string& action, const std::string& wallet) {
-    if (reader_.collection().count < kRecordsThatCostOneRequest * std::ssize(rows_))
+    if (reader_.count_records() < kRecordsThatCostOneRequest * std::ssize(rows_))
         read_matches({});
     else
         for (const auto& filters : select_filters(rows_)) read_matches({.where = filters});
@@ -87,7 +87,7 @@ void RecordSearch::mark_unchanged(const std::string& action, const std::string& 
         if (row->status == RowStatus::faulty && keys_with_state_.contains(key) &&
             !is_last_changed_by(key, action, wallet))
             continue;
-        row->record = reader_.collection().name + '/' + key;
+        row->record = reader_.collection()->name + '/' + key;
         row->status = RowStatus::unchanged;
     }
 }

@@ -79,10 +79,11 @@ Json read_version(const Json& stored, const registers::Table& table, const Impor
 void drop_conversions(std::vector<ValueChange>& changes, const Json& present,
                       const registers::Table& table) {
     for (auto& change : changes)
-        if (table.replaced.contains(change.member))
+        if (table.lineage.replaced.contains(change.member))
             change.before = base::loose::member_or_null(present, change.member);
     std::erase_if(changes, [&](const ValueChange& change) {
-        return change.before == change.after || table.find_column(change.member) != change.member;
+        return change.before == change.after ||
+               table.lineage.find_column(change.member) != change.member;
     });
 }
 
@@ -152,11 +153,11 @@ bool fills_cleared_column(DryRunner& runner, const ImportRow& row) {
     const auto& table = runner.describe(row.record.substr(0, slash));
     std::set<std::string> filled;
     for (const auto& [member, before, after] : row.changes)
-        if (before.is_null() && !after.is_null() && table.predecessors.contains(member))
+        if (before.is_null() && !after.is_null() && table.lineage.predecessors.contains(member))
             filled.insert(member);
     bool was_cleared = false;
     const auto find_last_values = [&](const Json& version) {
-        const auto record = table.join(base::loose::member_or_null(version, "value"));
+        const auto record = table.lineage.join(base::loose::member_or_null(version, "value"));
         for (const auto& [column, value] : base::loose::members_or_none(record))
             if (filled.erase(column) > 0 && is_emptied_or_erased(value)) was_cleared = true;
     };

@@ -80,10 +80,6 @@ api::Response preview_import(TableCall& call) {
         return api::json_response(Json::object({{"done", true}}));
     } catch (const ImportError& error) {
         return api::json_response(Json::object({{"refusal", describe_remark(error.remark())}}));
-    } catch (const client::UsageError& error) {
-        return api::problem(400, "Bad Request", error.what());
-    } catch (const client::RefusedError& error) {
-        return api::problem(409, "Conflict", error.what());
     }
 }
 
@@ -116,10 +112,6 @@ api::Response export_list(const client::Node& node, const Json& request) {
         return send_workbook(std::move(bytes));
     } catch (const ExportLimit::Exceeded&) {
         return refuse_cells();
-    } catch (const client::UsageError& error) {
-        return api::problem(400, "Bad Request", error.what());
-    } catch (const client::RefusedError& error) {
-        return api::problem(409, "Conflict", error.what());
     }
 }
 
@@ -136,7 +128,7 @@ api::Response write_workbook(const client::Node& node, std::string body) {
     ExportSheet sheet{*json->find("name")->string(), {}};
     if (const Json* formats = json->find("formats"); formats && formats->array())
         for (const Json& format : *formats->array() | std::views::take(kWorkbookColumnsMax))
-            sheet.numbers.push_back(make_number_column(registers::read_member_type(
+            sheet.numbers.push_back(make_number_column(registers::read_column_type(
                 Json::object({{"format", format}, {"type", "string"}}))));
     const auto* rows = json->find("rows")->array();
     Json::Array labelled;
@@ -147,15 +139,10 @@ api::Response write_workbook(const client::Node& node, std::string body) {
                                 "rows that have as many cells as the header.");
         sheet.rows = ScratchRows{*rows};
         rows = &labelled;
-        try {
-            const auto at =
-                json->find("at") ? std::optional{client::number_of(*json, "at")} : std::nullopt;
-            add_labels(sheet, node, *language->string(), at);
-            for (std::size_t i = 0; i < sheet.rows.size(); ++i)
-                labelled.push_back(sheet.rows.read(i));
-        } catch (const client::RefusedError& error) {
-            return api::problem(409, "Conflict", error.what());
-        }
+        const auto at =
+            json->find("at") ? std::optional{client::number_of(*json, "at")} : std::nullopt;
+        add_labels(sheet, node, *language->string(), at);
+        for (std::size_t i = 0; i < sheet.rows.size(); ++i) labelled.push_back(sheet.rows.read(i));
     }
     auto bytes = sheets::write_xlsx(sheet.name, *rows, sheet.numbers);
     if (!bytes) return api::problem(400, "Bad Request", std::move(bytes.error()));
@@ -166,6 +153,14 @@ api::Response write_workbook(const client::Node& node, std::string body) {
 
 api::Response serve_table(TableCall& call) {
     return call.action ? preview_import(call) : write_workbook(call.node, std::move(call.body));
+}
+
+api::Response report_refusals(const std::function<api::Response()>& serve) try {
+    return serve();
+} catch (const client::UsageError& error) {
+    return api::problem(400, "Bad Request", error.what());
+} catch (const client::RefusedError& error) {
+    return api::problem(409, "Conflict", error.what());
 }
 
 }  // namespace tables

@@ -31,10 +31,24 @@ TEST(ImportJournal, tells_the_next_run_which_rows_were_sent) {
     EXPECT_THAT(journal.find(other), testing::IsEmpty());
 }
 
+TEST(ExportRow, keeps_values_and_causes_apart_in_scratch_rows) {
+    const auto row = ExportRow::unpack(
+        ExportRow{"B1",
+                  {{"fee", std::unexpected{registers::Cause::withheld}}, {"shelf", base::Json{0}}},
+                  {"name"}}
+            .pack());
+    EXPECT_EQ(row.key, "B1");
+    EXPECT_EQ(row.find_value("fee"), nullptr);
+    EXPECT_EQ(row.find_cause("fee"), registers::Cause::withheld);
+    EXPECT_EQ(row.cells.at("shelf").value(), base::Json{0});
+    EXPECT_EQ(row.find_cause("shelf"), std::nullopt);
+    EXPECT_THAT(row.incomplete, ElementsAre("name"));
+}
+
 TEST(ExportTable, leaves_out_what_the_user_may_not_read_and_writes_no_formula) {
     const auto value =
         *base::parse_json(R"({"id":"B1","place":{"shelf":"=A1"},"reader":{"...":"withheld"}})");
-    ExportTable table{{"books"}};
+    ExportTable table{client::make_bare_table("books")};
     table.add({"B1", value, registers::Row{value}});
     const auto sheet = table.to_sheet(table.choose_columns({}));
     EXPECT_EQ(sheet.write_csv(',', csv::Formulas::escaped), "id,place.shelf\nB1,'=A1\n");

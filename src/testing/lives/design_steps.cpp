@@ -15,7 +15,9 @@ namespace lives {
 
 namespace {
 
-using Verb = design::Edit::Verb;
+using registers::Condition;
+using registers::Operator;
+using registers::Variable;
 
 std::optional<Column> choose_column(const Step& step, bool (*suits)(const Column&)) {
     auto columns = step.world.model.declared.list_columns();
@@ -42,8 +44,7 @@ bool run_add(const Step& step) {
         draw_column(step.dice, fmt::format("added{}", step.number), model.declared.has_private);
     story.push_back(fmt::format("the admin adds {}: {}, with the default \"{}\"", column.name,
                                 describe_type(column), column.default_value));
-    product.edit(
-        {.verb = Verb::add, .member = describe_member(column), .value = column.default_value});
+    product.edit(design::AddColumn{column.name, make_new_type(column), column.default_value});
     model.add_column(column);
     return true;
 }
@@ -52,7 +53,7 @@ void rename_column(const Step& step, const Column& column) {
     auto& [model, story, product] = step.world;
     const auto name = fmt::format("renamed{}", step.number);
     story.push_back(fmt::format("the admin renames {} to {}", column.name, name));
-    product.edit({.verb = Verb::rename, .member = {.name = column.name, .label = name}});
+    product.edit(design::RenameColumn{column.name, name});
     model.rename_column(column.id, name);
 }
 
@@ -67,7 +68,7 @@ bool run_remove(const Step& step) {
     const auto column = choose_column(step, is_unused);
     if (!column) return false;
     story.push_back("the admin removes " + column->name);
-    product.edit({.verb = Verb::remove, .member = {.name = column->name}});
+    product.edit(design::RemoveColumn{column->name});
     model.declared.column(column->id).is_removed = true;
     return true;
 }
@@ -96,9 +97,8 @@ bool run_set_formula(const Step& step) {
     const auto operand = model.declared.column(column.input).name;
     story.push_back(
         fmt::format("the admin sets {} = {} * {}", column.name, operand, column.factor));
-    product.edit({.verb = Verb::compute,
-                  .member = {.name = old ? column.name : "", .label = column.name},
-                  .calculation = {operand, "*", std::to_string(column.factor)}});
+    product.edit(design::SetFormula{
+        old ? column.name : "", column.name, {operand, "*", std::to_string(column.factor)}});
     if (!old) model.add_column(column);
     model.declared.column(column.id) = column;
     model.declared.column(column.input).is_pinned = true;
@@ -116,9 +116,9 @@ bool run_add_check(const Step& step) {
     const auto limit = std::to_string(kCheckedMax);
     story.push_back("the admin adds the check " + column->name +
                     (is_date ? " >= today" : " <= " + limit));
-    const auto condition = is_date ? design::Comparison{column->name, "ge", {}, "today"}
-                                   : design::Comparison{column->name, "le", {limit}};
-    product.edit({.verb = Verb::add_check, .conditions = {condition}});
+    const auto condition = is_date ? Condition{column->name, Operator::ge, {}, Variable::today}
+                                   : Condition{column->name, Operator::le, limit};
+    product.edit(design::AddCheck{{condition}});
     model.declared.column(column->id).is_checked = true;
     return true;
 }
@@ -131,8 +131,7 @@ bool run_add_sign_off(const Step& step) {
     story.push_back(fmt::format("the admin adds the sign-off {}{}{}", added.name,
                                 added.excludes_authors ? ", not author" : "",
                                 added.locks ? ", locks" : ""));
-    product.edit({.verb = Verb::add_sign_off,
-                  .sign_off = {added.name, "reviewer", added.excludes_authors, added.locks}});
+    product.edit(design::AddSignOff{{added.name, "reviewer", added.excludes_authors, added.locks}});
     model.declared.sign_offs.push_back(added);
     return true;
 }
@@ -147,13 +146,12 @@ bool run_edit_choice(const Step& step) {
     story.push_back(
         fmt::format("the admin {} a choice of {}", retires ? "retires" : "renames", column->name));
     const auto label = fmt::format("good{}x", step.number);
-    product.edit({.verb = retires ? Verb::retire_choice : Verb::rename_choice,
-                  .member = {.name = column->name, .label = label},
-                  .value = "passed"});
+    if (retires)
+        product.edit(design::RetireChoice{column->name, "passed"});
+    else
+        product.edit(design::RenameChoice{column->name, "passed", label});
     if (step.dice.chance("colours", 50))
-        product.edit({.verb = Verb::colour_choice,
-                      .member = {.name = column->name, .label = "green"},
-                      .value = "passed"});
+        product.edit(design::ColourChoice{column->name, "passed", "green"});
     if (!retires && !product.has_disguise()) check_search(step.world, *column, "passed", label);
     for (const auto& record : model.list_records(model.today))
         check_answer(step.world, "a misspelt choice", Expected::refused,
@@ -175,8 +173,7 @@ bool run_switch_required(const Step& step) {
     const bool is_required = !column->is_required;
     story.push_back(
         fmt::format("the admin makes {} {}", column->name, is_required ? "required" : "optional"));
-    product.edit({.verb = is_required ? Verb::require : Verb::make_optional,
-                  .member = {.name = column->name}});
+    product.edit(design::SetRequired{column->name, is_required});
     model.declared.column(column->id).is_required = is_required;
     for (const auto& record : records)
         if (is_required && record.cell(column->id).show().empty()) correct_record(step, record);
@@ -188,23 +185,23 @@ bool run_take_right(const Step& step) {
     auto& columns = model.declared.columns;
     if (std::ranges::count(columns, Opening::trainee, &Column::opening) == 0) return false;
     story.emplace_back("the admin takes the right of trainees away");
-    product.edit({.verb = Verb::take_right, .right = {"read", {"trainee"}}});
+    product.edit(design::SetRight{.verb = "read", .roles = {"trainee"}, .is_given = false});
     for (auto& column : columns)
         if (column.opening == Opening::trainee) column.opening = Opening::none;
     return true;
 }
 
 /// Returns no edit if the dice choose no column.
-std::vector<design::Edit> draw_form(const Step& step, const std::string& name) {
-    design::Edit form{.verb = Verb::add_form, .value = name};
+std::vector<design::Change> draw_form(const Step& step, const std::string& name) {
+    design::SetForm form{name};
     for (auto& column : step.world.model.declared.columns) {
         const bool is_askable = !column.is_removed && !column.is_computed() && !column.has_steps &&
                                 column.type != Type::reference && column.type != Type::organisation;
         if (!is_askable || !step.dice.chance("asks " + column.id, 50)) continue;
-        form.view.columns.push_back(column.name);
+        form.columns.push_back(column.name);
         column.forms.insert(name);
     }
-    if (form.view.columns.empty()) return {};
+    if (form.columns.empty()) return {};
     step.world.story.push_back("the same version adds " + name);
     return {form};
 }
@@ -216,18 +213,20 @@ bool run_add_view(const Step& step) {
         return one.is_private && !one.has_view && !one.is_computed();
     });
     if (!column) return false;
-    design::Comparison condition{column->name, "not_empty"};
-    if (column->type == Type::choice) condition = {column->name, "eq", {"passed"}};
-    if (column->type == Type::date) condition = {column->name, "lt", {}, "today", kViewDays};
-    if (column->is_number()) condition = {column->name, "gt", {"0"}};
+    Condition condition{column->name, Operator::empty, false};
+    if (column->type == Type::choice) condition = {column->name, Operator::eq, "passed"};
+    if (column->type == Type::date)
+        condition = {column->name, Operator::lt, {}, Variable::today, kViewDays};
+    if (column->is_number()) condition = {column->name, Operator::gt, "0"};
     // Only a view of a column that has kept its type can be sure that no cell of it is unclear.
     if (!column->is_required && column->former_names.empty() && step.dice.chance("is empty", 40)) {
-        condition = {column->name, "empty"};
+        condition = {column->name, Operator::empty, true};
         model.declared.column(column->id).views_empty = true;
     }
-    story.push_back(
-        fmt::format("the admin adds a view where {} is {}", column->name, condition.relation));
-    design::ViewChoices view{.needs_attention = true, .published = {"id"}};
+    story.push_back(fmt::format("the admin adds a view where {} {} {}", column->name,
+                                registers::name_operator(condition.op), condition.write_value()));
+    design::AddView view{
+        .name = column->id, .where = {condition}, .needs_attention = true, .published = {"id"}};
     if (model.declared.has_tools)
         view.published.push_back(model.declared.column("tool").name + ".serial");
     for (const auto& other : model.declared.list_columns()) {
@@ -236,8 +235,7 @@ bool run_add_view(const Step& step) {
         model.declared.column(column->id).published.insert(other.id);
     }
     auto edits = draw_form(step, "form-" + column->id);
-    edits.push_back(
-        {.verb = Verb::add_view, .value = column->id, .conditions = {condition}, .view = view});
+    edits.emplace_back(view);
     product.edit_together(edits);
     model.declared.column(column->id).has_view = true;
     model.declared.column(column->id).is_pinned = true;
@@ -288,7 +286,7 @@ bool run_convert(const Step& step) {
                      product.update(act, values, old->is_private ? old->name : ""));
         model.write(act, values);
     }
-    product.edit({.verb = Verb::remove, .member = {.name = old->name}});
+    product.edit(design::RemoveColumn{old->name});
     return true;
 }
 
@@ -299,20 +297,19 @@ void redeclare_certificate(const Step& step) {
     std::vector shown{model.declared.column("result").name};
     if (model.declared.has_tools) shown.push_back(model.declared.column("tool").name + ".serial");
     story.emplace_back("the admin gives the certificate another title");
-    product.edit({.verb = Verb::set_certificate,
-                  .value = fmt::format("Certificate {}", step.number),
-                  .conditions = {{"checked", "not_empty"}},
-                  .right = {.roles = {"clerk"}, .columns = shown}});
+    product.edit(design::SetCertificate{.title = fmt::format("Certificate {}", step.number),
+                                        .columns = shown,
+                                        .roles = {"clerk"},
+                                        .where = {{"checked", Operator::empty, false}}});
 }
 
 void rename_and_watch_visits(const Step& step) {
     auto& [model, story, product] = step.world;
     const auto& column = model.declared.column("visit");
     rename_column(step, column);
-    const design::Comparison condition{column.name, "ge", {}, "today"};
+    const Condition condition{column.name, Operator::ge, {}, Variable::today};
     story.push_back("the admin adds a view of " + column.name);
-    product.edit(
-        {.verb = Verb::add_view, .value = "watched", .conditions = {condition}, .view = {true}});
+    product.edit(design::AddView{.name = "watched", .where = {condition}, .needs_attention = true});
 }
 
 std::vector<StepKind> list_design_steps() {

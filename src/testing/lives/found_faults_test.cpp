@@ -25,7 +25,7 @@ TEST(FoundFaults, an_erased_cell_stays_missing_after_a_change_of_type) {
     auto& fee = declared.column("fee");
     fee.type = Type::decimal;
     fee.name = product.begin_conversion(fee);
-    product.edit({.verb = design::Edit::Verb::remove, .member = {.name = "fee"}});
+    product.edit(design::RemoveColumn{"fee"});
     ASSERT_EQ(product.update(act, {}), std::nullopt);
     EXPECT_TRUE(read_list(product, declared, 0).totals.at(fee.name).is_marked);
 }
@@ -46,7 +46,7 @@ TEST(FoundFaults, an_erased_cell_of_a_required_column_needs_no_value_after_a_cha
     ASSERT_EQ(product.call(act, "erase_item", Json::object({{"erased", Json::Array{"fee"}}})),
               std::nullopt);
     EXPECT_EQ(product.update(act, {}), std::nullopt);
-    product.edit({.verb = design::Edit::Verb::remove, .member = {.name = "fee"}});
+    product.edit(design::RemoveColumn{"fee"});
     EXPECT_EQ(product.update(act, {}), std::nullopt);
     EXPECT_EQ(product.sign(act, "sign", "checked"), std::nullopt);
     EXPECT_NE(product.create({"alice", "alpha", "R2"}, {}), std::nullopt);
@@ -64,9 +64,7 @@ TEST(FoundFaults, a_locked_record_stays_outdated_after_a_hand_over) {
     ASSERT_EQ(product.create(act, {{"amount", "9"}}), std::nullopt);
     ASSERT_EQ(product.sign(act, "sign", "checked"), std::nullopt);
     EXPECT_FALSE(read_list(product, declared, 0).totals.at("total").is_marked);
-    product.edit({.verb = design::Edit::Verb::compute,
-                  .member = {.name = "total"},
-                  .calculation = {"amount", "*", "3"}});
+    product.edit(design::SetFormula{.column = "total", .calculation = {"amount", "*", "3"}});
     ASSERT_EQ(product.call(act, "hand_over", Json::object({{"to", "beta"}})), std::nullopt);
     EXPECT_TRUE(read_list(product, declared, 0).totals.at("total").is_marked);
 }

@@ -96,13 +96,10 @@ bool is_refusal_at_limit(const std::exception& error) {
            text.contains("move some columns to another table");
 }
 
-design::Member describe_member(const Column& column) {
-    design::Member member{.name = column.name,
-                          .label = column.name,
-                          .kind = find_kind(column.type),
-                          .is_private = column.is_private};
-    if (column.type == Type::choice) member.choices = column.choices;
-    return member;
+design::NewType make_new_type(const Column& column) {
+    design::NewType type{.kind = find_kind(column.type), .is_private = column.is_private};
+    if (column.type == Type::choice) type.choices = column.choices;
+    return type;
 }
 
 Product::Product(const Register& declared, Disguise disguise)
@@ -243,11 +240,13 @@ void Product::register_source(const std::string& source) const {
     }
 }
 
-void Product::edit(design::Edit change) const { edit_together({std::move(change)}); }
+void Product::edit(const design::Change& change) const { edit_together({change}); }
 
-void Product::edit_together(std::vector<design::Edit> changes) const {
-    for (auto& change : changes) change.collection = "items";
-    register_source(design::edit_source(request_source(), changes));
+void Product::edit_together(const std::vector<design::Change>& changes) const {
+    std::vector<design::Edit> edits;
+    edits.reserve(changes.size());
+    for (const auto& change : changes) edits.push_back({"items", change});
+    register_source(design::edit_source(request_source(), edits));
 }
 
 void Product::change_default(const Column& column, const std::string& value) const {
@@ -259,11 +258,9 @@ void Product::change_default(const Column& column, const std::string& value) con
 }
 
 std::string Product::begin_conversion(const Column& next) const {
-    auto member = describe_member(next);
-    member.label += " (old)";
-    edit({.verb = design::Edit::Verb::convert, .member = member, .value = "It needs a value"});
-    const auto entry = client::request_collection_entry(admin().node, "items");
-    return client::text_of(client::member_of(entry, "replaced"), next.name);
+    edit(design::ConvertColumn{next.name, next.name + " (old)", make_new_type(next),
+                               "It needs a value"});
+    return client::request_table(admin().node, "items")->lineage.find_successor(next.name);
 }
 
 Refusal Product::submit(const Act& act, const std::string& action, Json arguments) const {

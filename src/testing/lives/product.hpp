@@ -67,8 +67,8 @@ class Product {
     // These register the next version, and throw if that is refused.  A refusal that has changed
     // the ledger is no refusal at a limit.
 
-    void edit(design::Edit change) const;
-    void edit_together(std::vector<design::Edit> changes) const;
+    void edit(const design::Change& change) const;
+    void edit_together(const std::vector<design::Change>& changes) const;
     /// The designer cannot do this, so it edits the source as a developer would.
     void change_default(const Column& column, const std::string& value) const;
     /// Returns the name of the new member.  `next` still has the old one.
@@ -96,6 +96,6 @@ class Product {
 bool is_refusal_at_limit(const std::exception& error);
 
 /// Returns what a user enters in the designer for such a column.
-design::Member describe_member(const Column& column);
+design::NewType make_new_type(const Column& column);
 
 }  // namespace lives

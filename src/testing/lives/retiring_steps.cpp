@@ -32,7 +32,7 @@ void retire_register(const Step& step) {
     auto& [model, story, product] = step.world;
     list_record_steps().front().run(step);
     story.emplace_back("the admin closes the register");
-    product.edit({.verb = design::Edit::Verb::close_contract});
+    product.edit(design::CloseAllTables{});
     for (const auto& record : model.list_records(model.today))
         check_answer(
             step.world, "a change in a closed table", Expected::refused,

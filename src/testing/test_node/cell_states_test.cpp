@@ -26,7 +26,6 @@ namespace {
 using base::Json;
 using testing::HasSubstr;
 using testing::Not;
-using Verb = design::Edit::Verb;
 
 constexpr const char* kMetersSource = R"(contract grid version 1;
 collection meters keep history {
@@ -104,17 +103,12 @@ class CellStates : public testing::Test {
         auto action = tables::complete_update(clerk.node, clerk.key, partial.value(), given, false);
         clerk.submit(base::write_json(Json::Array{std::move(action)}));
     }
-    void edit(design::Edit change) const {
-        change.collection = "meters";
-        node.user("founder").change_register("grid", {change});
+    void edit(const design::Change& change) const {
+        node.user("founder").change_register("grid", {{"meters", change}});
     }
     void begin_conversion(const std::string& column) const {
-        edit({.verb = Verb::convert,
-              .member = {.name = column,
-                         .label = "Old",
-                         .kind = design::Kind::integer,
-                         .is_private = true},
-              .value = "It is missing"});
+        edit(design::ConvertColumn{
+            column, "Old", {.kind = design::Kind::integer, .is_private = true}, "It is missing"});
     }
     /// Returns the fault of each row, or else its status.  A new row has its warnings too.
     [[nodiscard]] std::vector<std::string> check_import(const std::string& csv) const {
@@ -154,7 +148,7 @@ TEST_F(CellStates, an_old_file_undoes_no_erasure_and_no_correction_after_a_chang
         if (is_finished) break;
         update(clerk, "M2", R"("deposit":[],"deposit_2":80)");
         update(clerk, "M3", R"("deposit":[],"deposit_2":9)");
-        edit({.verb = Verb::remove, .member = {.name = "deposit"}});
+        edit(design::RemoveColumn{"deposit"});
     }
 }
 
@@ -166,16 +160,15 @@ TEST_F(CellStates, an_emptied_cell_stays_protected_and_unchanged_after_a_change_
     const std::string file = "id,district,tenant,deposit\nM1,north,Al Lee,7";
     EXPECT_THAT(check_import(file), testing::ElementsAre("restores_erased"));
     update(clerk, "M3", R"("deposit":[],"deposit_2":9)");
-    edit({.verb = Verb::remove, .member = {.name = "deposit"}});
-    const auto table =
-        registers::Table::parse(client::request_collection_entry(clerk.node, "meters"));
+    edit(design::RemoveColumn{"deposit"});
+    const auto table = client::request_table(clerk.node, "meters");
     client::RecordReader reader{clerk.node, client::request_collection(clerk.node, "meters"),
                                 &clerk.key};
     for (const char* key : {"M1", "M2"}) {
         update(clerk, key, R"("fee":"1.00")");
         Json::Array versions;
         reader.read_history(key, [&](Json version) { versions.push_back(std::move(version)); });
-        const auto joined = table.join_change(
+        const auto joined = table->lineage.join_change(
             Json::object({{"after", client::member_of(versions[0], "value")},
                           {"before", client::member_of(versions[1], "value")},
                           {"changed", client::member_of(versions[0], "changed")}}));
@@ -196,7 +189,7 @@ TEST_F(CellStates, a_required_column_cannot_be_emptied_after_a_change_of_type) {
     EXPECT_THROW(correct({"id=M1", "tenant="}), client::RefusedError);
     EXPECT_THROW(correct({"id=M1", "tenant_2="}), client::RefusedError);
     for (const char* id : {"id=M1", "id=M2", "id=M3"}) correct({id, "tenant=", "tenant_2=5"});
-    edit({.verb = Verb::remove, .member = {.name = "tenant"}});
+    edit(design::RemoveColumn{"tenant"});
     EXPECT_THROW(correct({"id=M1", "tenant_2="}), client::RefusedError);
     EXPECT_EQ(list("alice", "where.tenant_2=5"), "M1M2M3");
 }
@@ -206,15 +199,14 @@ TEST_F(CellStates, an_erased_required_cell_blocks_no_update_after_two_changes_of
     begin_conversion("tenant");
     for (const char* id : {"id=M2", "id=M3"}) correct({id, "tenant=", "tenant_2=5"});
     update(clerk, "M1", R"("fee":"1.00")");
-    edit({.verb = Verb::remove, .member = {.name = "tenant"}});
+    edit(design::RemoveColumn{"tenant"});
     update(clerk, "M1", R"("fee":"2.00")");
-    edit({.verb = Verb::convert,
-          .member = {.name = "tenant_2",
-                     .label = "Old",
-                     .kind = design::Kind::decimal,
-                     .decimals = 2,
-                     .is_private = true},
-          .value = "It is missing"});
+    edit(design::ConvertColumn{"tenant_2",
+                               "Old",
+                               {.kind = design::Kind::decimal,
+
+                                .is_private = true},
+                               "It is missing"});
     update(clerk, "M1", R"("fee":"3.00")");
     EXPECT_THAT(get("alice", "tables/meters/M1"), HasSubstr(R"("tenant_2_2":"erased")"));
 }
@@ -391,7 +383,7 @@ TEST_F(CellStates, a_saved_filter_forgets_a_value_that_has_left_the_district) {
 }
 
 TEST_F(CellStates, a_rename_or_an_open_conversion_is_not_the_work_of_the_next_author) {
-    edit({.verb = Verb::rename, .member = {.name = "note", .label = "Remark"}});
+    edit(design::RenameColumn{"note", "Remark"});
     begin_conversion("tenant");
     update(node.user("bob"), "M1", R"("fee":"1.00")");
     for (const char* path : {"history/meters/M1?limit=1", "change-log?collection=meters&limit=1"})
@@ -403,9 +395,7 @@ TEST_F(CellStates, a_rename_or_an_open_conversion_is_not_the_work_of_the_next_au
 
 TEST_F(CellStates, a_renamed_choice_has_its_label_in_a_lookup_and_in_the_search) {
     clerk.import_table("readings", "id,meter\nR1,M2");
-    edit({.verb = Verb::rename_choice,
-          .member = {.name = "tariff", .label = "Off-peak"},
-          .value = "night"});
+    edit(design::RenameChoice{"tariff", "night", "Off-peak"});
     EXPECT_EQ(list("alice", "q=peak"), "M2");
     EXPECT_EQ(list("alice", "q=peak+ann"), "");
     EXPECT_EQ(list("bob", "q=peak"), "");

@@ -101,7 +101,8 @@ TEST_F(CountedWork, a_list_computes_the_order_of_a_derived_column_once) {
                                                      api::omit_query_parameter(query, "limit"))};
         };
         const auto visit = [&](const client::ListedRecord& record) { keys.push_back(record.key); };
-        client::Rows{{"people"}, request, visit}.read_all("&sort=-twice&ne.id=P0003" + more, true);
+        client::Rows{client::make_bare_table("people"), request, visit}.read_all(
+            "&sort=-twice&ne.id=P0003" + more, true);
         return keys;
     };
     const auto by_pages = list_keys("");

@@ -243,32 +243,26 @@ TEST_F(InboxOffice, keeps_an_entry_after_a_refusal_and_makes_one_record_of_it) {
 }
 
 TEST_F(InboxOffice, keeps_the_values_of_renamed_converted_and_removed_columns) {
-    using Verb = design::Edit::Verb;
     const auto number = add("people", R"({"fax":"555","fee":"12","town":"Turku"})");
     const auto odd = add("people", R"({"fee":"none"})");
     add("people", R"({"fax":"555"})");
     const auto& admin = node.user("founder");
-    admin.change_register(
-        "office", {{.collection = "people", .member = {.name = "town", .label = "City"}},
-                   {.verb = Verb::remove, .collection = "people", .member = {.name = "fax"}}});
+    admin.change_register("office", {{"people", design::RenameColumn{"town", "City"}},
+                                     {"people", design::RemoveColumn{"fax"}}});
     admin.change_register(
         "office",
-        {{.verb = Verb::convert,
-          .collection = "people",
-          .member = {
-              .name = "fee", .label = "Old", .kind = design::Kind::integer, .is_private = true}}});
+        {{"people", design::ConvertColumn{
+                        "fee", "Old", {.kind = design::Kind::integer, .is_private = true}}}});
     EXPECT_THAT(base::write_json(open("alice", number)),
                 HasSubstr(R"("unplaced":{"fax":"555"},"values":{"city":"Turku","fee_2":12})"));
     EXPECT_THAT(base::write_json(open("alice", odd)), HasSubstr(R"("unplaced":{"fee_2":"none"})"));
     EXPECT_EQ(count("bob"), "[]") << "a removed column stays private";
-    design::Edit choice{
-        .verb = Verb::convert,
-        .collection = "people",
-        .member = {
-            .name = "city", .label = "Old city", .kind = design::Kind::choice, .is_private = true}};
-    choice.member.choices = {"Kiel", "Porto"};
-    admin.change_register(
-        "office", {{.verb = Verb::remove, .collection = "people", .member = {.name = "fee"}}});
+    const design::Edit choice{"people", design::ConvertColumn{"city",
+                                                              "Old city",
+                                                              {.kind = design::Kind::choice,
+                                                               .is_private = true,
+                                                               .choices = {"Kiel", "Porto"}}}};
+    admin.change_register("office", {{"people", design::RemoveColumn{"fee"}}});
     admin.change_register("office", {choice});
     EXPECT_THAT(base::write_json(open("alice", number)),
                 HasSubstr(R"("unplaced":{"city_2":"Turku",)"));

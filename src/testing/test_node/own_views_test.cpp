@@ -87,8 +87,8 @@ TEST_F(OwnViews, lose_a_value_with_the_last_record_that_keeps_it) {
         {"member":"born","op":"le","values":["2000-01-01"]},
         {"member":"tariff","op":"in","values":["full"]})");
     node.user("alice").import_table("people", "id,section,name\nA,rowing,Zoe Lind\n");
-    node.user("founder").change_register(
-        "club", {{.collection = "people", .member = {.name = "town", .label = "City"}}});
+    node.user("founder").change_register("club",
+                                         {{"people", design::RenameColumn{"town", "City"}}});
     EXPECT_THAT(list(), HasSubstr(kZoeFilter)) << "the history keeps the name";
 
     const auto bytes = read_file().size();

@@ -174,22 +174,18 @@ TEST_F(PathReading, in_a_view_can_search_other_collections) {
 }
 
 TEST_F(PathReading, follows_the_changes_of_the_designer) {
-    using Verb = design::Edit::Verb;
     const auto& admin = node.user("founder");
     const auto rename = [](const char* collection, const std::string& name) {
-        return design::Edit{Verb::rename, collection, {.name = name, .label = "The " + name}};
+        return design::Edit{collection, design::RenameColumn{name, "The " + name}};
     };
     admin.change_register("office", {rename("holders", "district"), rename("licences", "holder"),
                                      rename("claims", "licence"), rename("licences", "level"),
                                      rename("terms", "ended")});
     EXPECT_EQ(opened("bob") + keys("founder", "private/claims?view=North"), "AA");
-    design::Edit give{Verb::give_right, "claims"};
-    give.right = {.verb = "read", .roles = {"agent"}};
-    give.conditions = {{"the_licence.the_holder.zone", "eq", {"1"}}};
-    admin.change_register("office", {give});
+    const registers::Condition zone{"the_licence.the_holder.zone", registers::Operator::eq, "1"};
+    admin.change_register("office", {{"claims", design::SetRight{"read", {"agent"}, {}, {zone}}}});
     EXPECT_EQ(opened("carol"), "AB");
-    EXPECT_ANY_THROW(
-        admin.change_register("office", {{Verb::remove, "holders", {.name = "zone"}}}));
+    EXPECT_ANY_THROW(admin.change_register("office", {{"holders", design::RemoveColumn{"zone"}}}));
 }
 
 /// Dave is the only one who is not staff.

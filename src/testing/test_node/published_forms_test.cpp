@@ -22,7 +22,6 @@ using testing::AllOf;
 using testing::HasSubstr;
 using testing::Not;
 using testing::ThrowsMessage;
-using Verb = design::Edit::Verb;
 
 constexpr const char* kApplicationSource = R"(contract office version 1;
 utc_offset "+01:00";
@@ -62,9 +61,8 @@ struct PublishedForms : testing::Test {
             Json::object(
                 {{"collection", table}, {"on", is_on}, {"version", version}, {"view", form}}));
     }
-    void edit(design::Edit change) {
-        change.collection = "people";
-        node.user("founder").change_register("office", {std::move(change)});
+    void edit(const design::Change& change) {
+        node.user("founder").change_register("office", {{"people", change}});
         ++version;
     }
     [[nodiscard]] api::Response ask(const char* method, const std::string& target,
@@ -181,7 +179,7 @@ TEST_F(PublishedForms, make_one_entry_of_a_reload_and_never_say_that_a_value_is_
 
 TEST_F(PublishedForms, look_absent_while_off_and_keep_what_was_typed_for_an_earlier_version) {
     const auto body = "id=K1&name=Zoe" + take_ticket(ask("GET", "Apply"));
-    edit({.verb = Verb::rename, .member = {.name = "name", .label = "Called"}});
+    edit(design::RenameColumn{"name", "Called"});
     for (const char* method : {"GET", "POST"}) {
         const auto off = ask(method, "Apply", body);
         const auto absent = ask(method, "None", body);
@@ -209,7 +207,7 @@ TEST_F(PublishedForms, need_a_manager_and_somebody_who_could_accept_an_entry) {
                  client::RefusedError);
     EXPECT_THAT([&] { set(true, "stalls", "Stall"); },
                 ThrowsMessage<client::RefusedError>(HasSubstr("nobody could see")));
-    edit({.verb = Verb::close_collection});
+    edit(design::CloseTable{});
     EXPECT_THAT([&] { set(true); }, ThrowsMessage<client::RefusedError>(HasSubstr("retired")));
 }
 

@@ -26,7 +26,6 @@ using base::Json;
 using testing::HasSubstr;
 using testing::Not;
 using testing::ThrowsMessage;
-using Verb = design::Edit::Verb;
 
 constexpr const char* kLicenceSource = R"(contract office version 1;
 collection people keep history 10 years {
@@ -63,9 +62,8 @@ struct PublishingNode : testing::Test {
     void create(const std::string& members, const std::string& user = "alice") const {
         submit(R"({"action":"create_people","record":{)" + members + "}}", user);
     }
-    void edit(design::Edit change) const {
-        change.collection = "people";
-        node.user("founder").change_register("office", {std::move(change)});
+    void edit(const design::Change& change) const {
+        node.user("founder").change_register("office", {{"people", change}});
     }
     [[nodiscard]] Json get(const std::string& path, const std::string& user = "founder") const {
         return node.user(user).node.get(path);
@@ -142,7 +140,7 @@ TEST_F(PublishedViews, are_on_only_as_the_manager_has_seen_them) {
     expect_unknown("people/Valid");
     expect_unknown("people/Internal");
 
-    edit({.verb = Verb::rename, .member = {.name = "name", .label = "Called"}});
+    edit(design::RenameColumn{"name", "Called"});
     EXPECT_EQ(state(), "outdated");
     expect_unknown("people/Licences");
     EXPECT_THAT([&] { set(true, 1); },
@@ -313,14 +311,14 @@ TEST_F(LinkedPublishedViews, show_nothing_of_another_organisation_or_by_its_choi
 
 // Threat: majority-publishes
 TEST_F(LinkedPublishedViews, stay_on_until_any_version_is_related) {
-    edit({.verb = Verb::add, .member = {.label = "Desk", .is_optional = true}});
+    edit(design::AddColumn{"Desk"});
     EXPECT_EQ(list_names(), "Zoe");
-    edit({.verb = Verb::give_right, .right = {"update", {"cashier"}, {"desk"}}});
-    edit({.verb = Verb::rename, .member = {.name = "desk", .label = "Room"}});
+    edit(design::SetRight{"update", {"cashier"}, {"desk"}});
+    edit(design::RenameColumn{"desk", "Room"});
     EXPECT_EQ(state(), "on");
 
     const auto seen = client::text_of(get("/v1/contracts/office"), "source");
-    edit({.verb = Verb::give_right, .right = {"update", {"cashier"}, {"holder"}}});
+    edit(design::SetRight{"update", {"cashier"}, {"holder"}});
     node.user("founder").register_source(lang::with_version(seen, 6));
     EXPECT_EQ(list_names(), "404");
     EXPECT_EQ(state(), "outdated");

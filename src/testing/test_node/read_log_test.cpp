@@ -110,8 +110,8 @@ TEST_F(LogOfReads, has_each_way_in_which_values_leave) {
         "name":"","query":"","filters":[{"member":"name","op":"in","values":["Zoe"]}]})"));
     EXPECT_EQ(take_new(), Lines{"alice saved_view people name"});
 
-    node.user("founder").change_register(
-        "office", {{.collection = "people", .member = {.name = "town", .label = "City"}}});
+    node.user("founder").change_register("office",
+                                         {{"people", design::RenameColumn{"town", "City"}}});
     EXPECT_EQ(list_reads(node.user("founder"),
                          "collection=people&key=A&wallet=" + node.user("bob").wallet()),
               (Lines{"bob change_log people A city name", "bob totals people city"}));

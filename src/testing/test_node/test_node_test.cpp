@@ -33,9 +33,7 @@ TEST(TestNode, runs_an_import_an_export_a_change_of_the_register_and_a_statement
     record_time("export_ms");
 
     node.user("founder").change_register("club",
-                                         {{.verb = design::Edit::Verb::rename,
-                                           .collection = "people",
-                                           .member = {.name = "phone", .label = "Mobile"}}});
+                                         {{"people", design::RenameColumn{"phone", "Mobile"}}});
     EXPECT_THAT(clerk.export_table("people", {"id", "mobile"}), EndsWith("P0020,0431 20\n"));
     record_time("change_ms");
 
@@ -77,7 +75,7 @@ TEST(TestNode, makes_more_blocks_than_one_second_can_have) {
     for (int id = 1; id <= 40; ++id)
         node.user("carol").submit(R"([{"action":"create_mark","record":{"id":")" +
                                   std::to_string(id) + "\"}}]");
-    EXPECT_EQ(client::request_collection(node.user("carol").node, "marks").count, 40);
+    EXPECT_EQ(client::request_record_count(node.user("carol").node, "marks"), 40);
 }
 
 TEST(TestNode, gives_each_user_only_the_rights_of_the_wallet) {

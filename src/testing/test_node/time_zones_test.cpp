@@ -43,9 +43,7 @@ form "Book" = visits ask id, begins;
 view "Plan" = visits publish id, begins;
 )";
 
-design::Edit make_zone_edit(const char* name) {
-    return {.verb = design::Edit::Verb::set_time_zone, .value = name};
-}
+design::Edit make_zone_edit(const char* name) { return {"", design::SetTimeZone{name}}; }
 
 struct RegisterInBerlin : testing::Test {
     RegisterInBerlin() {
@@ -173,9 +171,8 @@ TEST_F(RegisterInBerlin, gets_another_zone_without_other_code_and_tells_the_appr
 }
 
 TEST_F(RegisterInBerlin, keeps_its_zone_without_its_first_table) {
-    for (const auto verb :
-         {design::Edit::Verb::close_collection, design::Edit::Verb::remove_collection})
-        admin.change_register("clinic", {{.verb = verb, .collection = "rooms"}});
+    admin.change_register("clinic", {{"rooms", design::CloseTable{}}});
+    admin.change_register("clinic", {{"rooms", design::RemoveTable{}}});
     EXPECT_THAT(request_source(), HasSubstr(R"(visits: "Europe/Berlin";)"));
 }
 

@@ -3,10 +3,10 @@
 
 #include <string>
 
-#include "base/percent.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/lists/collections.hpp"
 #include "client/sign_in.hpp"
 #include "client/wallets/rights_text.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -29,8 +29,8 @@ struct RightsAcceptOptions {
 
 void accept_rights(const RightsAcceptOptions& options) {
     const auto node = options.common.node().at_login_origin();
-    const auto contract = node.get("/v1/contracts/" + base::percent_encode(options.contract));
-    const auto lines = describe_read_rights(contract);
+    const auto contract = request_register(node, options.contract);
+    const auto lines = describe_read_rights(*contract);
     if (lines.empty())
         throw RefusedError{"The contract " + options.contract + " has no reading rights."};
     if (!options.withdraws) {
@@ -41,7 +41,7 @@ void accept_rights(const RightsAcceptOptions& options) {
     }
     // `sign_in` would prefer api.key, but the operator of a node is no manager.
     const auto login = log_in(*open_wallet(options.common), node, {"private"});
-    const auto version = number_of(contract, "version");
+    const auto version = contract->version;
     const auto answer = Credential{node, text_of(login, "access_token")}.post(
         "/v1/rights/acceptances", Json::object({{"accepted", !options.withdraws},
                                                 {"contract", options.contract},

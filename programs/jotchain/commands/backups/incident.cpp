@@ -8,6 +8,7 @@
 #include "client/contracts/contract_registration.hpp"
 #include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
+#include "client/lists/collections.hpp"
 #include "client/node.hpp"
 #include "client/transactions.hpp"
 #include "client/wallets/wallet_files.hpp"
@@ -72,10 +73,9 @@ void require_incidents_contract(const Node& node, jose::Signer& signer) {
                            "network params --protocol-version 3`."};
     prepare_admin(node, signer);
     const auto& file = templates::find_built_in(statements::kIncidentsTemplate)->sources.front();
-    const auto source = compile_template(
-        file.path, file.text,
-        registers::choose_utc_offset(list_of(node.get("/v1/contracts"), "contracts"), {}),
-        generation);
+    const auto source =
+        compile_template(file.path, file.text,
+                         registers::choose_utc_offset(request_registers(node), {}), generation);
     const ComparedContract compared{node, source};
     if (!compared.difference.obstacles.empty() || !compared.difference.takeovers.empty())
         throw RefusedError{"The contract for incidents conflicts with another one. `jotchain "

@@ -465,8 +465,7 @@ class ProposalCommand {
             for (const auto index : one.sheets) {
                 const ImportedTable table{options_.file, bytes_, surveys_.size() > 1,
                                           design::names_other_block(surveys_[index].name)};
-                print("  " +
-                      write_import_command(table, proposal_.sheets[index], compiled, one.source));
+                print("  " + write_import_command(table, proposal_.sheets[index], compiled));
             }
         }
     }

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/core.h>
+
+#include <algorithm>
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace programs {
 
@@ -12,11 +15,12 @@ using base::Json;
 
 namespace {
 
-std::string format_contract_collection(const base::JsonMember& collection) {
+std::string format_contract_collection(const registers::Table& table) {
     std::vector<std::string> flags;
-    for (const char* flag : {"owned", "shared", "private"})
-        if (collection.value.find(flag)) flags.emplace_back(flag);
-    return collection.name + (flags.empty() ? "" : " (" + join(flags) + ')');
+    if (table.is_owned) flags.emplace_back("owned");
+    if (table.is_shared) flags.emplace_back("shared");
+    if (table.has_private()) flags.emplace_back("private");
+    return table.name + (flags.empty() ? "" : " (" + join(flags) + ')');
 }
 
 void print_contracts(const cli::CommonOptions& common) {
@@ -24,14 +28,13 @@ void print_contracts(const cli::CommonOptions& common) {
     const auto answer = node.get("/v1/contracts");
     if (common.json) return print_json(answer);
     for (const Json& one : list_of(answer, "contracts")) {
-        const bool is_retired = one.find("retired") != nullptr;
-        print(fmt::format("{} version {}, {} in block {}", text_of(one, "name"),
-                          number_of(one, "version"), is_retired ? "retired" : "registered",
-                          number_of(one, is_retired ? "retired" : "height")));
-        std::vector<std::string> collections;
-        for (const auto& collection : members_of(member_of(one, "collections")))
-            collections.push_back(format_contract_collection(collection));
-        print_row("  actions", join(texts_of(one, "functions")));
+        const auto contract = registers::parse_register(one);
+        print(fmt::format("{} version {}, {} in block {}", contract->name, contract->version,
+                          contract->is_retired ? "retired" : "registered",
+                          contract->is_retired ? number_of(one, "retired") : contract->height));
+        std::vector<std::string> collections(contract->tables.size());
+        std::ranges::transform(contract->tables, collections.begin(), format_contract_collection);
+        print_row("  actions", join(contract->functions));
         print_row("  collections", collections.empty() ? "none" : join(collections));
     }
     std::vector<std::string> singles;

@@ -23,7 +23,7 @@
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/submit_actions.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
-#include "registers/table.hpp"
+#include "registers/parser/parser.hpp"
 #include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
 
@@ -73,13 +73,16 @@ void check_registration(const ContractRegisterOptions& options,
 
 /// Returns the collections that exist, and to which this version gives a new or changed formula.
 std::vector<std::string> find_changed_formulas(const Node& node, const ComparedContract& contract) {
-    using registers::Table;
     std::vector<std::string> names;
-    for (const auto& [name, entry] : members_of(member_of(contract.draft.payload, "collections"))) {
-        const auto formulas = Table::parse(entry).computed;
-        const auto before = formulas.empty() ? Json{} : request_collection_entry(node, name);
-        if (!before.is_null() && !std::ranges::includes(Table::parse(before).computed, formulas))
-            names.push_back(name);
+    for (const auto& table : contract.draft.parsed->tables) {
+        if (!table.has_column_of(registers::Origin::computed)) continue;
+        const auto before = request_table(node, table.name);
+        const auto is_changed = [&before](const registers::Column& column) {
+            return column.origin == registers::Origin::computed &&
+                   column.formula != before->column(column.name).formula;
+        };
+        if (!before->name.empty() && std::ranges::any_of(table.columns, is_changed))
+            names.push_back(table.name);
     }
     return names;
 }
@@ -154,8 +157,8 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
     prepare_admin(node, *signer);
     const ComparedContract contract{node, source};
     if (contract.is_registered) {
-        const auto registered = node.get("/v1/contracts/" + source.contract.file.name);
-        if (const auto faults = api::describe_rights_faults(registered, source.text);
+        const auto registered = request_register(node, source.contract.file.name);
+        if (const auto faults = api::describe_rights_faults(*registered, source.text);
             !faults.empty())
             print_error("note: " + faults + " Raise the version to correct them.");
         return common.json ? print_json(Json::object({{"applied", true}}))
@@ -212,7 +215,8 @@ Source compile_file_or_template(const std::string& name, const cli::CommonOption
     };
     return compile_template(
         path, templates::avoid_taken_names(contract, std::string{text}, find_owner),
-        registered ? lang::read_utc_offset(*registered) : find_utc_offset(), generation);
+        registered ? registers::parse_register(*registered)->utc_offset : find_utc_offset(),
+        generation);
 }
 
 void register_contract(const ContractRegisterOptions& options) {

@@ -9,6 +9,7 @@
 #include "client/errors.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "registers/library_types.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace programs {
 
@@ -32,7 +33,8 @@ std::string write_types_of_file(const std::string& file, registers::TypeLanguage
             "types.");
     std::map<std::string, Json> actions;
     for (const auto& action : source.contract.actions) actions[action.name] = action.params;
-    return registers::write_library_types(language, source.contract.collections, actions);
+    return registers::write_library_types(language, *registers::parse_register(source.contract),
+                                          actions);
 }
 
 std::string write_registered_types(const ContractTypesOptions& options,
@@ -42,13 +44,14 @@ std::string write_registered_types(const ContractTypesOptions& options,
     if (!contract)
         throw RefusedError{"There is no file and no contract called " + options.contract +
                            ". `jotchain contract list` shows the contracts."};
+    const auto parsed = registers::parse_register(*contract);
     std::map<std::string, Json> actions;
-    for (const auto& name : texts_of(*contract, "functions")) {
-        const auto key = name + '@' + std::to_string(number_of(*contract, "version"));
+    for (const auto& name : parsed->functions) {
+        const auto key = name + '@' + std::to_string(parsed->version);
         actions[name] =
             member_of(node.get("/v1/state/functions/" + base::percent_encode(key)), "params");
     }
-    return registers::write_library_types(language, member_of(*contract, "collections"), actions);
+    return registers::write_library_types(language, *parsed, actions);
 }
 
 void print_contract_types(const ContractTypesOptions& options) {

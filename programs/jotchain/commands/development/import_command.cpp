@@ -10,6 +10,7 @@
 
 #include "client/contract_source.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
+#include "registers/parser/parser.hpp"
 #include "tables/import_file.hpp"
 #include "tables/layout/table_selection.hpp"
 
@@ -38,11 +39,11 @@ void loosen_range(tables::ImportChoices& choices,
 }  // namespace
 
 std::string write_import_command(const ImportedTable& table, const design::ProposedSheet& sheet,
-                                 const lang::Contract& compiled, const std::string& source) {
+                                 const lang::Contract& compiled) {
     const auto& action = *std::ranges::find(compiled.actions, "create_" + sheet.singular,
                                             &lang::CompiledAction::name);
     const client::ArgumentFields fields{
-        action.name, action.params, {lang::contract_payload(compiled, source, {}), action.name}};
+        action.name, action.params, {registers::parse_register(compiled), action.name}};
     auto unguided = sheet.import;
     unguided.maps.clear();
     unguided.header_row = 0;

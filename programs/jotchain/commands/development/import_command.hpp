@@ -18,6 +18,6 @@ struct ImportedTable {
 
 /// It has only the options without which the import would read the file in another way.
 std::string write_import_command(const ImportedTable& table, const design::ProposedSheet& sheet,
-                                 const lang::Contract& compiled, const std::string& source);
+                                 const lang::Contract& compiled);
 
 }  // namespace programs

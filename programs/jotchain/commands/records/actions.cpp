@@ -5,7 +5,6 @@
 #include <map>
 
 #include "api/request.hpp"
-#include "base/percent.hpp"
 #include "cli/common_options.hpp"
 #include "client/argument_fields.hpp"
 #include "client/client.hpp"
@@ -38,15 +37,17 @@ void list_actions(const Node& node, bool json) {
     const auto answer = node.get("/v1/functions");
     const auto& functions = list_of(answer, "functions");
     if (json) return print_json(answer);
-    std::map<std::string, Json> contracts;  // by name; single functions have none
+    std::map<std::string, registers::SharedRegister> contracts;  // by name
     for (const Json& function : functions) {
         const Json* about = function.find("contract");
         const auto owner = about && about->find("name") ? text_of(*about, "name") : "";
         if (!owner.empty() && !contracts.contains(owner))
-            contracts[owner] = node.get("/v1/contracts/" + base::percent_encode(owner));
+            contracts[owner] = request_register(node, owner);
         const auto name = text_of(function, "name");
         const auto fields = tables::require_only_key(
-            {name, member_of(function, "params"), {contracts[owner], name}});
+            {name, member_of(function, "params"),
+             owner.empty() ? registers::ActionDescription{}
+                           : registers::ActionDescription{contracts.at(owner), name}});
         print(fields.action() + ", for " + describe_callers(function, fields));
         std::string line = " ";
         for (const auto& field : fields.fields())
@@ -78,7 +79,8 @@ void print_action_fields(const ArgumentFields& all) {
     for (const auto& field : fields) {
         auto text = describe_action_field(field);
         if (field.about.is_key) text += "; key";
-        if (all.description().verb() == "create" && !field.about.default_value.is_null())
+        if (all.description().verb() == registers::Verb::create &&
+            !field.about.default_value.is_null())
             text += "; by default " + base::write_json(field.about.default_value);
         print(fmt::format("  {:{}}  {}", field.short_path(), width, text));
         if (!field.about.hint.empty())
@@ -87,7 +89,7 @@ void print_action_fields(const ArgumentFields& all) {
             print(fmt::format("  {:{}}    {}: {}", "", width, inner.path,
                               describe_action_field(inner)));
     }
-    if (all.description().verb() == "update")
+    if (all.description().verb() == registers::Verb::update)
         print("Fields that you leave out keep their values, and FIELD= removes an optional one. "
               "With revision, the action is refused if the record has another.");
 }

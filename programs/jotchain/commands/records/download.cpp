@@ -53,8 +53,8 @@ Json request_record_file(const DownloadOptions& options) {
     const auto key = resolve_key(node, collection, options.record.substr(slash + 1));
     const auto stored =
         node.get("/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
-    const auto description = registers::Table::parse(request_collection_entry(node, collection));
-    auto file = choose_record_file(description.current_form(stored), options);
+    auto file =
+        choose_record_file(request_table(node, collection)->lineage.current_form(stored), options);
     if (has_digests(file))
         file = PrivateValues::request(options.common.node(), collection, key).reveal(file);
     const Json* details = contract::find_file_details(file);

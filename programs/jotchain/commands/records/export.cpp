@@ -114,8 +114,7 @@ tables::ReportLayout choose_layout(const TableExportOptions& options, ExportForm
                                    const tables::ExportTable& table, std::int64_t height) {
     const auto& node = options.common.node();
     const auto& records = options.records;
-    const auto view =
-        records.view.empty() ? ListedView{} : request_view(node, records.collection, records.view);
+    const auto view = request_view(node, records.collection, records.view);
     tables::ReportLayout layout{
         .columns = options.columns.empty() ? table.list_columns_of(view.columns)
                                            : cli::split_list(options.columns),
@@ -128,8 +127,7 @@ tables::ReportLayout choose_layout(const TableExportOptions& options, ExportForm
     auto& totals = layout.totals;
     if (totals.group) {
         totals.time_zone = options.time_zone;
-        totals.choose_zone(options.at.zone.parse(), list_of(node.get("/v1/contracts"), "contracts"),
-                           records.collection);
+        totals.choose_zone(options.at.zone.parse(), request_registers(node), records.collection);
     }
     if (format != ExportFormat::xlsx) return layout;
     if (totals.group && totals.of.empty())
@@ -180,7 +178,7 @@ void export_records(const TableExportOptions& options) {
     if (const auto outdated = records.at ? "" : describe_outdated(node, records.collection);
         !outdated.empty())
         print_error("warning: " + outdated);
-    for (const auto& [column, old] : table.description().replaced)
+    for (const auto& [column, old] : table.description().lineage.replaced)
         print_error(fmt::format("note: The type of {} is changing. For a record that is not "
                                 "converted yet, the export has the value of {}.",
                                 column, old));

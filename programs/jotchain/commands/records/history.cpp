@@ -60,7 +60,7 @@ void print_record_version(const Json& version, const Json& older, const register
     auto joined = Json::object({{"changed", member_of(version, "changed")}});
     if (const Json* value = older.find("value")) joined.set("before", *value);
     if (const Json* value = version.find("value")) joined.set("after", *value);
-    joined = table.join_change(std::move(joined));
+    joined = table.lineage.join_change(std::move(joined));
     RecordChange change{.changed = texts_of(joined, "changed")};
     if (const Json* value = joined.find("before")) change.before = *value;
     if (const Json* value = joined.find("after")) change.after = *value;
@@ -80,15 +80,14 @@ void show_history(const HistoryOptions& options) {
     RecordReader reader{common.node(), request_collection(common.node(), options.collection)};
     if (options.digests) reader.skip_private_values();
     PartyNames people{common.node()};
-    const auto table =
-        registers::Table::parse(request_collection_entry(common.node(), options.collection));
+    const auto table = request_table(common.node(), options.collection);
     Json newer;
     const auto key = resolve_key(common.node(), options.collection, options.key);
     const auto begins_at = reader.read_history(key, [&](Json version) {
         if (common.json)
             print_json(registers::describe_markers(version));
         else if (!newer.is_null())
-            print_record_version(newer, version, table, people);
+            print_record_version(newer, version, *table, people);
         newer = std::move(version);
     });
     if (begins_at > 0)
@@ -99,7 +98,7 @@ void show_history(const HistoryOptions& options) {
         throw RefusedError{(begins_at > 0 ? "Since the snapshot, there has been no record "
                                           : "There has never been a record ") +
                            options.collection + '/' + options.key + '.'};
-    if (!common.json) print_record_version(newer, {}, table, people);
+    if (!common.json) print_record_version(newer, {}, *table, people);
     if (!reader.note().empty()) print_error("note: " + reader.note());
 }
 

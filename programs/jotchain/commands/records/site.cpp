@@ -91,8 +91,7 @@ void publish_site(const SiteOptions& options) {
         throw RefusedError{"The site is not complete, and no file was deleted. Run this command "
                            "again when the values have arrived, or withdraw these certificates."};
     for (const auto& site : sites) {
-        if (options.no_record || (site.declared && site.declared->contract().find("retired")))
-            continue;
+        if (options.no_record || (site.declared && site.declared->contract().is_retired)) continue;
         const auto* published = site.record.find("published");
         const auto left_out = certificates::list_left_out(summary.left_out[site.record_action]);
         if (!published ||

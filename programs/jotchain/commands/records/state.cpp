@@ -37,8 +37,8 @@ struct StateOptions {
 
 void show_record_counts(const Node& node) {
     auto counts = Json::object();
-    for (const auto& collection : request_collections(node))
-        if (!collection.is_protocol) counts.set(collection.name, collection.count);
+    for (const auto& [name, count] : request_record_counts(node))
+        if (!contract::is_protocol_collection(name)) counts.set(name, count);
     print_json(counts);
 }
 
@@ -70,9 +70,8 @@ void show_one_record(const Node& node, const StateOptions& options) {
     const auto stored =
         node.get("/v1/state/" + base::percent_encode(collection) + '/' + base::percent_encode(key));
     if (options.digests || contract::is_protocol_collection(collection)) return print_json(stored);
-    const auto entry = request_collection_entry(node, collection);
-    const auto table = registers::Table::parse(entry);
-    const auto record = table.current_form(stored);
+    const auto table = request_table(node, collection);
+    const auto record = table->lineage.current_form(stored);
     PrivateValues values;
     auto note = try_private_request(collection, [&] {
         if (has_digests(record))
@@ -80,9 +79,9 @@ void show_one_record(const Node& node, const StateOptions& options) {
     });
     if (values.has_undelivered()) note = kUndeliveredValuesNote;
     const auto shown = registers::describe_markers(values.reveal(record));
-    const bool has_derived = entry.find("derived") != nullptr;
+    const bool has_derived = !table->derived.empty();
     const bool is_complete =
-        !has_derived && table.predecessors.empty() && !registers::has_gap(&record);
+        !has_derived && table->lineage.predecessors.empty() && !registers::has_gap(&record);
     print_json(is_complete ? shown : complete_record(node, {collection, key}, shown, has_derived));
     if (!note.empty()) print_error("note: " + note);
 }

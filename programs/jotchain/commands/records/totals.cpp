@@ -106,14 +106,11 @@ void show_totals(const TotalsOptions& options) {
     selection.with_derived = true;
     selection.conditions = parse_where_options(options.where);
     RecordReader reader{options.common.node(), request_collection(node, options.collection)};
-    const auto view = selection.view.empty()
-                          ? ListedView{}
-                          : request_view(node, options.collection, selection.view);
+    const auto view = request_view(node, options.collection, selection.view);
     const auto group = options.group.empty() ? view.group : options.group;
     auto members = cli::split_list(options.of);
     if (members.empty()) {
-        members = read_model::list_amounts(
-            registers::Table::parse_listed(request_collection_entry(node, options.collection)));
+        members = read_model::list_amounts(request_table(node, options.collection)->with_derived());
         std::erase_if(members, [&](const std::string& name) {
             return !view.columns.empty() && std::ranges::count(view.columns, name) == 0;
         });

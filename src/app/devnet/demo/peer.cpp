@@ -76,14 +76,14 @@ Node DemoPeer::node() const { return Node{api, WalletLocation{home}}; }
 Json DemoPeer::read_state(bool with_private_values) const {
     auto state = Json::object();
     for (const auto& collection : request_collections(node())) {
-        if (collection.is_protocol) continue;
+        if (contract::is_protocol_collection(collection->name)) continue;
         RecordReader reader{node(), collection, signer.get()};
         if (!with_private_values) reader.skip_private_values();
         auto records = Json::object();
         reader.read({}, [&](const ListedRecord& record) {
             records.set(record.key, with_private_values ? record.cells.describe() : record.stored);
         });
-        state.set(collection.name, std::move(records));
+        state.set(collection->name, std::move(records));
     }
     return state;
 }

@@ -4,6 +4,7 @@
 #include <system_error>
 #include <utility>
 
+#include "api/contracts/parsed_registers.hpp"
 #include "api/functions/dry_run.hpp"
 #include "api/json_response.hpp"
 #include "api/records/old_blocks.hpp"
@@ -71,10 +72,12 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     const auto view = view_.get();
     const auto& tip = *view->tip;
     const auto now = clock_.now();
-    if (what != dry_run) join_requests_.remove_finished(view->final->state, now);
+    if (what != dry_run && what != parse_register)
+        join_requests_.remove_finished(view->final->state, now);
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {
         case dry_run: return api::answer_dry_run(request, *view, now, os::random_bytes, cache_);
+        case parse_register: return api::answer_posted_contract(request);
         case attention:
             return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,
                                          replacements_, contracts_, *info_.get());

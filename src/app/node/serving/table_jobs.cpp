@@ -124,7 +124,7 @@ class TableJobs::Job final : public client::Transport {
     api::Response serve() {
         call_.stream = std::bind_front(&LineStream::write, &stream_);
         try {
-            return call_service();
+            return tables::report_refusals([this] { return call_service(); });
         } catch (const http::ConnectionError&) {
             if (!is_signed_out_) throw;
             return api::unauthorized("The access token has ended during the check. Log in again.");

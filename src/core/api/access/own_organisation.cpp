@@ -17,8 +17,7 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/rights.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -89,8 +88,8 @@ std::set<std::string> list_roles_in_use(const ledger::State& state) {
         if (const auto wallet = *base::parse_json(record.text); !wallet.find("revoked"))
             add_roles_of(wallet);
     std::ranges::for_each(read_callable_functions(state), add_roles_of);
-    for (const Json& contract : registers::read_contract_records(state))
-        if (!contract.find("retired")) roles.merge(registers::list_reading_roles(contract));
+    for (const auto& contract : registers::list_registers(state))
+        if (!contract->is_retired) roles.merge(contract->list_reading_roles());
     std::erase_if(roles, ledger::is_network_role);
     return roles;
 }

@@ -14,6 +14,7 @@
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/catalog.hpp"
 #include "registers/differences/document_difference.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
@@ -27,17 +28,17 @@ using registers::make_sentence;
 namespace {
 
 Json describe_retirement(const std::string& name, const ledger::State& state) {
-    const auto record = ledger::find_contract(state, name).value_or(Json{});
+    const auto retired = registers::find_register(state, name);
     auto sentence = make_sentence(
         {"contract.retired", "Retire the contract {} with its actions {}. Its records stay."}, name,
-        fmt::format("{}", fmt::join(loose::list_texts(record, "functions"), ", ")));
-    for (const auto& [collection, entry] : loose::members_or_none(record, "collections"))
-        if (entry.find("history") != nullptr && entry.find("private") != nullptr)
+        fmt::format("{}", fmt::join(retired->functions, ", ")));
+    for (const auto& table : retired->tables)
+        if (table.history && table.has_private())
             append_sentence(
                 sentence,
                 make_sentence({"history.not_erasable",
                                "No action can then erase the earlier private values of {}."},
-                              collection));
+                              table.name));
     auto item = Json::object({{"name", name}});
     registers::set_sentences(item, "sentences", {sentence});
     return item;
@@ -49,12 +50,13 @@ std::string find_token_author(const std::string& token, const ledger::State& sta
     return record ? *base::parse_json(*record)->find("wallet")->string() : "";
 }
 
-std::vector<registers::Sentence> review_wordings(const Json& payload, const ledger::State& state) {
+std::vector<registers::Sentence> review_wordings(const registers::Register& proposed,
+                                                 const ledger::State& state) {
     Json::Array wordings;
     for (const auto& record : state.collection(registers::kWordingsCollection))
         wordings.push_back(*base::parse_json(record.text));
-    const auto registered = ledger::find_contract(state, loose::text_or_empty(payload, "name"));
-    return registers::describe_broken_wordings(registered.value_or(Json{}), payload, wordings);
+    const auto registered = registers::find_register(state, proposed.name);
+    return registers::describe_broken_wordings(*registered, proposed, wordings);
 }
 
 Json warn_of_source(const std::string& name, const std::string& problem) {
@@ -67,7 +69,7 @@ Json warn_of_source(const std::string& name, const std::string& problem) {
 
 static std::string find_mismatch_in(lang::OperandOrder order, const registers::ContractDraft& draft,
                                     const std::string& source) {
-    const int generation = lang::read_generation(draft.payload);
+    const int generation = draft.parsed->generation;
     if (generation > lang::kGeneration) return "a newer version of jotchain has compiled it";
     const auto compiled =
         lang::compile(source, generation, order, lang::read_lineage(draft.payload));
@@ -217,7 +219,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
     review.item.set("verified", review.mismatch->empty());
     const auto difference = registers::compare_contract(draft, state_, functions_, sources_);
     std::vector sentences{registers::announce_contract(payload, state_)};
-    const auto wordings = review_wordings(payload, state_);
+    const auto wordings = review_wordings(*draft.parsed, state_);
     for (const auto* more : {&difference.sentences, &wordings, &difference.obstacles})
         sentences.insert(sentences.end(), more->begin(), more->end());
     if (review.mismatch->empty())
@@ -227,7 +229,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
     else
         review.warnings.push_back(warn_of_source(name, *review.mismatch));
     registers::set_sentences(review.item, "sentences", sentences);
-    if (auto faults = describe_rights_faults(payload, draft.source); !faults.empty())
+    if (auto faults = describe_rights_faults(*draft.parsed, draft.source); !faults.empty())
         review.warnings.push_back(make_warning("contract_faults", faults));
     review.roles = registers::list_roles_for_any_owner(draft);
     if (!difference.hazards.empty())

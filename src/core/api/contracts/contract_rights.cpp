@@ -19,11 +19,10 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/lineage.hpp"
-#include "registers/rights.hpp"
+#include "registers/catalog.hpp"
+#include "registers/parser/earlier_sources.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
-#include "registers/table.hpp"
 #include "templates/adaptations.hpp"
 
 namespace api {
@@ -70,11 +69,10 @@ std::string name_granting_organisations(const std::string& role, const ledger::S
 }
 
 /// Each sentence of `faults` begins with a space.  Returns an empty text if there are none.
-std::string name_faulty_version(const Json& contract, const std::string& faults) {
+std::string name_faulty_version(const registers::Register& contract, const std::string& faults) {
     if (faults.empty()) return {};
-    return fmt::format("Version {} of the contract {} has known faults.{}",
-                       registers::read_version(contract), loose::text_or_empty(contract, "name"),
-                       faults);
+    return fmt::format("Version {} of the contract {} has known faults.{}", contract.version,
+                       contract.name, faults);
 }
 
 }  // namespace
@@ -87,9 +85,9 @@ Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array&
         for (auto& role : registers::read_role_guard(action)) guarded.insert(std::move(role));
         if (loose::text_or_empty(action, "action") != "contract.register") continue;
         const auto payload = payload_of(loose::text_or_empty(action, "token")).value_or(Json{});
-        readers.merge(registers::list_reading_roles(payload));
-        for (auto& role : loose::list_texts(payload, "powerful_roles"))
-            guarded.insert(std::move(role));
+        const auto proposed = registers::share_register(base::write_json(payload));
+        readers.merge(proposed->list_reading_roles());
+        guarded.insert(proposed->powerful_roles.begin(), proposed->powerful_roles.end());
     }
     std::ranges::set_difference(guarded, readers, std::inserter(roles, roles.end()));
     std::vector<std::pair<std::string, registers::Wording>> powers;
@@ -114,10 +112,10 @@ Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array&
     return warnings;
 }
 
-std::string describe_rights_faults(const Json& contract, const std::string& source,
+std::string describe_rights_faults(const registers::Register& contract, const std::string& source,
                                    const lang::Lineage& lineage) {
     std::string text;
-    auto faults = lang::find_rights_faults(source, lang::read_generation(contract));
+    auto faults = lang::find_rights_faults(source, contract.generation);
     if (faults.size() > kNamedFaultsMax)
         faults.erase(faults.begin() + kNamedFaultsMax, faults.end());
     for (const auto& fault : faults) {
@@ -125,47 +123,47 @@ std::string describe_rights_faults(const Json& contract, const std::string& sour
         text += fmt::format(" Line {}: {}{}{}.", position.line, message, hint.empty() ? "" : "; ",
                             hint);
     }
-    if (lang::read_generation(contract) == 3) {
-        for (const auto& [name, action] :
-             loose::members_or_none(loose::part_or_null(contract, {"description", "actions"})))
-            if (const auto found = lineage.find(loose::text_or_empty(action, "collection"));
-                loose::text_or_empty(action, "verb") == "erase" && found != lineage.end() &&
+    if (contract.generation == 3) {
+        for (const auto& action : contract.actions)
+            if (const auto found = lineage.find(action.collection);
+                action.verb == registers::Verb::erase && found != lineage.end() &&
                 found->second.describe_predecessors() != Json::object())
-                text += fmt::format(" {} misses the values under earlier names of a column.", name);
+                text += fmt::format(" {} misses the values under earlier names of a column.",
+                                    action.name);
         if (templates::protect_prices(source))
             text += " The seller alone can erase the price of a sale.";
     }
     return name_faulty_version(contract, text);
 }
 
-std::string describe_registered_faults(const Json& contract, const ledger::State& state) {
-    const auto source =
-        ledger::find_contract_source(state, loose::text_or_empty(contract, "source"));
-    return describe_rights_faults(contract, source.value(),
-                                  lang::read_generation(contract) == 3
-                                      ? registers::find_lineage(contract, state)
-                                      : lang::Lineage{});
+std::string describe_registered_faults(const registers::Register& contract,
+                                       const ledger::State& state) {
+    const auto source = ledger::find_contract_source(state, contract.source_id);
+    return describe_rights_faults(
+        contract, source.value(),
+        contract.generation == 3
+            ? registers::find_lineage(ledger::find_contract(state, contract.name).value(), state)
+            : lang::Lineage{});
 }
 
-std::string describe_inherited_faults(const Json& contract, const ledger::State& state) {
-    const auto source =
-        ledger::find_contract_source(state, loose::text_or_empty(contract, "source"));
+std::string describe_inherited_faults(const registers::Register& contract,
+                                      const ledger::State& state) {
+    const auto source = ledger::find_contract_source(state, contract.source_id);
     std::string text;
     for (const auto& fault :
-         templates::find_inherited_faults(loose::text_or_empty(contract, "name"), source.value(),
-                                          lang::read_generation(contract)))
+         templates::find_inherited_faults(contract.name, source.value(), contract.generation))
         text += ' ' + fault.notice;
     return name_faulty_version(contract, text);
 }
 
 std::vector<std::string> list_rights_notices(const ledger::State& state) {
     std::vector<std::string> notices;
-    for (const Json& contract : registers::read_contract_records(state)) {
-        if (contract.find("retired")) continue;
-        if (const auto faults = describe_registered_faults(contract, state); !faults.empty())
+    for (const auto& contract : registers::list_registers(state)) {
+        if (contract->is_retired) continue;
+        if (const auto faults = describe_registered_faults(*contract, state); !faults.empty())
             notices.push_back(faults + " An admin corrects them with a higher version: see "
                                        "\"Correcting rights\" in UPGRADING.md.");
-        if (const auto faults = describe_inherited_faults(contract, state); !faults.empty())
+        if (const auto faults = describe_inherited_faults(*contract, state); !faults.empty())
             notices.push_back(faults + " An admin corrects them under \"Change the register\": see "
                                        "\"Built-in contracts\" in UPGRADING.md.");
     }

@@ -7,6 +7,7 @@
 
 #include "lang/lineage.hpp"
 #include "ledger/state.hpp"
+#include "registers/register.hpp"
 
 namespace api {
 
@@ -15,14 +16,16 @@ base::Json::Array warn_of_role_holders(std::set<std::string> roles,
                                        const base::Json::Array& actions,
                                        const ledger::State& state);
 
-/// Says what lang/registers/faults.hpp finds in a contract, or returns an empty text.  `contract`
-/// is its token or its record.  `lineage` can show names that its erasures miss.
-std::string describe_rights_faults(const base::Json& contract, const std::string& source,
+/// Says what lang/registers/faults.hpp finds in a contract, or returns an empty text.  `lineage`
+/// can show names that its erasures miss.
+std::string describe_rights_faults(const registers::Register& contract, const std::string& source,
                                    const lang::Lineage& lineage = {});
-/// Does the same for the record of a contract in this state.
-std::string describe_registered_faults(const base::Json& contract, const ledger::State& state);
+/// Does the same for a contract in this state.
+std::string describe_registered_faults(const registers::Register& contract,
+                                       const ledger::State& state);
 /// Says which faults of its template a registered contract has, or returns an empty text.
-std::string describe_inherited_faults(const base::Json& contract, const ledger::State& state);
+std::string describe_inherited_faults(const registers::Register& contract,
+                                      const ledger::State& state);
 
 /// Returns a text for each registered contract with such faults, and one for unguarded roles.
 std::vector<std::string> list_rights_notices(const ledger::State& state);

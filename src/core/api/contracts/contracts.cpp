@@ -4,9 +4,8 @@
 #include "api/contracts/contract_rights.hpp"
 #include "api/handler_checks.hpp"
 #include "api/json_response.hpp"
-#include "lang/compiler.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -24,8 +23,9 @@ Json summarise_contract(Json record) {
 }  // namespace
 
 Response list_contracts(const ChainRequest& request) {
-    auto contracts = registers::read_contract_records(request.tip.state);
-    for (Json& contract : contracts) contract = summarise_contract(std::move(contract));
+    Json::Array contracts;
+    for (const auto text : registers::list_contract_texts(request.tip.state))
+        contracts.push_back(summarise_contract(base::parse_json(text).value()));
     return json_response(Json::object({{"contracts", std::move(contracts)}}));
 }
 
@@ -36,9 +36,9 @@ Response get_contract(const ChainRequest& request) {
     auto document = summarise_contract(*record);
     document.set("source",
                  ledger::find_contract_source(state, *record->find("source")->string()).value());
-    if (!describe_inherited_faults(*record, state).empty() ||
-        (lang::read_generation(*record) == 3 &&
-         !describe_registered_faults(*record, state).empty()))
+    const auto parsed = registers::find_register(state, request.path.at("contract"));
+    if (!describe_inherited_faults(*parsed, state).empty() ||
+        (parsed->generation == 3 && !describe_registered_faults(*parsed, state).empty()))
         document.set("needs_correction", true);
     return json_response(document);
 }

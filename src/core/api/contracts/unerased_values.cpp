@@ -14,11 +14,10 @@
 #include "api/records/record_request.hpp"
 #include "api/status/stop_guard.hpp"
 #include "base/loose_json.hpp"
-#include "ledger/contracts/registration.hpp"
 #include "ledger/members.hpp"
 #include "ledger/private_values/index_entries.hpp"
-#include "registers/closed_tables.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace api {
 
@@ -76,15 +75,16 @@ std::set<std::string> list_guarded_tables(const Json& action, const ledger::Stat
     const Json next = verb == "contract.retire"
                           ? action
                           : payload_of(loose::text_or_empty(action, "token")).value_or(Json{});
-    const auto present =
-        ledger::find_contract(state, loose::text_or_empty(next, "name")).value_or(Json{});
+    const auto present = registers::find_register(state, loose::text_or_empty(next, "name"));
+    if (std::ranges::none_of(present->tables, &registers::Table::is_closed)) return {};
+    const auto successor = registers::parse_register(next);
     std::set<std::string> tables;
     bool has_closed = false;
-    for (const auto& [name, entry] : loose::members_or_none(present, "collections")) {
-        if (loose::member_or_null(next, "collections").find(name) != nullptr) continue;
+    for (const auto& table : present->tables) {
+        if (successor->find_table(table.name) != nullptr) continue;
         // The index only shares the reasons of other records.
-        if (!registers::Table::parse(entry).is_hidden) tables.insert(name);
-        has_closed = has_closed || registers::is_closed_table(entry);
+        if (!table.is_hidden) tables.insert(table.name);
+        has_closed = has_closed || table.is_closed();
     }
     if (!has_closed) tables.clear();
     return tables;

@@ -19,7 +19,7 @@
 #include "ledger/unsigned_tx.hpp"
 #include "private_data/snapshot.hpp"
 #include "private_data/submission.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -150,7 +150,7 @@ class DryRun {
     bool is_hidden(const std::string& collection) {
         const auto [known, is_new] = hidden_.try_emplace(collection);
         if (is_new && collection.ends_with("_index"))
-            known->second = registers::describe_collection(tip_.state, collection).is_hidden;
+            known->second = registers::find_table(tip_.state, collection)->is_hidden;
         return known->second;
     }
 

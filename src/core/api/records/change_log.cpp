@@ -17,6 +17,7 @@
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "ledger/organisations/organisation.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -202,12 +203,14 @@ void drop_unchanged_members(Json& item, LoggedChange& change, const registers::T
     Json* before = item.find_mutable("before");
     Json* after = item.find_mutable("after");
     if (!table.is_declared || !table.has_objects || before == nullptr || after == nullptr) return;
-    for (const auto& name : table.members) {
+    const auto& lineage = table.lineage;
+    for (const auto& column : table.columns) {
+        const auto& name = column.name;
         const Json* old = before->find(name);
         const Json* present = after->find(name);
         if (old == nullptr || present == nullptr || *old != *present ||
-            table.find_column(name) != name || table.former_names.contains(name) ||
-            table.predecessors.contains(name))
+            lineage.find_column(name) != name || lineage.former_names.contains(name) ||
+            lineage.predecessors.contains(name))
             continue;
         before->erase(name);
         after->erase(name);
@@ -231,12 +234,11 @@ Response answer_change_log(ChangeLogRequest request, Queries& queries, const eng
     auto page = queries.list_logged_changes(query);
     LogReaders readers{view, queries, request.reader};
     Json::Array items;
-    std::map<std::string, registers::Table> tables;
+    std::map<std::string, registers::SharedTable> tables;
     for (auto& change : page.changes) {
         const auto& name = change.key.collection;
-        if (!tables.contains(name))
-            tables[name] = registers::describe_collection(block.state, name);
-        const auto& table = tables[name];
+        if (!tables.contains(name)) tables[name] = registers::find_table(block.state, name);
+        const auto& table = *tables[name];
         auto& item = items.emplace_back(logged_change_document(change, block.state));
         if (request.with_emptied && !contract::is_protocol_collection(name))
             add_cell_states(item, change, table, queries);

@@ -8,8 +8,8 @@
 #include "api/handler_checks.hpp"
 #include "api/records/lists.hpp"
 #include "ledger/organisations/held_keys.hpp"
+#include "registers/catalog.hpp"
 #include "registers/cell_history.hpp"
-#include "registers/table.hpp"
 
 namespace api {
 
@@ -63,11 +63,11 @@ Json::Array changed_members(const registers::Table& table, const Json& before, c
         if (record.is_null()) return false;
         if (const Json* same = record.find(name)) return is_same(same, value);
         // Each write drops the members that the contract has removed.
-        if (&record == &after && std::ranges::count(table.removed, name) > 0 &&
+        if (&record == &after && table.lineage.is_removed(name) &&
             registers::is_cleared(reveal(value)))
             return true;
         return std::ranges::any_of(
-            table.stored_names(table.current_name(name)),
+            table.lineage.stored_names(table.lineage.current_name(name)),
             [&](const std::string& other) { return is_same(record.find(other), value); });
     };
     std::set<std::string> names;
@@ -79,7 +79,7 @@ Json::Array changed_members(const registers::Table& table, const Json& before, c
 }
 
 std::optional<Response> refuse_unlisted(const std::string& name, const ledger::State& state) {
-    if (is_in_read_model(name) && !registers::describe_collection(state, name).is_hidden)
+    if (is_in_read_model(name) && !registers::find_table(state, name)->is_hidden)
         return std::nullopt;
     return not_found("This collection has no list. Read /v1/state/" + name +
                      (contract::is_protocol_collection(name) ? "." : "/KEY."));

@@ -15,7 +15,7 @@
 #include "api/records/time_parameters.hpp"
 #include "base/nearest.hpp"
 #include "contract/formats.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -106,7 +106,7 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         list.set("as_of", std::move(*as_of));
     }
     const auto& query = request.query;
-    const auto description = registers::Table::find_listed(state, query.collection);
+    const auto description = registers::find_table(state, query.collection)->with_derived();
     if (auto refusal = complete_query(request, description, queries, view, reader))
         return std::move(*refusal);
     auto page = queries.list_records(query);
@@ -115,7 +115,7 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
     Json::Array records;
     for (auto& [key, text, height, results, erased] : page->rows) {
         records.push_back(Json::object({{"height", height.value}, {"key", key}}));
-        auto value = description.current_form(*base::parse_json(text));
+        auto value = description.lineage.current_form(*base::parse_json(text));
         if (reader)
             reader->add({ledger::RecordKey{query.collection, key}, base::write_json(value)},
                         queries.block(), at);
@@ -124,7 +124,7 @@ Response answer_records(RecordRequest request, Queries& queries, const engine::V
         records.back().set("value", std::move(value));
         if (!results.is_null()) records.back().set("derived", std::move(results));
     }
-    if (!description.derived.empty())
+    if (description.has_column_of(registers::Origin::derived))
         list.set("today", contract::write_date(query.today.value()).value_or(""));
     if (request.with_sign_offs) {
         const RecordFindings findings{queries, query.collection};
@@ -156,7 +156,7 @@ Outcome query_records(const NodeRequest& request, bool is_private) {
 Response answer_matching_keys(RecordRequest request, Queries& queries, const engine::View& view,
                               PrivateReader* reader) {
     const auto& state = queries.block().state;
-    const auto description = registers::Table::find_listed(state, request.query.collection);
+    const auto description = registers::find_table(state, request.query.collection)->with_derived();
     if (auto refusal = complete_query(request, description, queries, view, reader))
         return std::move(*refusal);
     auto page = queries.list_keys(request.query);
@@ -192,15 +192,15 @@ Response answer_versions(const ledger::RecordKey& key, std::int64_t before, std:
     const auto versions = queries.list_versions(key, before, limit + 1);
     for (const auto& version : versions)
         if (reader) add_private_values(*reader, key, version, block);
-    const auto table = registers::describe_collection(block.state, key.collection);
+    const auto table = registers::find_table(block.state, key.collection);
     Json::Array items;
     for (std::size_t i = 0; i < versions.size() && std::ssize(items) < limit; ++i) {
         const auto* older = i + 1 < versions.size() ? &versions[i + 1] : nullptr;
         items.push_back(version_document(versions[i], block.state));
-        items.back().set("changed", changed_members(table, parse_version(older),
+        items.back().set("changed", changed_members(*table, parse_version(older),
                                                     parse_version(&versions[i]), reader));
         if (const Json* value = items.back().find("value"); value != nullptr && with_emptied)
-            registers::CellStates::of_version(table, *value,
+            registers::CellStates::of_version(*table, *value,
                                               queries.read_erased_names(key, versions[i].position))
                 .write(items.back());
         if (versions[i].height.value > 0 && versions[i].height == queries.first_height())
@@ -274,12 +274,13 @@ Response answer_collections(Queries& queries, const engine::View& view) {
     for (const auto& found : queries.list_collections())
         if (found.count > 0 || collections.contains(found.name)) collections[found.name] = found;
     std::map<std::string, Json::Array> derived;
-    for (const auto& [name, entry] : registers::list_collection_entries(queries.block().state)) {
-        const auto listed = registers::Table::parse_listed(entry);
-        if (listed.is_hidden) collections.erase(name);
-        for (const auto& column : listed.derived)
-            derived[name].push_back(
-                Json::object({{"name", column}, {"private", listed.type_of(column).is_private}}));
+    for (const auto& [name, table] : registers::list_tables(queries.block().state)) {
+        if (table->is_hidden) collections.erase(name);
+        if (!table->is_declared) continue;
+        for (const auto& column : table->derived)
+            if (!column.name.empty() && table->find_path(column.name) == nullptr)
+                derived[name].push_back(
+                    Json::object({{"name", column.name}, {"private", column.type.is_private}}));
     }
     Json::Array items;
     for (const auto& [name, collection] : collections) {

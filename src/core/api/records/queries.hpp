@@ -16,6 +16,7 @@
 #include "engine/view.hpp"
 #include "private_data/opened_values.hpp"
 #include "registers/cell_history.hpp"
+#include "registers/condition.hpp"
 
 namespace api {
 
@@ -29,45 +30,15 @@ struct CollectionInfo {
     std::vector<Member> members = {};  // that any record has or had
 };
 
-/// HTTP.md, Lists, defines them.
-enum class FilterOperator : std::uint8_t { eq, ne, lt, le, gt, ge, in, empty, refers };
-
-/// With this value, `empty` also accepts each cell whose value is missing.
-inline constexpr std::string_view kEmptyOrMissing = "or_missing";
-
 class PrivateReader;
 class ReadRights;
 
-/// Selects records of one collection.  A record must meet all conditions.
+/// Selects records of one collection.  A record must meet all conditions, which have no
+/// variables; see `bind_conditions`.
 struct RecordQuery {
-    struct Filter {
-        std::string member;
-        std::string value;  // a text, or a number, Boolean or list as JSON writes it
-        FilterOperator op = FilterOperator::eq;
-    };
-    /// Asks whether another collection has a record that passes all comparisons.
-    struct RowSearch {
-        struct Comparison {
-            Filter filter;           // with `refers`, an index finds the records
-            std::string other = {};  // the member of the listed record that has the value
-            bool is_negated = false;
-        };
-        std::string collection;
-        bool is_negated = false;
-        std::string reference = {};  // unless it is empty, it must name the listed record
-        std::vector<Comparison> comparisons = {};
-    };
-    /// The conditions of a view about other records.
-    struct Links {
-        std::vector<Filter> paths = {};  // `member` is a path, such as `course.teacher`
-        std::vector<RowSearch> searches = {};
-
-        [[nodiscard]] bool is_empty() const { return paths.empty() && searches.empty(); }
-    };
-
     std::string collection;
     std::vector<std::string> keys = {};  // empty: any key
-    std::vector<Filter> filters = {};
+    registers::Conditions filters = {};  // on columns of the record itself
     std::string search = {};
     std::string sort = {};  // a member or `key`; empty: the bytes of the key
     bool descending = false;
@@ -88,9 +59,9 @@ struct RecordQuery {
     /// It is set for a caller who reads by `read` rights.  Unless the query has `keys`, it leaves
     /// out the records that none of them matches.
     const ReadRights* partial_rights = nullptr;
-    bool with_undecided = false;  // it keeps the records about which a filter cannot decide
-    std::string caller = {};      // only the same one can continue after a private value
-    Links links = {};
+    bool with_undecided = false;       // it keeps the records about which a filter cannot decide
+    std::string caller = {};           // only the same one can continue after a private value
+    registers::Conditions links = {};  // about other records; see `is_link`
     bool with_following = false;
 };
 

@@ -8,14 +8,14 @@
 
 #include "api/records/list_parameters.hpp"
 #include "api/records/queries.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace api {
 
-std::vector<RecordQuery::Filter> take_filters(ListParameters& parameters);
+registers::Conditions take_filters(ListParameters& parameters);
 /// Returns the items of an `in` as texts, and otherwise the one value.  Returns nullopt unless an
 /// `in` has a list of texts, numbers and Booleans.
-std::optional<std::vector<std::string>> list_filter_values(const RecordQuery::Filter& filter);
+std::optional<std::vector<std::string>> list_filter_values(const registers::Condition& filter);
 
 /// Says why a filter or the order does not fit the collection.  `where` and `sort` are checked only
 /// for a declared collection, because the records of others can have any member and type.
@@ -34,42 +34,20 @@ struct ConditionValues {
     std::optional<base::Time> now = {};
 };
 
-struct Conditions {
-    std::vector<RecordQuery::Filter> filters = {};
-    RecordQuery::Links links = {};
-};
+/// Returns the `where` of a view or a right with values in place of its variables.  In a search, an
+/// `eq` with the caller becomes `refers`, because an index finds these records.  Returns nullopt if
+/// a condition is invalid, or if there are more than 64.
+std::optional<registers::Conditions> bind_conditions(const registers::Conditions& where,
+                                                     const ConditionValues& values);
+/// Does the same for a view.  The error is for the person who asks.
+std::expected<registers::Conditions, std::string> bind_view(const registers::View& view,
+                                                            const ConditionValues& values);
+/// Whether a condition of a view or a right is a search, or has a path such as `course.teacher`.
+bool is_link(const registers::Condition& condition);
 
-/// Reads the `where` of a view or a right.  Returns nullopt if a condition is invalid, or if there
-/// are more than 64.
-std::optional<Conditions> read_conditions(const base::Json::Array& where,
-                                          const ConditionValues& values);
-
-/// Returns a value as a filter has it.
-std::string write_filter_value(const base::Json& value);
-
-/// A `view` in the description of a contract.
-class ContractView {
-  public:
-    /// `contracts` are the records of all contracts.  The error names similar views.
-    static std::expected<ContractView, std::string> find(const base::Json::Array& contracts,
-                                                         const std::string& collection,
-                                                         const std::string& name);
-    /// MEMBER, -MEMBER or an empty text.
-    [[nodiscard]] std::string sort() const;
-    /// The members that it shows.  None means all.
-    [[nodiscard]] std::vector<std::string> columns() const;
-    /// An empty text, or one for Grouping::parse.
-    [[nodiscard]] std::string group() const;
-    /// The members of its conditions.
-    [[nodiscard]] std::vector<std::string> list_tested() const;
-    /// Whether it compares with `caller` or `organisation`.
-    [[nodiscard]] bool needs_caller() const;
-    [[nodiscard]] std::expected<Conditions, std::string> conditions(
-        const ConditionValues& values) const;
-
-  private:
-    explicit ContractView(base::Json view) : view_{std::move(view)} {}
-    base::Json view_;
-};
+/// Finds a view of a contract that is not retired.  The error names similar views.
+std::expected<const registers::View*, std::string> find_view(const registers::Registers& contracts,
+                                                             const std::string& collection,
+                                                             const std::string& name);
 
 }  // namespace api

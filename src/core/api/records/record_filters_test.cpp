@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "registers/library_types.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace api {
 
@@ -27,13 +28,13 @@ std::string find_mistake_in(const std::string& parameters_text, const Json& entr
                             .filters = take_filters(parameters),
                             .sort = parameters.take("sort").value_or("")};
     if (const auto refusal = parameters.refuse()) return refusal->body;
-    return find_query_mistake(query, registers::Table::parse(entry)).value_or("");
+    return find_query_mistake(query, registers::parse_table("fees", entry)).value_or("");
 }
 
 TEST(CurrentForm, renames_drops_and_adds_members) {
-    const auto description = registers::Table::parse(base::parse_json(kFeesEntry).value());
+    const auto description = registers::parse_table("fees", base::parse_json(kFeesEntry).value());
     const auto current = [&](const char* text) {
-        return base::write_json(description.current_form(base::parse_json(text).value()));
+        return base::write_json(description.lineage.current_form(base::parse_json(text).value()));
     };
     EXPECT_EQ(current(R"({"fax":"1","price":"2.00"})"), R"({"amount":"2.00","rank":0})");
     EXPECT_EQ(current(R"({"price":"2.00","rank":4,"sum":"3.00"})"),
@@ -66,25 +67,31 @@ TEST(RecordFilters, name_the_mistake_and_its_correction) {
     EXPECT_THAT(find_mistake_in("lt.rank=x", entry), HasSubstr("a whole number"));
 }
 
-TEST(ContractView, has_the_given_day_and_needs_its_caller) {
-    const Json::Array contracts{base::parse_json(R"({"description":{"views":[
+TEST(BoundView, has_the_given_day_and_needs_its_caller) {
+    const registers::Registers contracts{
+        registers::parse_register(base::parse_json(R"({"description":{"views":[
         {"name":"Due soon","collection":"fees","sort":"-day","where":[
             {"member":"day","op":"le","variable":"today","days":30},
             {"member":"rank","op":"in","value":[1,2]}]},
         {"name":"Mine","collection":"fees","where":[{"member":"by","op":"eq","variable":"caller"}]},
-        {"name":"Odd","collection":"fees","where":[{"op":"like"},7]}]}})")
-                                    .value()};
+        {"name":"Odd","collection":"fees","where":[{"op":"like"},7]},
+        {"name":"Later","collection":"fees","where":[
+            {"member":"day","op":"le","variable":"tomorrow","value":"2027-01-01"}]},
+        {"name":"Nested","collection":"fees","where":[{"op":"none","collection":"fees","by":"fee",
+            "where":[{"member":"day","op":"eq","variable":"tomorrow","other":"day"}]}]}]}})")
+                                      .value())};
     const auto filters_of = [&](const char* name) {
-        return ContractView::find(contracts, "fees", name).value().conditions({});
+        return bind_view(*find_view(contracts, "fees", name).value(), {});
     };
-    const auto filters = filters_of("Due soon").value().filters;
+    const auto filters = filters_of("Due soon").value();
     ASSERT_EQ(filters.size(), 2U);
-    EXPECT_EQ(filters[0].value, "1970-01-31");
-    EXPECT_EQ(filters[1].value, "[1,2]");
+    EXPECT_EQ(filters[0].write_value(), "1970-01-31");
+    EXPECT_EQ(filters[1].write_value(), "[1,2]");
     EXPECT_THAT(filters_of("Mine").error(), HasSubstr("Sign in"));
-    EXPECT_THAT(filters_of("Odd").error(), HasSubstr("invalid condition"));
-    EXPECT_THAT(ContractView::find(contracts, "fees", "Due son").error(), HasSubstr("`Due soon`?"));
-    EXPECT_FALSE(ContractView::find(contracts, "books", "Mine"));
+    for (const char* name : {"Odd", "Later", "Nested"})
+        EXPECT_THAT(filters_of(name).error(), HasSubstr("invalid condition")) << name;
+    EXPECT_THAT(find_view(contracts, "fees", "Due son").error(), HasSubstr("`Due soon`?"));
+    EXPECT_FALSE(find_view(contracts, "books", "Mine"));
 }
 
 TEST(Table, ignores_parts_that_have_another_type) {
@@ -94,14 +101,16 @@ TEST(Table, ignores_parts_that_have_another_type) {
         auto entry = Json::object();
         for (const char* name : {"schema", "members", "key", "was", "removed", "hidden"})
             entry.set(name, odd);
-        const auto description = registers::Table::parse(entry);
+        const auto description = registers::parse_table("fees", entry);
         const auto record = Json::object({{"b", 1}});
-        EXPECT_EQ(description.current_form(record), record) << text;
+        EXPECT_EQ(description.lineage.current_form(record), record) << text;
         EXPECT_FALSE(description.is_hidden);
-        EXPECT_FALSE(ContractView::find({Json::object({{"description", odd}})}, "fees", "Due"));
-        EXPECT_THAT(registers::write_library_types(registers::TypeLanguage::python,
-                                                   Json::object({{"fees", entry}}), {{"9", odd}}),
-                    HasSubstr("\"fees\": object,"));
+        const auto parsed = registers::parse_register(
+            Json::object({{"collections", Json::object({{"fees", entry}})}, {"description", odd}}));
+        EXPECT_FALSE(find_view({parsed}, "fees", "Due"));
+        EXPECT_THAT(
+            registers::write_library_types(registers::TypeLanguage::python, *parsed, {{"9", odd}}),
+            HasSubstr("\"fees\": object,"));
     }
 }
 

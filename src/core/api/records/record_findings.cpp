@@ -12,7 +12,7 @@
 #include "contract/disclosure.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 #include "statements/clearings.hpp"
 #include "statements/fates.hpp"
 
@@ -24,12 +24,6 @@ using base::Json;
 namespace {
 
 Json parse_or_null(const std::string& text) { return base::parse_json(text).value_or(Json{}); }
-
-Json read_declaration(const ledger::State& state, const std::string& collection) {
-    const auto owner = registers::read_record(state, ledger::collection_owner_key(collection));
-    const auto key = ledger::contract_key(loose::text_or_empty(owner, "contract"));
-    return registers::find_collection_entry(registers::read_record(state, key), collection);
-}
 
 /// The entries have the numbers from 1 on.
 std::vector<statements::Entry> make_trail_entries(const std::string& key,
@@ -62,12 +56,11 @@ std::vector<statements::Retention> read_retentions(Queries& queries,
             loose::text_or_empty(parse_or_null(owner.version.text.value_or("")), "contract"));
     std::vector<statements::Retention> retentions;
     for (const auto& name : contracts)
-        for (const auto& one : read(ledger::contract_key(name)))
-            if (const auto declaration = registers::find_collection_entry(
-                    parse_or_null(one.version.text.value_or("")), collection);
-                !declaration.is_null())
-                retentions.push_back(
-                    statements::Retention::read(one.version.height.value, declaration));
+        for (const auto& one : read(ledger::contract_key(name))) {
+            const auto version = registers::share_register(one.version.text.value_or(""));
+            if (const auto* table = version->find_table(collection))
+                retentions.push_back(statements::Retention::read(one.version.height.value, *table));
+        }
     std::ranges::stable_sort(retentions, {}, &statements::Retention::height);
     return retentions;
 }
@@ -123,9 +116,8 @@ Json describe_sign_offs(const statements::SignOffs& sign_offs, const ledger::Sta
 RecordFindings::RecordFindings(Queries& queries, std::string collection)
     : queries_{queries},
       collection_{std::move(collection)},
-      declaration_{read_declaration(queries.block().state, collection_)},
-      description_{registers::Table::parse(declaration_)},
-      rules_{declaration_} {}
+      table_{registers::find_table(queries.block().state, collection_)},
+      rules_{*table_} {}
 
 bool RecordFindings::claims_sign_off(const Json& item) const {
     return std::ranges::any_of(rules_.names(), [&](const std::string& name) {
@@ -158,7 +150,7 @@ void RecordFindings::add_to_versions(const std::string& key,
     const auto found = queries_.list_entries({collection_, key}, queries_.height(), true);
     const auto entries = make_trail_entries(key, found);
     const FateWriter fates{entries, found.is_complete, read_retentions(queries_, collection_),
-                           description_};
+                           *table_};
     statements::SignedRecord record;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         rules_.advance(record, entries[i]);

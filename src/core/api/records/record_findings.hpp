@@ -9,7 +9,7 @@
 
 #include "api/records/queries.hpp"
 #include "base/json.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 #include "statements/sign_offs.hpp"
 
 namespace api {
@@ -30,8 +30,7 @@ class RecordFindings {
 
     Queries& queries_;
     std::string collection_;
-    base::Json declaration_;
-    registers::Table description_;
+    registers::SharedTable table_;
     statements::SignOffRules rules_;
 };
 

@@ -13,6 +13,7 @@
 #include "api/records/record_filters.hpp"
 #include "api/records/time_parameters.hpp"
 #include "contract/formats.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -24,18 +25,17 @@ constexpr std::size_t kListKeysMax = 200;
 std::expected<void, std::string> apply_view(RecordRequest& request, const ledger::State& state,
                                             const engine::View& node) {
     auto& query = request.query;
-    const auto contracts = registers::read_contract_records(state);
-    const auto view = ContractView::find(contracts, query.collection, request.view.value());
+    const auto contracts = registers::list_registers(state);
+    const auto view = find_view(contracts, query.collection, request.view.value());
     if (!view) return std::unexpected{view.error()};
     const auto caller = request.person ? ledger::find_wallet(state, *request.person)
                                        : find_caller_wallet(node, request.caller);
     auto conditions =
-        view->conditions({query.today.value(), caller, request.now.value_or(node.now)});
+        bind_view(**view, {query.today.value(), caller, request.now.value_or(node.now)});
     if (!conditions) return std::unexpected{conditions.error()};
-    query.filters.insert(query.filters.end(), conditions->filters.begin(),
-                         conditions->filters.end());
-    query.links = std::move(conditions->links);
-    if (!request.sort && !query.at) request.sort = view->sort();
+    for (auto& condition : *conditions)
+        (is_link(condition) ? query.links : query.filters).push_back(std::move(condition));
+    if (!request.sort && !query.at) request.sort = (*view)->sort;
     return {};
 }
 
@@ -45,13 +45,15 @@ std::optional<Response> refuse_unreadable_columns(const RecordRequest& request,
                                                   const ReadRights& rights) {
     std::vector<std::string> columns;
     for (const auto& filter : request.query.filters)
-        if (filter.op != FilterOperator::empty || filter.value != kEmptyOrMissing)
-            columns.push_back(filter.member);
+        if (filter.op != registers::Operator::empty ||
+            filter.write_value() != registers::kEmptyOrMissing)
+            columns.push_back(filter.column);
     if (const auto& sort = request.sort)
         columns.push_back(sort->substr(sort->starts_with('-') ? 1 : 0));
     for (const auto& column : columns)
-        if (table.type_of(column).is_private && std::ranges::count(table.derived, column) == 0 &&
-            rights.is_partial() && !rights.may_open_column(column))
+        if (table.type_of(column).is_private &&
+            table.column(column).origin != registers::Origin::derived && rights.is_partial() &&
+            !rights.may_open_column(column))
             return problem(403, "Forbidden",
                            "You may not read `" + column + "` in any record of " +
                                request.query.collection + ", so you cannot filter or sort by it.");

@@ -8,8 +8,8 @@
 #include "api/records/list_parameters.hpp"
 #include "lang/utc_offset.hpp"
 #include "ledger/state.hpp"
+#include "registers/catalog.hpp"
 #include "registers/period.hpp"
-#include "registers/table.hpp"
 
 namespace api {
 
@@ -31,9 +31,8 @@ inline std::optional<lang::UtcOffset> take_zone(ListParameters& parameters) {
 /// `named` is the result of `take_zone`.
 inline lang::UtcOffset choose_zone(std::optional<lang::UtcOffset> named, const ledger::State& state,
                                    const std::vector<std::string>& collections) {
-    return named
-               ? *named
-               : registers::choose_utc_offset(registers::read_contract_records(state), collections);
+    return named ? *named
+                 : registers::choose_utc_offset(registers::list_registers(state), collections);
 }
 
 }  // namespace api

@@ -15,9 +15,9 @@
 #include "api/rights/totals_sources.hpp"
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "registers/catalog.hpp"
 #include "registers/period.hpp"
 #include "registers/table.hpp"
-#include "registers/time_zone.hpp"
 
 namespace api {
 
@@ -67,7 +67,7 @@ Json reveal_group_value(const GroupTotals& group, const std::string& collection,
 /// A total also has the values that wait for their conversion.
 std::vector<std::string> add_replaced_members(std::vector<std::string> members,
                                               const registers::Table& description) {
-    for (const auto& [column, old] : description.replaced)
+    for (const auto& [column, old] : description.lineage.replaced)
         if (std::ranges::count(members, column) > 0 && std::ranges::count(members, old) == 0)
             members.push_back(old);
     return members;
@@ -92,7 +92,7 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
                        const engine::View& view, PrivateReader* reader) {
     const auto& state = queries.block().state;
     const auto& collection = request.query.collection;
-    const auto description = registers::Table::find_listed(state, collection);
+    const auto description = registers::find_table(state, collection)->with_derived();
     if (auto refusal = complete_query(request, description, queries, view, reader))
         return std::move(*refusal);
     auto named = query.of;
@@ -101,8 +101,7 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
         if (auto mistake = find_member_mistake(collection, member, description))
             return bad_request(*mistake);
     const bool has_periods = query.group && query.group->period != Grouping::Period::none;
-    if (has_periods)
-        query.choose_zone(request.zone, registers::read_contract_records(state), collection);
+    if (has_periods) query.choose_zone(request.zone, registers::list_registers(state), collection);
     query.records = request.query;
     std::optional<TotalsSources> sources;
     if (request.caller.reads && query.records.find_reader) {
@@ -145,10 +144,12 @@ Outcome query_totals(const NodeRequest& request, bool is_private) {
 
 }  // namespace
 
-void TotalsQuery::choose_zone(std::optional<lang::UtcOffset> named, const Json::Array& contracts,
+void TotalsQuery::choose_zone(std::optional<lang::UtcOffset> named,
+                              const registers::Registers& contracts,
                               const std::string& collection) {
     zone = named.value_or(registers::choose_utc_offset(contracts, {collection}));
-    if (!named && time_zone.empty()) time_zone = registers::find_time_zone(contracts, collection);
+    if (!named && time_zone.empty())
+        time_zone = registers::find_describing(contracts, collection)->time_zone;
 }
 
 Outcome get_totals(const NodeRequest& request) { return query_totals(request, false); }

@@ -11,6 +11,7 @@
 #include "api/records/queries.hpp"
 #include "base/json.hpp"
 #include "lang/utc_offset.hpp"
+#include "registers/register.hpp"
 
 namespace api {
 
@@ -39,8 +40,8 @@ struct TotalsQuery {
     std::string time_zone = {};  // a name such as Europe/Berlin, which replaces `zone`
 
     /// Sets `zone`.  If the user names neither an offset nor `time_zone`, both are those of the
-    /// contract.  `contracts` has the records of all.
-    void choose_zone(std::optional<lang::UtcOffset> named, const base::Json::Array& contracts,
+    /// contract.
+    void choose_zone(std::optional<lang::UtcOffset> named, const registers::Registers& contracts,
                      const std::string& collection);
 };
 

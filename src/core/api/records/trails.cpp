@@ -12,7 +12,7 @@
 #include "api/records/lists.hpp"
 #include "ledger/trails/entry.hpp"
 #include "ledger/trails/head.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -24,7 +24,7 @@ std::optional<Response> refuse_trail(const std::string& name, const chain::Valid
         return not_found(
             "Of the collections of the protocol, only wallets, roles and epochs have a "
             "trail.");
-    if (registers::describe_collection(tip.state, name).is_hidden)
+    if (registers::find_table(tip.state, name)->is_hidden)
         return not_found(name + " is the hidden index of a contract, so nodes do not keep the "
                                 "entries of its trail.");
     if (ledger::read_trails_beginning(tip.state)) return std::nullopt;

@@ -11,6 +11,7 @@
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/acceptances.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -19,10 +20,11 @@ using base::Json;
 
 namespace {
 
-Json describe_decision(const Json& contract, const std::optional<std::string>& manager) {
+Json describe_decision(const registers::Register& contract,
+                       const std::optional<std::string>& manager) {
     auto item = Json::object({{"accepted", manager.has_value()},
-                              {"contract", loose::text_or_empty(contract, "name")},
-                              {"version", registers::read_version(contract)}});
+                              {"contract", contract.name},
+                              {"version", contract.version}});
     if (manager) item.set("by", *manager);
     return item;
 }
@@ -35,19 +37,16 @@ Response answer_acceptance(const Caller& caller, const Json& body, const engine:
                        "whom the admins have appointed must first be confirmed with `jotchain "
                        "organisation confirm`.");
     const auto name = loose::text_or_empty(body, "contract");
-    const auto record =
-        contract::is_name(name) ? ledger::find_contract(view.tip->state, name) : std::nullopt;
-    if (!record || record->find("retired")) return not_found("There is no such contract.");
-    if (const auto version = registers::read_version(*record);
-        version != registers::read_version(body))
+    const auto record = registers::find_register(view.tip->state, name);
+    if (record->name.empty() || record->is_retired) return not_found("There is no such contract.");
+    if (const auto version = record->version; version != registers::read_version(body))
         return problem(409, "Conflict",
                        "The contract " + name + " has the version " + std::to_string(version) +
                            ". Look at its rights, and decide about that version.");
     const auto manager = base::text(wallet->id);
     const bool is_accepted = *body.find("accepted")->boolean();
     if (view.acceptances == nullptr ||
-        !view.acceptances->save(name,
-                                {loose::text_or_empty(*record, "token"), manager, is_accepted}))
+        !view.acceptances->save(name, {record->token, manager, is_accepted}))
         return report_unsaved_decision();
     return json_response(
         describe_decision(*record, is_accepted ? std::optional{manager} : std::nullopt));
@@ -78,21 +77,21 @@ bool oversees_node(const engine::View& view, const ledger::Wallet& person) {
     return node->staff ? may_accept(view, base::text(person.id)) : person.has_role("admin");
 }
 
-std::optional<std::string> find_accepting_manager(const engine::View& view, const Json& contract,
+std::optional<std::string> find_accepting_manager(const engine::View& view,
+                                                  const registers::Register& contract,
                                                   Queries& queries) {
     if (view.acceptances == nullptr) return std::nullopt;
-    const auto name = loose::text_or_empty(contract, "name");
-    if (const auto saved = view.acceptances->find(name);
-        saved && saved->token == loose::text_or_empty(contract, "token"))
+    const auto& name = contract.name;
+    if (const auto saved = view.acceptances->find(name); saved && saved->token == contract.token)
         return saved->is_accepted ? std::optional{saved->manager} : std::nullopt;
     const auto versions = queries.list_versions(ledger::contract_key(name), INT64_MAX, 1);
-    if (versions.empty() || versions[0].height.value != loose::number_or(contract, "height", -1))
-        return std::nullopt;
+    if (versions.empty() || versions[0].height.value != contract.height) return std::nullopt;
     const auto& proposer = versions[0].proposer.empty() ? versions[0].wallet : versions[0].proposer;
     return may_accept(view, proposer) ? std::optional{proposer} : std::nullopt;
 }
 
-Json describe_acceptance(const engine::View& view, const Json& contract, Queries& queries) {
+Json describe_acceptance(const engine::View& view, const registers::Register& contract,
+                         Queries& queries) {
     return describe_decision(contract, find_accepting_manager(view, contract, queries));
 }
 

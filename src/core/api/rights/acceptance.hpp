@@ -7,6 +7,7 @@
 
 #include "api/endpoints.hpp"
 #include "base/json.hpp"
+#include "registers/register.hpp"
 
 namespace api {
 
@@ -18,12 +19,13 @@ bool may_accept(const engine::View& view, const std::string& wallet);
 /// Whether the person is such a manager, or an admin if the wallet of the node has no organisation.
 bool oversees_node(const engine::View& view, const ledger::Wallet& person);
 
-/// Returns the id of the manager who has accepted the version in this record of a contract.  Unless
+/// Returns the id of the manager who has accepted this version of a contract.  Unless
 /// the node has a decision about it, a manager who has proposed it has also accepted it.
 std::optional<std::string> find_accepting_manager(const engine::View& view,
-                                                  const base::Json& contract, Queries& queries);
+                                                  const registers::Register& contract,
+                                                  Queries& queries);
 /// Returns a RightsAcceptance of openapi/schemas.json.
-base::Json describe_acceptance(const engine::View& view, const base::Json& contract,
+base::Json describe_acceptance(const engine::View& view, const registers::Register& contract,
                                Queries& queries);
 
 /// The response if private_data::Acceptances::save has failed.

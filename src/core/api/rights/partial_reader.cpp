@@ -91,7 +91,7 @@ PartialReader::OpenedRecord PartialReader::open_record(const TableRights& column
                                                        const ledger::RecordKey& key) const {
     OpenedRecord record{{columns, queries_.list_entries(key, queries_.height(), false)}};
     for (const auto column : columns.in_conditions) {
-        const auto& member = columns.description.members[column];
+        const auto& member = columns.description.columns[column].name;
         const auto open = [&](const std::string& digest) {
             return std::optional{open_tested(key, digest, column, record.origins)};
         };

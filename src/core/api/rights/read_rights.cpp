@@ -11,22 +11,21 @@
 #include "api/rights/acceptance.hpp"
 #include "base/loose_json.hpp"
 #include "lang/rights/paths.hpp"
-#include "lang/utc_offset.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
 namespace loose = base::loose;
-using base::Json;
 
 namespace {
 
 /// Returns nullopt unless this is the present name of a stored column.
 std::optional<std::size_t> find_tested_column(const TableRights& table, const std::string& name) {
-    return table.description.find_column(name) == name ? table.find_number(name) : std::nullopt;
+    return table.description.lineage.find_column(name) == name ? table.find_number(name)
+                                                               : std::nullopt;
 }
 
 std::string describe_missing_role(const std::string& who,
@@ -53,8 +52,8 @@ std::set<std::string> list_partly_readable(const ledger::State& state,
                                            const std::optional<ledger::Wallet>& wallet) {
     std::set<std::string> names;
     if (!wallet || wallet->revoked) return names;
-    for (const auto& [name, entry] : registers::list_collection_entries(state))
-        for (const auto& right : registers::Rights::parse(entry).reads)
+    for (const auto& [name, table] : registers::list_tables(state))
+        for (const auto& right : table->rights.reads)
             if (right.is_held_with(wallet->roles)) names.insert(name);
     return names;
 }
@@ -85,7 +84,7 @@ ReadRights::ReadRights(const engine::View& view, const registers::PublishedView&
     std::vector<std::string> inputs;
     std::ranges::set_union(published.shown_inputs, published.tested_inputs,
                            std::back_inserter(inputs));
-    if (const auto owner = read_columns(queries); !owner.is_null())
+    if (const auto owner = read_columns(queries))
         add_rule({.columns = inputs, .where = published.list_conditions(false)}, owner);
     if (rules_.empty()) return;
     auto& tested = columns_.value().in_conditions;
@@ -104,53 +103,58 @@ ReadRights::Reach ReadRights::find_role_reach(const std::optional<ledger::Wallet
                 is_confirmed_colleague(*node_, *wallet)};
 }
 
-Json ReadRights::read_columns(Queries& queries) {
-    auto owner = registers::find_owning_contract(queries.block().state, collection_);
+registers::SharedRegister ReadRights::read_columns(Queries& queries) {
+    auto owner = registers::find_owning_register(queries.block().state, collection_);
     // The read model must have the columns of the same version.
-    if (owner.find("retired") || loose::number_or(owner, "height", 0) > queries.height().value)
-        return {};
-    columns_.emplace(loose::part_or_null(owner, {"collections", collection_}));
+    if (owner->name.empty() || owner->is_retired || owner->height > queries.height().value)
+        return nullptr;
+    columns_.emplace(registers::share_table(owner, collection_));
     return owner;
 }
 
 /// Leaves out a right with a malformed condition.
-void ReadRights::add_rule(const registers::ColumnRight& right, const Json& contract) {
+void ReadRights::add_rule(const registers::ColumnRight& right,
+                          const registers::SharedRegister& owner) {
     // A caller can choose the day of a view, but not that of a right.
-    const auto today = lang::read_utc_offset(contract).day_of(view_.now);
-    auto conditions = read_conditions(right.where, {today, reader_});
-    if (!conditions || !conditions->links.searches.empty()) return;
-    ReadRule rule{right, std::move(conditions->filters)};
-    rule.is_restricted = columns().description.is_for_owner;
-    for (const auto& member : columns().description.members)
-        rule.covered.push_back(right.covers(member));
-    const auto add_tested = [&](const std::string& member) {
-        const auto column = find_tested_column(columns(), member);
+    const auto conditions =
+        bind_conditions(right.where, {owner->utc_offset.day_of(view_.now), reader_});
+    if (!conditions || std::ranges::any_of(*conditions, &registers::Condition::is_search)) return;
+    ReadRule rule{right, {}};
+    rule.is_restricted = columns().description.is_for_owner();
+    for (const auto& column : columns().description.columns)
+        rule.covered.push_back(right.covers(column.name));
+    const auto add_tested = [&](const std::string& name) {
+        const auto column = find_tested_column(columns(), name);
         if (column) rule.tested.push_back(*column);
         return column.has_value();
     };
-    for (const auto& filter : rule.filters)
-        if (!add_tested(filter.member)) return;
-    for (const auto& filter : conditions->links.paths) {
-        auto path = read_path(filter, contract);
+    for (const auto& condition : *conditions) {
+        if (!is_link(condition)) {
+            if (!add_tested(condition.column)) return;
+            rule.filters.push_back(condition);
+            continue;
+        }
+        auto path = read_path(condition, owner);
         if (!path || !add_tested(path->reference)) return;
         const auto& last = path->steps.back();
-        rule.is_restricted |= last.is_private() && last.table->description.is_for_owner;
+        rule.is_restricted |= last.is_private() && last.table->description.is_for_owner();
         rule.paths.push_back(std::move(*path));
     }
     rules_.push_back(std::move(rule));
 }
 
-std::optional<PathFilter> ReadRights::read_path(RecordQuery::Filter filter, const Json& contract) {
-    const auto names = lang::split_path(filter.member);
-    filter.member = names.back();
+std::optional<PathFilter> ReadRights::read_path(registers::Condition filter,
+                                                const registers::SharedRegister& owner) {
+    const auto names = lang::split_path(filter.column);
+    filter.column = names.back();
     PathFilter path{names.front(), {}, std::move(filter)};
     const auto* type = &columns().description.type_of(path.reference);
     for (const auto& name : std::span{names}.subspan(1)) {
         if (type->is_private || !type->is(registers::kTextType)) return std::nullopt;
         auto& table = reached_[type->target];
         if (!table)
-            table = std::make_shared<const TableRights>(
-                loose::part_or_null(contract, {"collections", type->target}));
+            table =
+                std::make_shared<const TableRights>(registers::share_table(owner, type->target));
         const auto column = find_tested_column(*table, name);
         if (!column || !table->in_conditions.contains(*column)) return std::nullopt;
         path.steps.push_back({type->target, table, *column});
@@ -161,18 +165,18 @@ std::optional<PathFilter> ReadRights::read_path(RecordQuery::Filter filter, cons
 
 void ReadRights::read_rules(Queries& queries, Reach limit) {
     const auto owner = read_columns(queries);
-    if (owner.is_null()) return;
+    if (!owner) return;
     for (const auto& right : columns().reads)
         if (right.is_held_with(reader_.value().roles) && rules_.size() < kReadRulesMax)
             add_rule(right, owner);
     if (rules_.empty()) return;
     own_obstacle_ = find_staff_obstacle();
-    if (!own_obstacle_ && !find_accepting_manager(view_, owner, queries))
+    if (!own_obstacle_ && !find_accepting_manager(view_, *owner, queries))
         own_obstacle_ = {"not_accepted",
                          "A manager of your organisation must first accept the reading rights of " +
                              collection_ +
                              " on this node, on the page Rights or with `jotchain rights accept " +
-                             loose::text_or_empty(owner, "name") + "`."};
+                             owner->name + "`."};
     by_rules_ = {limit.common, limit.own && !own_obstacle_};
 }
 

@@ -20,7 +20,7 @@
 #include "api/records/queries.hpp"
 #include "api/rights/record_origins.hpp"
 #include "engine/view.hpp"
-#include "registers/published_view.hpp"
+#include "registers/register.hpp"
 
 namespace api {
 
@@ -34,22 +34,25 @@ struct ReachedColumn {
     std::shared_ptr<const TableRights> table;
     std::size_t number = 0;
 
-    [[nodiscard]] const std::string& name() const { return table->description.members.at(number); }
-    [[nodiscard]] bool is_private() const { return table->description.has_private_part(name()); }
+    [[nodiscard]] const registers::Column& column() const {
+        return table->description.columns.at(number);
+    }
+    [[nodiscard]] const std::string& name() const { return column().name; }
+    [[nodiscard]] bool is_private() const { return column().has_private_part(); }
 };
 
 /// A comparison about another record.
 struct PathFilter {
     std::string reference;             // in the record that the right opens
     std::vector<ReachedColumn> steps;  // all but the last are references
-    RecordQuery::Filter filter;        // of the last one
+    registers::Condition filter;       // of the last one
 };
 
 /// A `read` right that the caller holds.
 struct ReadRule {
     registers::ColumnRight right;
-    std::vector<RecordQuery::Filter> filters;  // its conditions for this caller and this day
-    std::vector<bool> covered = {};            // by the number of the column
+    registers::Conditions filters;         // its conditions for this caller and this day
+    std::vector<bool> covered = {};        // by the number of the column
     std::vector<std::size_t> tested = {};  // the columns of the filters, and those that begin paths
     std::vector<PathFilter> paths = {};
     bool is_restricted = false;  // its table or one of its paths has values of organisations
@@ -129,10 +132,11 @@ class ReadRights {
     };
     [[nodiscard]] Reach find_role_reach(const std::optional<ledger::Wallet>& wallet,
                                         const std::string& collection) const;
-    /// Sets `columns_`, and returns the record of the contract.  Returns null if none counts.
-    base::Json read_columns(Queries& queries);
-    void add_rule(const registers::ColumnRight& right, const base::Json& contract);
-    std::optional<PathFilter> read_path(RecordQuery::Filter filter, const base::Json& contract);
+    /// Sets `columns_`, and returns their register.  Returns null if none counts.
+    registers::SharedRegister read_columns(Queries& queries);
+    void add_rule(const registers::ColumnRight& right, const registers::SharedRegister& owner);
+    std::optional<PathFilter> read_path(registers::Condition filter,
+                                        const registers::SharedRegister& owner);
     void read_rules(Queries& queries, Reach limit);
     [[nodiscard]] std::optional<ReadObstacle> find_staff_obstacle() const;
     [[nodiscard]] bool reaches(const ReadRule& rule, const RecordFacts& record,

@@ -43,37 +43,35 @@ std::span<const RecordEntries::Entry> cut_to_latest_creation(const RecordEntries
 /// A right is stricter than a list: neither a default nor the end of a conversion hides a gap.
 bool is_undecided_cell(const registers::Table& table, const std::string& member, const Json& stored,
                        const registers::ErasedNames& erased) {
-    const auto joined = table.join(stored);
+    const auto joined = table.lineage.join(stored);
     if (registers::resolve_cell(table, joined, erased, member)) return true;
     const auto is_stored = [&](const std::string& name) { return stored.find(name) != nullptr; };
     return joined.find(member) != nullptr && !registers::is_cleared(*joined.find(member)) &&
-           std::ranges::none_of(table.stored_names(member), is_stored);
+           std::ranges::none_of(table.lineage.stored_names(member), is_stored);
 }
 
 }  // namespace
 
-TableRights::TableRights(const Json& entry) : description{registers::Table::parse(entry)} {
+TableRights::TableRights(registers::SharedTable table) : shared{std::move(table)} {
     if (!description.is_declared) return;
-    auto rights = registers::Rights::parse(entry);
-    reads = std::move(rights.reads);
-    auto paths = std::move(rights.reached);
+    reads = description.rights.reads;
+    auto paths = description.rights.reached;
     for (const auto& right : reads)
-        for (const Json& condition : right.where)
-            paths.push_back(loose::text_or_empty(condition, "member"));
+        for (const auto& condition : right.where) paths.push_back(condition.column);
     for (const auto& path : paths)
         if (const auto column = find_number(path.substr(0, path.find('.'))))
             in_conditions.insert(*column);
 }
 
 std::optional<std::size_t> TableRights::find_number(const std::string& stored) const {
-    const auto found = std::ranges::find(description.members, description.find_column(stored));
-    if (found == description.members.end()) return std::nullopt;
-    return static_cast<std::size_t>(found - description.members.begin());
+    const auto* found = description.find(description.lineage.find_column(stored));
+    if (found == nullptr) return std::nullopt;
+    return static_cast<std::size_t>(found - description.columns.data());
 }
 
 RecordOrigins::RecordOrigins(const TableRights& columns, const RecordEntries& writes) {
     const auto& description = columns.description;
-    facts_.cells.resize(description.members.size());
+    facts_.cells.resize(description.columns.size());
     // Anyone may have written the versions that are left out.
     if (!writes.is_complete)
         for (const auto column : columns.in_conditions) facts_.changed_by[column] = "";
@@ -82,17 +80,17 @@ RecordOrigins::RecordOrigins(const TableRights& columns, const RecordEntries& wr
         stored = base::parse_json(entry.version.text.value()).value_or(Json::object());
         add_origins(columns, stored, entry.version.transaction);
         if (present_.is_null()) creator_ = entry.version.wallet;
-        const auto before =
-            std::exchange(present_, description.current_form(description.join(stored)));
+        const auto before = std::exchange(
+            present_, description.lineage.current_form(description.lineage.join(stored)));
         for (const auto column : columns.in_conditions)
-            if (const auto& member = description.members[column];
+            if (const auto& member = description.columns[column].name;
                 !before.is_null() &&
                 loose::member_or_null(before, member) != loose::member_or_null(present_, member))
                 facts_.changed_by[column] = entry.version.wallet;
     }
     for (const auto column : columns.in_conditions)
         facts_.cells[column].is_unknown = is_undecided_cell(
-            description, description.members[column], stored, writes.erased_names);
+            description, description.columns[column].name, stored, writes.erased_names);
 }
 
 void RecordOrigins::add_origins(const TableRights& columns, const Json& record,

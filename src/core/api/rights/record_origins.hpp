@@ -12,27 +12,27 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "api/records/queries.hpp"
 #include "base/json.hpp"
 #include "ledger/private_values/digests.hpp"
-#include "registers/rights.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace api {
 
-/// A table with its `read` rights.  The number of a column is its place in `description.members`.
+/// A table with its `read` rights.  The number of a column is its place in `description.columns`.
 struct TableRights {
-    /// `entry` is a member of `collections` in a contract token.  Any JSON is accepted.
-    explicit TableRights(const base::Json& entry);
+    explicit TableRights(registers::SharedTable table);
     /// Returns nullopt if the column was removed.
     [[nodiscard]] std::optional<std::size_t> find_number(const std::string& stored) const;
 
-    registers::Table description;
-    std::vector<registers::ColumnRight> reads;  // empty unless the collection is declared
-    std::set<std::size_t> in_conditions;        // of any of these rights, or on a path of others
+    registers::SharedTable shared;
+    const registers::Table& description = *shared;
+    std::span<const registers::ColumnRight> reads;  // empty unless the collection is declared
+    std::set<std::size_t> in_conditions;  // of any of these rights, or on a path of others
 };
 
 /// The private values in one column of a record.

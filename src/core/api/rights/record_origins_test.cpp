@@ -4,11 +4,13 @@
 
 #include <gtest/gtest.h>
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "contract/disclosure.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace api {
 
@@ -21,7 +23,8 @@ constexpr const char* kOriginsEntry = R"({"singular":"person","removed":["scan"]
 /// text is a deletion.  All versions are in one block, so the ledger keeps the value.
 std::string find_open_column(const std::vector<std::string>& texts,
                              const std::string& last_actions = "[]") {
-    const TableRights columns{base::parse_json(kOriginsEntry).value()};
+    const TableRights columns{std::make_shared<const registers::Table>(
+        registers::parse_table("people", base::parse_json(kOriginsEntry).value()))};
     const std::string digest(contract::kDigestLength, 'A');
     RecordEntries writes;
     for (auto text : texts) {
@@ -35,7 +38,7 @@ std::string find_open_column(const std::vector<std::string>& texts,
     writes.entries.back().version.actions = last_actions;
     const auto column =
         RecordOrigins{columns, writes}.find_column({base::EntryId{base::sha256("0")}, digest});
-    return column ? columns.description.members.at(*column) : "none";
+    return column ? columns.description.columns.at(*column).name : "none";
 }
 
 // Threat: value-moved-into-right

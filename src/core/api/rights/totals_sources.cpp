@@ -6,8 +6,7 @@
 
 #include "api/records/private_values.hpp"
 #include "api/records/record_request.hpp"
-#include "registers/derived/evaluator.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -34,12 +33,12 @@ TotalsSources::TotalsSources(const RecordQuery& records, const std::vector<std::
                              bool reads_table, Queries& queries)
     : records_{records}, queries_{queries} {
     const auto& collection = records.collection;
-    const auto listed = registers::Table::find_listed(queries.block().state, collection);
+    const auto listed = registers::find_table(queries.block().state, collection)->with_derived();
     for (const auto& member : members) {
         if (!listed.type_of(member).is_private &&
             (listed.is_declared || !has_private_member(queries, collection, member)))
             continue;
-        const bool is_derived = std::ranges::count(listed.derived, member) > 0;
+        const bool is_derived = listed.column(member).origin == registers::Origin::derived;
         if (is_derived) add_inputs(member);
         // A formula can have a result without any input, such as the sum of no records.
         if (reads_table && !(is_derived && sources_[member].empty()))
@@ -59,15 +58,13 @@ void TotalsSources::note(const std::string& member, ReadNotes& reads) {
 
 void TotalsSources::add_inputs(const std::string& member) {
     const auto& state = queries_.block().state;
-    const registers::DerivedColumns formulas{
-        registers::find_owning_contract(state, records_.collection)};
+    const auto owner = registers::find_owning_register(state, records_.collection);
+    const auto& formulas = owner->formulas;
     const auto* column = formulas.find(records_.collection, member);
     if (column == nullptr) return;
     for (const auto index : column->inputs) {
         const auto& input = formulas.inputs().at(index);
-        if (!registers::describe_collection(state, input.collection)
-                 .type_of(input.member)
-                 .is_private)
+        if (!registers::find_table(state, input.collection)->type_of(input.member).is_private)
             continue;
         const auto* reader =
             records_.find_reader ? records_.find_reader(input.collection) : nullptr;
@@ -86,10 +83,11 @@ TotalsSources::Keys TotalsSources::list_shown(RecordQuery query, const std::stri
     // The new filters must drop their undecided records, and the others must not.
     if (std::exchange(query.with_undecided, false)) {
         query.filters.clear();
-        query.links = {};
+        query.links.clear();
     }
-    query.filters.push_back({member, "false", FilterOperator::empty});
-    query.filters.push_back({member, "", FilterOperator::ne});  // undecided for a withheld value
+    query.filters.push_back({member, registers::Operator::empty, "false"});
+    // A withheld value leaves this filter undecided.
+    query.filters.push_back({member, registers::Operator::ne, ""});
     auto page = queries_.list_keys(query);
     if (!page || !page->next.empty() || std::ssize(page->rows) > kNotedKeysMax) return std::nullopt;
     std::vector<std::string> keys;

@@ -15,12 +15,14 @@
 #include "api/rights/read_rights.hpp"
 #include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "registers/action_description.hpp"
+#include "registers/catalog.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace api {
 
 namespace loose = base::loose;
 using base::Json;
+using registers::Verb;
 
 namespace {
 
@@ -31,10 +33,11 @@ Json describe_reading(const ReadRights& rights, const registers::Table& descript
         Json::Array rules;
         for (const auto& rule : rights.rules()) {
             Json::Array columns;
-            for (const auto& member : description.members)
-                if (rule.right.covers(member) && description.has_private_part(member))
-                    columns.emplace_back(member);
-            rules.push_back(Json::object({{"columns", columns}, {"where", rule.right.where}}));
+            for (const auto& column : description.columns)
+                if (rule.right.covers(column.name) && column.has_private_part())
+                    columns.emplace_back(column.name);
+            rules.push_back(Json::object(
+                {{"columns", columns}, {"where", registers::write_conditions(rule.right.where)}}));
         }
         item = Json::object({{"access", "part"}, {"rules", rules}});
         if (std::ranges::any_of(rights.rules(), &ReadRule::is_restricted))
@@ -50,7 +53,7 @@ Json describe_reading(const ReadRights& rights, const registers::Table& descript
 Json describe_writing_right(const registers::ColumnRight& right) {
     auto item = Json::object();
     if (!right.condition.empty()) item.set("condition", right.condition);
-    if (!right.where.empty()) item.set("where", right.where);
+    if (!right.where.empty()) item.set("where", registers::write_conditions(right.where));
     if (right.needs_reason) item.set("reason", true);
     if (right.needs_own_key) item.set("own_key", true);
     return item;
@@ -58,12 +61,12 @@ Json describe_writing_right(const registers::ColumnRight& right) {
 
 struct ContractActions {
     const engine::View& view;
-    const Json& record;
-    registers::ActionDescription actions{record, ""};
+    const registers::Register& parsed;
 
-    /// Returns the record of its present version, or null.
-    [[nodiscard]] Json read_function(const std::string& name) const {
-        if (!contract::is_name(name)) return {};
+    /// Returns the record of the present version of its function, or null.  `action` may be null.
+    [[nodiscard]] Json read_function(const registers::Action* action) const {
+        if (action == nullptr || !contract::is_name(action->name)) return {};
+        const auto& name = action->name;
         const auto& state = view.tip->state;
         const auto version =
             registers::read_version(registers::read_record(state, {"functions", name}));
@@ -72,15 +75,11 @@ struct ContractActions {
 
     /// Returns the right to call a generated action, or none if there is no such action.
     [[nodiscard]] std::vector<registers::ColumnRight> list_action_rights(
-        const std::string& collection, const std::string& verb) const {
-        const auto name = actions.find_action(collection, verb);
-        const auto function = read_function(name);
+        const std::string& collection, Verb verb) const {
+        const auto* action = parsed.find_action(collection, verb);
+        const auto function = read_function(action);
         if (function.is_null()) return {};
-        const Json& described = loose::part_or_null(record, {"description", "actions", name});
-        return {{.roles = loose::list_texts(function, "roles"),
-                 .condition = loose::text_or_empty(described, "condition"),
-                 .needs_reason = loose::text_or_empty(described, "reason") == "required",
-                 .needs_own_key = described.find("own_key") != nullptr}};
+        return {action->make_right(function)};
     }
 };
 
@@ -90,25 +89,24 @@ struct ContractRights : ContractActions {
     Queries* queries;
 
     [[nodiscard]] bool holds(const registers::ColumnRight& right) const {
-        return !wallet.revoked && !record.find("retired") && right.is_held_with(wallet.roles);
+        return !wallet.revoked && !parsed.is_retired && right.is_held_with(wallet.roles);
     }
 
-    [[nodiscard]] Json::Array list_updates(const std::string& collection,
-                                           const registers::Rights& rights,
-                                           const registers::Table& description) const {
-        const auto function = read_function(actions.find_action(collection, "update"));
+    [[nodiscard]] Json::Array list_updates(const registers::Table& table) const {
+        const auto& rights = table.rights;
+        const auto function = read_function(parsed.find_action(table.name, Verb::update));
         const Json& writable = loose::part_or_null(
             function, {"params", "properties", registers::kRecordArgument, "properties"});
         Json::Array items;
-        for (const auto& right :
-             rights.divides_update() ? rights.updates : list_action_rights(collection, "update")) {
+        for (const auto& right : rights.divides_update()
+                                     ? rights.updates
+                                     : list_action_rights(table.name, Verb::update)) {
             if (!holds(right)) continue;
             Json::Array columns;
-            for (const auto& member : description.members)
-                if (right.covers(member) && !rights.states.contains(member) &&
-                    writable.find(member) != nullptr &&
-                    std::ranges::count(description.key, member) == 0)
-                    columns.emplace_back(member);
+            for (const auto& column : table.columns)
+                if (right.covers(column.name) && !rights.states.contains(column.name) &&
+                    writable.find(column.name) != nullptr && !column.is_key)
+                    columns.emplace_back(column.name);
             items.emplace_back(describe_writing_right(right)).set("columns", std::move(columns));
         }
         return items;
@@ -116,7 +114,7 @@ struct ContractRights : ContractActions {
 
     [[nodiscard]] Json::Array list_steps(const registers::Rights& rights) const {
         Json::Array items;
-        for (const auto& [column, from, to, label, right] : rights.steps) {
+        for (const auto& [column, from, to, label, right, translations] : rights.steps) {
             if (!holds(right)) continue;
             auto& item = items.emplace_back(describe_writing_right(right));
             item.set("column", column);
@@ -128,25 +126,24 @@ struct ContractRights : ContractActions {
         return items;
     }
 
-    [[nodiscard]] Json describe(const std::string& collection, const registers::Rights& rights,
-                                const registers::Table& description) const {
+    [[nodiscard]] Json describe(const registers::Table& table) const {
         Caller caller;
         caller.wallet = wallet.id;
-        auto item = Json::object({{"contract", loose::text_or_empty(record, "name")},
-                                  {"read", Json::object({{"access", "all"}})}});
-        if (description.has_private)
-            item.set("read", describe_reading({view, caller, collection,
-                                               rights.reads.empty() ? nullptr : queries},
-                                              description));
-        if (!description.is_declared) return item;
-        for (const char* verb : {"create", "delete", "erase"}) {
+        auto item =
+            Json::object({{"contract", parsed.name}, {"read", Json::object({{"access", "all"}})}});
+        if (table.has_private())
+            item.set("read", describe_reading({view, caller, table.name,
+                                               table.rights.reads.empty() ? nullptr : queries},
+                                              table));
+        if (!table.is_declared) return item;
+        for (const auto verb : {Verb::create, Verb::remove, Verb::erase}) {
             Json::Array held;
-            for (const auto& right : list_action_rights(collection, verb))
+            for (const auto& right : list_action_rights(table.name, verb))
                 if (holds(right)) held.push_back(describe_writing_right(right));
-            item.set(verb, std::move(held));
+            item.set(std::string{registers::name_verb(verb)}, std::move(held));
         }
-        item.set("update", list_updates(collection, rights, description));
-        item.set("steps", list_steps(rights));
+        item.set("update", list_updates(table));
+        item.set("steps", list_steps(table.rights));
         return item;
     }
 };
@@ -157,22 +154,18 @@ Response answer_rights(const ledger::Wallet& wallet, Queries* queries, const eng
     const auto node = find_node_wallet(view);
     auto collections = Json::object();
     Json::Array acceptances;
-    for (const Json& record : registers::read_contract_records(state)) {
-        const ContractRights held{{view, record}, wallet, queries};
+    for (const auto& parsed : registers::list_registers(state)) {
+        const ContractRights held{{view, *parsed}, wallet, queries};
         bool needs_acceptance = false;
-        for (const auto& member : loose::members_or_none(record, "collections")) {
-            const auto owner = ledger::find_collection_owner(state, member.name);
-            if (!owner || owner->contract != loose::text_or_empty(record, "name")) continue;
-            const auto entry = registers::find_collection_entry(record, member.name);
-            const auto description = registers::Table::parse(entry);
-            if (description.is_hidden) continue;
-            const auto rights = registers::Rights::parse(entry);
-            collections.set(member.name, held.describe(member.name, rights, description));
-            needs_acceptance |=
-                description.is_for_owner && (!rights.reads.empty() || !rights.reached.empty());
+        for (const auto& table : parsed->tables) {
+            const auto owner = ledger::find_collection_owner(state, table.name);
+            if (!owner || owner->contract != parsed->name || table.is_hidden) continue;
+            collections.set(table.name, held.describe(table));
+            needs_acceptance |= table.is_for_owner() &&
+                                (!table.rights.reads.empty() || !table.rights.reached.empty());
         }
-        if (needs_acceptance && queries && node && node->staff && !record.find("retired"))
-            acceptances.push_back(describe_acceptance(view, record, *queries));
+        if (needs_acceptance && queries && node && node->staff && !parsed->is_retired)
+            acceptances.push_back(describe_acceptance(view, *parsed, *queries));
     }
     auto response =
         json_response(Json::object({{"acceptances", acceptances},
@@ -189,9 +182,9 @@ Response answer_rights(const ledger::Wallet& wallet, Queries* queries, const eng
 
 std::optional<registers::ColumnRight> find_create_right(const engine::View& view,
                                                         const std::string& collection) {
-    const auto record = registers::find_owning_contract(view.tip->state, collection);
-    const auto rights = ContractActions{view, record}.list_action_rights(collection, "create");
-    if (rights.empty() || record.find("retired")) return std::nullopt;
+    const auto owner = registers::find_owning_register(view.tip->state, collection);
+    const auto rights = ContractActions{view, *owner}.list_action_rights(collection, Verb::create);
+    if (rights.empty() || owner->is_retired) return std::nullopt;
     return rights.front();
 }
 
@@ -208,8 +201,8 @@ Outcome get_rights(const NodeRequest& request) {
     }
     if (!wallet) return bad_request("This node has no wallet. Name one with `wallet`.");
     auto by_roles = answer_rights(*wallet, nullptr, request.view);
-    if (std::ranges::all_of(registers::read_contract_records(state), [](const Json& record) {
-            return registers::list_reading_roles(record).empty();
+    if (std::ranges::all_of(registers::list_registers(state), [](const auto& parsed) {
+            return parsed->list_reading_roles().empty();
         }))
         return by_roles;
     const auto answer = [person = *wallet](Queries& queries, const engine::View& view) {

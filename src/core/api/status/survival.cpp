@@ -25,7 +25,7 @@
 #include "ledger/private_values/digests.hpp"
 #include "ledger/witnesses.hpp"
 #include "private_data/snapshot.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -181,7 +181,7 @@ class RemainingNetwork {
         for (const auto& name : ledger::readable_collections(founder_)) {
             const auto reads = [&](const auto& wallet) { return ledger::may_read(wallet, name); };
             if (reads(founder_) && std::ranges::none_of(nodes_, reads) &&
-                !registers::describe_collection(state_, name).is_for_owner)
+                !registers::find_table(state_, name)->is_for_owner())
                 unshared_roles_.push_back("reads_" + name);
         }
     }
@@ -249,11 +249,12 @@ class RemainingNetwork {
         auto opened = Json::object();
         for (const auto& role : roles) {
             const auto name = role.substr(role.find('_') + 1);
-            const auto table = registers::describe_collection(state_, name);
+            const auto table = registers::find_table(state_, name);
             Json::Array columns;
-            for (const auto& member : table.members)
-                if (table.has_private_part(member) && table.find_column(member) == member)
-                    columns.emplace_back(member);
+            for (const auto& column : table->columns)
+                if (column.has_private_part() &&
+                    table->lineage.find_column(column.name) == column.name)
+                    columns.emplace_back(column.name);
             opened.set(name, std::move(columns));
         }
         return opened;

@@ -13,7 +13,7 @@
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "contract/formats.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace api {
 
@@ -33,14 +33,11 @@ struct AttentionView {
 /// A contract can call for attention only in its own collections.
 std::vector<AttentionView> list_attention_views(const ledger::State& state) {
     std::vector<AttentionView> views;
-    for (const Json& contract : registers::read_contract_records(state))
-        for (const Json& entry :
-             loose::items_or_none(loose::part_or_null(contract, {"description", "views"}))) {
-            AttentionView view{loose::text_or_empty(entry, "collection"),
-                               loose::text_or_empty(entry, "name")};
-            if (views.size() < kAttentionViewsMax && !contract.find("retired") &&
-                loose::member_or_null(entry, "attention") == Json{true} &&
-                loose::member_or_null(contract, "collections").find(view.collection) &&
+    for (const auto& contract : registers::list_registers(state))
+        for (const auto& declared : contract->views) {
+            AttentionView view{declared.collection, declared.name};
+            if (views.size() < kAttentionViewsMax && !contract->is_retired &&
+                declared.needs_attention && contract->find_table(view.collection) != nullptr &&
                 std::ranges::count(views, view) == 0)
                 views.push_back(std::move(view));
         }

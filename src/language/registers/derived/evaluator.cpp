@@ -83,7 +83,7 @@ class DerivedEvaluator::Run {
         auto cell = source_.read(plan_->inputs[*slot.replaced_input], key);
         if (cell && !cell->is_null()) {
             const auto converted =
-                read_in_type(*cell, read_member_type(lang::make_result_schema(slot.type)));
+                read_in_type(*cell, read_column_type(lang::make_result_schema(slot.type)));
             if (!converted) return Operand::of_mark(Cause::not_converted);
             cell = *converted;
         }

@@ -42,7 +42,7 @@ class DerivedSource {
 struct DerivedColumn {
     std::string collection;
     std::string name;
-    MemberType type;    // it is private if an input is
+    ColumnType type;    // it is private if an input is
     base::Json schema;  // of a result
     std::string after;  // the member or derived column that it follows; empty if it is the first
     // These three include what it needs through other derived columns.
@@ -54,14 +54,15 @@ struct DerivedColumn {
 };
 
 struct DerivedPlan;
+struct Table;
 
 /// The prepared formulas of one contract, which read only its own collections.  It has no values
 /// and never changes, so readers and threads can share it.  Copies share their data.
 class DerivedColumns {
   public:
-    /// `contract` is its record or the payload of its token.  Any JSON is accepted.  A column that
-    /// the compiler would refuse is left out.
-    explicit DerivedColumns(const base::Json& contract = {});
+    DerivedColumns();
+    /// A column that the compiler would refuse is left out.
+    DerivedColumns(const std::vector<Table>& tables, lang::UtcOffset offset);
     DerivedColumns(lang::FormulaTables tables, lang::UtcOffset offset);
 
     /// Those of one collection have the order of the source.

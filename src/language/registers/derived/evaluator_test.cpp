@@ -13,6 +13,7 @@
 #include "lang/format.hpp"
 #include "registers/derived/fraction.hpp"
 #include "registers/differences/description_difference.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace registers {
 
@@ -84,7 +85,7 @@ void expect_derived(const DerivedCases& cases) {
     std::string items;
     for (std::size_t i = 0; i < cases.size(); ++i)
         items += fmt::format("derived d{} = {};\n", i, cases[i].first);
-    const DerivedColumns columns{describe_school(items)};
+    const auto columns = parse_register(describe_school(items))->formulas;
     SchoolSource source;
     DerivedEvaluator evaluator{columns, source, *contract::parse_date("2027-02-28")};
     for (int i = 0; const auto& [formula, expected] : cases) {
@@ -180,7 +181,7 @@ TEST(Derived, chains_read_each_input_once_and_have_a_limit) {
     std::string items = "derived d1 = fee + year(today);";
     for (int i = 2; i <= lang::kDerivedChainMax; ++i)
         items += fmt::format("derived d{0} = d{1} + d{1};", i, i - 1);
-    const DerivedColumns columns{describe_school(items)};
+    const auto columns = parse_register(describe_school(items))->formulas;
     const auto& last = *columns.find("courses", "d16");
     EXPECT_TRUE(last.uses_today && last.type.is_private);
     EXPECT_EQ(columns.inputs().at(last.inputs.at(0)).member, "fee");
@@ -201,9 +202,11 @@ labels "de" { courses.left: "Frei"; })");
                           R"("name":"left","private":true,"reads":["rooms"],"schema":)"));
     const auto plain = base::loose::part_or_null(describe_school(""), {"collections", "courses"});
     ContractDifference difference;
-    describe_collection_change("courses", &plain, entry, difference);
-    describe_collection_change("courses", &entry, entry, difference);
-    describe_collection_change("courses", &entry, plain, difference);
+    const auto before = parse_table("courses", plain);
+    const auto after = parse_table("courses", entry);
+    describe_table_change(&before, after, difference);
+    describe_table_change(&after, after, difference);
+    describe_table_change(&after, before, difference);
     EXPECT_THAT(list_english(difference.sentences),
                 testing::ElementsAre(HasSubstr("is not stored"), HasSubstr("no longer")));
     entry.erase("derived");
@@ -265,8 +268,11 @@ TEST(Derived, wrong_parts_of_a_description_are_left_out) {
         derived.push_back(Json::object({{"formula", formula},
                                         {"name", name},
                                         {"schema", Json::object({{"type", "integer"}})}}));
-    const auto entry = Json::object({{"derived", derived}, {"singular", "row"}});
-    const DerivedColumns columns{Json::object({{"collections", Json::object({{"rows", entry}})}})};
+    const auto schema = base::parse_json(R"({"properties":{"id":{"type":"string"}}})").value();
+    const auto entry =
+        Json::object({{"derived", derived}, {"schema", schema}, {"singular", "row"}});
+    const auto columns =
+        parse_register(Json::object({{"collections", Json::object({{"rows", entry}})}}))->formulas;
     EXPECT_EQ(columns.all().size(), 1U);
 }
 

@@ -7,59 +7,51 @@
 #include <string>
 #include <utility>
 
-#include "base/loose_json.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "lang/derived/parse_term.hpp"
 #include "registers/table.hpp"
 
 namespace registers {
 
-namespace loose = base::loose;
-using base::Json;
 using lang::FormulaColumn;
 using lang::Operation;
 using lang::TermType;
 
 namespace {
 
-std::vector<FormulaColumn> read_formula_columns(const Json& entry) {
-    const auto description = Table::parse(entry);
+std::vector<FormulaColumn> list_formula_columns(const Table& table) {
     std::vector<FormulaColumn> columns;
-    for (const auto& name : description.members) {
-        const auto& type = description.type_of(name);
-        columns.push_back({name, to_term_type(type), type.is_private, true,
+    for (const auto& stored : table.columns) {
+        const auto& type = stored.type;
+        columns.push_back({stored.name, to_term_type(type), type.is_private, true,
                            type.is(kTextType) ? type.target : ""});
-        for (const auto& [old, successor] : loose::members_or_none(entry, "replaced"))
-            if (successor == Json{name} && description.types.contains(old)) {
-                columns.back().replaced = old;
-                columns.back().is_private |= description.type_of(old).is_private;
-            }
+        if (const auto* old = table.find(table.lineage.find_replaced(stored.name))) {
+            columns.back().replaced = old->name;
+            columns.back().is_private |= old->type.is_private;
+        }
     }
-    for (const Json& one : loose::items_or_none(loose::member_or_null(entry, "derived")) |
-                               std::views::take(lang::kDerivedColumnsMax)) {
-        const auto name = loose::text_or_empty(one, "name");
+    for (const auto& one : table.derived | std::views::take(lang::kDerivedColumnsMax)) {
+        const auto& name = one.name;
         const auto as_term = lang::parse_term(name);
-        auto formula = lang::parse_term(loose::text_or_empty(one, "formula"));
+        auto formula = lang::parse_term(one.formula);
         if (!formula || !as_term || as_term->operation != Operation::column ||
             as_term->text != name || std::ranges::count(columns, name, &FormulaColumn::name) > 0)
             continue;
-        columns.push_back(
-            {.name = name,
-             .type = to_term_type(read_member_type(loose::member_or_null(one, "schema"))),
-             .formula = std::move(formula),
-             .after = loose::text_or_empty(one, "after")});
+        columns.push_back({.name = name,
+                           .type = to_term_type(one.type),
+                           .formula = std::move(formula),
+                           .after = one.after});
     }
     return columns;
 }
 
-lang::FormulaTables read_formula_tables(const Json& contract) {
-    lang::FormulaTables tables;
-    const auto& entries = loose::members_or_none(contract, "collections");
-    const auto has_derived = [](const auto& one) { return one.value.find("derived") != nullptr; };
-    if (std::ranges::none_of(entries, has_derived)) return tables;
-    for (const auto& [name, entry] : entries)
-        if (entry.find("singular") != nullptr) tables[name] = read_formula_columns(entry);
-    return tables;
+lang::FormulaTables list_formula_tables(const std::vector<Table>& tables) {
+    lang::FormulaTables listed;
+    if (std::ranges::all_of(tables, [](const Table& one) { return one.derived.empty(); }))
+        return listed;
+    for (const auto& table : tables)
+        if (table.is_declared) listed[table.name] = list_formula_columns(table);
+    return listed;
 }
 
 class DerivedPlanner {
@@ -92,7 +84,7 @@ class DerivedPlanner {
 
     void add_column(const std::string& collection, const FormulaColumn& column) {
         const auto schema = lang::make_result_schema(column.type);
-        DerivedColumn added{collection, column.name, read_member_type(schema), schema,
+        DerivedColumn added{collection, column.name, read_column_type(schema), schema,
                             column.after};
         added.type.is_private = column.is_private;
         added.is_linked = !column.reads.empty();
@@ -144,7 +136,7 @@ class DerivedPlanner {
 
 }  // namespace
 
-TermType to_term_type(const MemberType& type) {
+TermType to_term_type(const ColumnType& type) {
     if (type.is(kIntegerType)) return {TermType::Kind::number};
     if (type.is(kDecimalType)) return {TermType::Kind::number, type.decimals};
     if (type.is(kDateType)) return {TermType::Kind::date};
@@ -153,8 +145,10 @@ TermType to_term_type(const MemberType& type) {
     return {type.kind->json_type == "string" ? TermType::Kind::text : TermType::Kind::other};
 }
 
-DerivedColumns::DerivedColumns(const Json& contract)
-    : DerivedColumns{read_formula_tables(contract), lang::read_utc_offset(contract)} {}
+DerivedColumns::DerivedColumns() : plan_{std::make_shared<const DerivedPlan>()} {}
+
+DerivedColumns::DerivedColumns(const std::vector<Table>& tables, lang::UtcOffset offset)
+    : DerivedColumns{list_formula_tables(tables), offset} {}
 
 DerivedColumns::DerivedColumns(lang::FormulaTables tables, lang::UtcOffset offset)
     : plan_{std::make_shared<const DerivedPlan>(DerivedPlanner{std::move(tables)}.run(offset))} {}

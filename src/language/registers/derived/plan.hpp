@@ -25,6 +25,6 @@ struct DerivedPlan {
 };
 
 /// Returns the type that values of this type have in a formula.
-lang::TermType to_term_type(const MemberType& type);
+lang::TermType to_term_type(const ColumnType& type);
 
 }  // namespace registers

@@ -1,29 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "registers/differences/audit_difference.hpp"
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
 
-#include "base/loose_json.hpp"
-#include "lang/compiler.hpp"
-#include "registers/closed_tables.hpp"
-
 namespace registers {
-
-namespace loose = base::loose;
-using base::Json;
 
 namespace {
 
 constexpr std::int64_t kUntilErased = INT64_MAX;
 
-/// Returns 0 if the collection keeps no history.
-std::int64_t read_kept_years(const Json& entry) {
-    const Json* history = entry.find("history");
-    return history == nullptr ? 0 : loose::number_or(*history, "years", kUntilErased);
+/// Returns 0 if the table keeps no history.
+std::int64_t count_kept_years(const Table& table) {
+    return table.history ? table.history->years.value_or(kUntilErased) : 0;
 }
 
 Sentence name_kept_period(std::int64_t years) {
@@ -35,27 +26,20 @@ Sentence name_kept_period(std::int64_t years) {
 }
 
 /// An `erase` of an older generation clears only the present values.
-bool can_erase_earlier_values(const Json& contract, const std::string& collection) {
-    return lang::read_generation(contract) >= 3 &&
-           std::ranges::any_of(
-               loose::members_or_none(loose::part_or_null(contract, {"description", "actions"})),
-               [&](const auto& action) {
-                   return loose::text_or_empty(action.value, "collection") == collection &&
-                          loose::text_or_empty(action.value, "verb") == "erase";
-               });
+bool can_erase_earlier_values(const Register& contract, const std::string& collection) {
+    return contract.generation >= 3 && contract.find_action(collection, Verb::erase) != nullptr;
 }
 
-std::map<std::string, Json> list_sign_offs_by_name(const Json& entry) {
-    std::map<std::string, Json> all;
-    for (const Json& one : loose::items_or_none(loose::member_or_null(entry, "signs")))
-        all.emplace(loose::text_or_empty(one, "name"), one);
+std::map<std::string, SignOff> list_sign_offs_by_name(const Table& table) {
+    std::map<std::string, SignOff> all;
+    for (const auto& one : table.sign_offs) all.emplace(one.name, one);
     return all;
 }
 
-void describe_history_change(const std::string& collection, const Json& before, const Json& after,
-                             ContractDifference& result) {
-    const auto old = read_kept_years(before);
-    const auto years = read_kept_years(after);
+void describe_history_change(const Table& before, const Table& after, ContractDifference& result) {
+    const auto& collection = after.name;
+    const auto old = count_kept_years(before);
+    const auto years = count_kept_years(after);
     if (old == years) return;
     if (years == 0)
         result.say(
@@ -69,8 +53,9 @@ void describe_history_change(const std::string& collection, const Json& before, 
                         name_kept_period(old));
 }
 
-void describe_sign_off_changes(const std::string& collection, const Json& before, const Json& after,
+void describe_sign_off_changes(const Table& before, const Table& after,
                                ContractDifference& result) {
+    const auto& collection = after.name;
     auto earlier = list_sign_offs_by_name(before);
     const auto later = list_sign_offs_by_name(after);
     for (const auto& one : earlier)
@@ -80,49 +65,49 @@ void describe_sign_off_changes(const std::string& collection, const Json& before
                 one.first, collection);
     for (const auto& item : later) {
         const auto& sign_off = item.second;
+        const bool is_new = !earlier.contains(item.first);
         const auto& old = earlier[item.first];
-        const auto meaning = base::quote_json(loose::text_or_empty(sign_off, "meaning"));
-        if (old.is_null())
+        const auto meaning = base::quote_json(sign_off.meaning);
+        if (is_new)
             result.say({"sign_off.new", "The sign-off {} of {} is new, and means {}."}, item.first,
                        collection, meaning);
-        else if (loose::text_or_empty(old, "meaning") != loose::text_or_empty(sign_off, "meaning"))
+        else if (old.meaning != sign_off.meaning)
             result.say({"sign_off.meaning",
                         "The sign-off {} of {} means {}. Signed records keep their meaning."},
                        item.first, collection, meaning);
-        const auto compare_flag = [&](const char* flag, Wording if_on, Wording if_off) {
-            const bool is_on = sign_off.find(flag) != nullptr;
-            if (is_on != (old.find(flag) != nullptr))
-                result.say(is_on ? if_on : if_off, item.first, collection);
+        const auto compare_flag = [&](bool SignOff::* flag, Wording if_on, Wording if_off) {
+            if (sign_off.*flag != old.*flag)
+                result.say(sign_off.*flag ? if_on : if_off, item.first, collection);
         };
         compare_flag(
-            "not_author",
-            before.is_null()
+            &SignOff::excludes_authors,
+            before.name.empty()
                 ? Wording{"sign_off.refuses_authors",
                           "The sign-off {} of {} refuses the authors of a record."}
                 : Wording{"sign_off.refuses_new_authors",
                           "The sign-off {} of {} refuses those who write a record from now on."},
             {"sign_off.allows_authors",
              "The sign-off {} of {} no longer refuses the authors of a record."});
-        compare_flag("locks", {"sign_off.locks", "The sign-off {} of {} locks a record."},
+        compare_flag(&SignOff::locks, {"sign_off.locks", "The sign-off {} of {} locks a record."},
                      {"sign_off.unlocks", "The sign-off {} of {} no longer locks a record."});
     }
 }
 
 }  // namespace
 
-void describe_audit_changes(const Json& before, const Json& after, ContractDifference& result) {
-    for (const auto& [name, entry] : loose::members_or_none(after, "collections")) {
-        const auto& old = loose::part_or_null(before, {"collections", name});
-        describe_history_change(name, old, entry, result);
-        describe_sign_off_changes(name, old, entry, result);
+void describe_audit_changes(const Register& before, const Register& after,
+                            ContractDifference& result) {
+    for (const auto& table : after.tables) {
+        describe_history_change(before.table(table.name), table, result);
+        describe_sign_off_changes(before.table(table.name), table, result);
     }
-    for (const auto& [name, entry] : loose::members_or_none(before, "collections")) {
+    for (const auto& table : before.tables) {
+        const auto& name = table.name;
         if (!can_erase_earlier_values(before, name) || can_erase_earlier_values(after, name))
             continue;
         // The node takes this version only when the values are erased.
-        if (is_closed_table(entry) && loose::part_or_null(after, {"collections", name}).is_null())
-            continue;
-        if (entry.find("history") == nullptr) {
+        if (table.is_closed() && after.find_table(name) == nullptr) continue;
+        if (!table.history) {
             result.say({"history.erase_first",
                         "If an earlier version has kept private values of {}, no "
                         "action can erase them any more. Erase them first."},

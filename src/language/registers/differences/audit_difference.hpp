@@ -6,7 +6,7 @@ namespace registers {
 
 /// Says how history, erasure and sign-offs differ between two contracts.  `before` is null for a
 /// new one.  It is a hazard if nobody could erase the values that the earlier one keeps.
-void describe_audit_changes(const base::Json& before, const base::Json& after,
+void describe_audit_changes(const Register& before, const Register& after,
                             ContractDifference& result);
 
 }  // namespace registers

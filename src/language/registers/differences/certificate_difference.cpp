@@ -6,67 +6,63 @@
 #include <algorithm>
 #include <string>
 
-#include "base/loose_json.hpp"
-
 namespace registers {
-
-namespace loose = base::loose;
-using base::Json;
 
 namespace {
 
-void describe_certificate_change(const std::string& collection, const Json& before,
-                                 const Json& after, ContractDifference& result) {
-    const auto differs = [&](const char* member) {
-        return loose::member_or_null(before, member) != loose::member_or_null(after, member);
-    };
-    const auto shown = fmt::format("{}", fmt::join(loose::list_texts(after, "show"), ", "));
-    if (before.is_null())
+std::string join_shown(const std::vector<std::string>& paths) {
+    return fmt::format("{}", fmt::join(paths, ", "));
+}
+
+void describe_certificate_change(const std::string& collection,
+                                 const std::optional<Certificate>& before, const Certificate& after,
+                                 ContractDifference& result) {
+    const auto shown = join_shown(after.shown);
+    if (!before)
         return result.say(
             {"certificate.new", "The certificate of {} is new. It shows {} to its holder."},
             collection, shown);
-    if (differs("title"))
+    if (before->title != after.title)
         result.say({"certificate.title", "The certificate of {} is called {}."}, collection,
-                   base::quote_json(loose::text_or_empty(after, "title")));
-    if (differs("show"))
+                   base::quote_json(after.title));
+    if (before->shown != after.shown)
         result.say({"certificate.shows",
                     "The certificate of {} shows {}. Those that are issued keep their columns."},
                    collection, shown);
-    if (differs("where"))
+    if (before->where != after.where)
         result.say({"certificate.while", "The certificate of {} has another `while`, which also "
                                          "applies to those that are issued."},
                    collection);
-    if (differs("until"))
+    if (before->until != after.until)
         result.say({"certificate.until", "The certificate of {} has another `until`. Those that "
                                          "are issued keep their last day."},
                    collection);
 }
 
-void describe_shown_rows_change(const std::string& collection, const Json& before,
-                                const Json& after, ContractDifference& result) {
-    const auto differs = [&](const char* member) {
-        return loose::member_or_null(before, member) != loose::member_or_null(after, member);
-    };
-    if (!before.is_null() && after.is_null())
+void describe_shown_rows_change(const std::string& collection,
+                                const std::optional<Certificate::Rows>& before,
+                                const std::optional<Certificate::Rows>& after,
+                                ContractDifference& result) {
+    if (!before && !after) return;
+    if (!after)
         return result.add_hazard(make_sentence(
             {"certificate.rows_missing", "The certificate of {} lacks its linked rows, which those "
                                          "that are issued still show. Keep its `show … by …`."},
             collection));
-    if (!before.is_null() && differs("collection"))
+    if (before && before->table != after->table)
         result.say({"certificate.rows_ended",
                     "The certificate of {} no longer shows rows of {}. Those that are issued with "
                     "such rows become out of date."},
-                   collection, loose::text_or_empty(before, "collection"));
-    else if (!before.is_null() && (differs("where") || differs("by")))
+                   collection, before->table);
+    else if (before && (before->where != after->where || before->reference != after->reference))
         result.say({"certificate.rows_where",
                     "The certificate of {} has another condition for its rows, which also applies "
                     "to those that are issued."},
                    collection);
-    if (differs("collection") || differs("show"))
+    if (!before || before->table != after->table || before->shown != after->shown)
         result.say({"certificate.rows", "New certificates of {} show linked rows of {} with {}."},
-                   collection, loose::text_or_empty(after, "collection"),
-                   fmt::format("{}", fmt::join(loose::list_texts(after, "show"), ", ")));
-    if (!before.is_null() && differs("formulas"))
+                   collection, after->table, join_shown(after->shown));
+    if (before && before->formulas != after->formulas)
         result.say({"certificate.formulas",
                     "The certificate of {} has other formulas. Those that are issued keep theirs."},
                    collection);
@@ -74,23 +70,22 @@ void describe_shown_rows_change(const std::string& collection, const Json& befor
 
 }  // namespace
 
-void describe_certificate_changes(const Json& before, const Json& after,
+void describe_certificate_changes(const Register& before, const Register& after,
                                   ContractDifference& result) {
-    for (const auto& [name, entry] : loose::members_or_none(after))
-        if (const Json* certificate = entry.find("certificate")) {
-            const Json& old = loose::part_or_null(before, {name, "certificate"});
-            describe_certificate_change(name, old, *certificate, result);
-            describe_shown_rows_change(name, loose::member_or_null(old, "rows"),
-                                       loose::member_or_null(*certificate, "rows"), result);
-        }
-    for (const auto& [name, entry] : loose::members_or_none(before)) {
-        if (!entry.find("certificate") || loose::member_or_null(after, name).find("certificate"))
-            continue;
+    for (const auto& table : after.tables) {
+        if (!table.certificate) continue;
+        const auto& old = before.table(table.name).certificate;
+        describe_certificate_change(table.name, old, *table.certificate, result);
+        describe_shown_rows_change(table.name, old ? old->rows : std::nullopt,
+                                   table.certificate->rows, result);
+    }
+    for (const auto& table : before.tables) {
+        if (!table.certificate || after.table(table.name).certificate) continue;
         result.add_hazard(
             make_sentence({"certificate.missing",
                            "The certificate of {} is missing, so nobody could withdraw or publish "
                            "those that are issued. Keep it, if only with a role that nobody has."},
-                          name));
+                          table.name));
     }
 }
 

@@ -4,8 +4,7 @@
 
 namespace registers {
 
-/// Takes the member `collections` of two versions of a contract.  `before` can be null.
-void describe_certificate_changes(const base::Json& before, const base::Json& after,
+void describe_certificate_changes(const Register& before, const Register& after,
                                   ContractDifference& result);
 
 }  // namespace registers

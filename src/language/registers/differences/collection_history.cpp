@@ -12,7 +12,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
-#include "registers/table.hpp"
+#include "registers/catalog.hpp"
 
 namespace registers {
 
@@ -33,21 +33,21 @@ void add_assigned_collections(const std::vector<lang::Statement>& body,
 
 /// A source that only reads a collection, or changes some members, may declare fewer than the
 /// records have.  `only_written` leaves such collections out.
-Json describe_source_collections(const std::string& source, bool only_written) {
+Register describe_source_tables(const std::string& source, bool only_written) {
     // The first generation refuses the fewest of the sources that networks have.
-    const auto contract = lang::compile(source, 1);
+    auto contract = lang::compile(source, 1);
     if (!contract) return {};
     std::vector<lang::Diagnostic> ignored;
     const lang::TypeTable types{contract->file, ignored};
-    auto entries = contract->file.name.empty()
-                       ? lang::describe_collections(contract->file, source, types, ignored)
-                       : contract->collections;
+    if (contract->file.name.empty())
+        contract->collections = lang::describe_collections(contract->file, source, types, ignored);
     std::set<std::string> written;
     for (const auto& function : contract->file.functions)
         add_assigned_collections(function.body, written);
-    for (const auto& collection : contract->file.collections)
-        if (only_written && !written.contains(collection.name)) entries.erase(collection.name);
-    return entries;
+    auto parsed = *parse_register(*contract);
+    std::erase_if(parsed.tables,
+                  [&](const Table& one) { return only_written && !written.contains(one.name); });
+    return parsed;
 }
 
 }  // namespace
@@ -55,35 +55,35 @@ Json describe_source_collections(const std::string& source, bool only_written) {
 std::vector<std::string> CollectionHistory::find_hazards(const std::string& contract,
                                                          const LaterCollection& later) {
     const auto owner = loose::text_or_empty(
-        read_record(state_, ledger::collection_owner_key(later.name)), "contract");
+        read_record(state_, ledger::collection_owner_key(later.table.name)), "contract");
     if (owner.empty()) return compare_with_functions(later);
-    const auto record = read_record(state_, ledger::contract_key(owner));
-    if (owner != contract && !record.find("retired")) return {};  // the network refuses this
-    const auto origin = fmt::format("version {}{}", read_version(record),
+    const auto earlier = find_register(state_, owner);
+    if (owner != contract && !earlier->is_retired) return {};  // the network refuses this
+    const auto origin = fmt::format("version {}{}", earlier->version,
                                     owner == contract ? "" : " of the contract " + owner);
-    const Json* entry = loose::member_or_null(record, "collections").find(later.name);
-    const bool is_index = Table::parse(later.entry).is_hidden;
-    const bool was_index = entry != nullptr && Table::parse(*entry).is_hidden;
+    const auto* table = earlier->find_table(later.table.name);
+    const bool is_index = later.table.is_hidden;
+    const bool was_index = table != nullptr && table->is_hidden;
     // Its keys contain the names of members, which are never used again.
-    if (is_index && owner == contract && (entry == nullptr || was_index)) return {};
-    if (entry == nullptr)
+    if (is_index && owner == contract && (table == nullptr || was_index)) return {};
+    if (table == nullptr)
         return {
             fmt::format("The collection {} was dropped in {} or earlier. Its records remain, and "
                         "their type is no longer known. Give the collection a new name.",
-                        later.name, origin)};
+                        later.table.name, origin)};
     if (is_index || was_index)
         return {fmt::format(
             "The collection {} has other records in {}, and the index behind `unique` and "
             "`ref` needs a collection of its own. Choose another name.",
-            later.name, origin)};
-    return find_record_hazards({*entry, origin, owner != contract}, later);
+            later.table.name, origin)};
+    return find_record_hazards({*table, origin, owner != contract}, later);
 }
 
 std::vector<std::string> CollectionHistory::find_single_hazards(const std::string& source) {
     std::vector<std::string> hazards;
-    const auto entries = describe_source_collections(source, false);
-    for (const auto& [name, entry] : loose::members_or_none(entries))
-        for (auto& hazard : compare_with_functions({name, entry, Expectation::shape}))
+    const auto described = describe_source_tables(source, false);
+    for (const auto& table : described.tables)
+        for (auto& hazard : compare_with_functions({table, Expectation::shape}))
             hazards.push_back(std::move(hazard));
     return hazards;
 }
@@ -102,13 +102,14 @@ std::vector<std::string> CollectionHistory::compare_with_functions(const LaterCo
             const auto version = read_version(current);
             const auto function =
                 read_record(state_, {"functions", fmt::format("{}@{}", name, version)});
-            if (std::ranges::count(loose::list_texts(function, "collections"), later.name) == 0)
+            if (std::ranges::count(loose::list_texts(function, "collections"), later.table.name) ==
+                0)
                 continue;
-            const Json* entry = find_written_collections(name, version).find(later.name);
-            if (entry == nullptr || std::ranges::count(compared, *entry) > 0) continue;
-            compared.push_back(*entry);
+            const auto* table = find_written_tables(name, version).find_table(later.table.name);
+            if (table == nullptr || std::ranges::count(compared, table->spelling) > 0) continue;
+            compared.push_back(table->spelling);
             const auto origin = fmt::format("version {} of the function {}", version, name);
-            for (auto& hazard : find_record_hazards({*entry, origin}, later))
+            for (auto& hazard : find_record_hazards({*table, origin}, later))
                 hazards.push_back(std::move(hazard));
         }
         if (!compared.empty()) break;
@@ -116,10 +117,10 @@ std::vector<std::string> CollectionHistory::compare_with_functions(const LaterCo
     return hazards;
 }
 
-const Json& CollectionHistory::find_written_collections(const std::string& name,
-                                                        std::int64_t version) {
+const Register& CollectionHistory::find_written_tables(const std::string& name,
+                                                       std::int64_t version) {
     const auto [found, is_new] = written_.try_emplace(sources_ ? sources_(name, version) : "");
-    if (is_new) found->second = describe_source_collections(found->first, true);
+    if (is_new) found->second = describe_source_tables(found->first, true);
     return found->second;
 }
 

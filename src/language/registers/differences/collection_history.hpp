@@ -27,13 +27,13 @@ class CollectionHistory {
 
   private:
     std::vector<std::string> compare_with_functions(const LaterCollection& later);
-    /// Returns the entries of the collections that the source of a single function writes.
-    const base::Json& find_written_collections(const std::string& name, std::int64_t version);
+    /// Returns the tables that the source of a single function writes.
+    const Register& find_written_tables(const std::string& name, std::int64_t version);
 
     const contract::RecordView& state_;
     const std::vector<std::string>& functions_;
     const FunctionSources& sources_;
-    std::map<std::string, base::Json> written_;  // by source
+    std::map<std::string, Register> written_;  // by source
 };
 
 }  // namespace registers

@@ -5,14 +5,12 @@
 #include <iterator>
 #include <vector>
 
-#include "base/loose_json.hpp"
 #include "lang/lexer.hpp"
-#include "registers/labels.hpp"
+#include "ledger/organisations/record_lists.hpp"
 #include "registers/table.hpp"
 
 namespace registers {
 
-namespace loose = base::loose;
 using base::Json;
 
 namespace {
@@ -62,8 +60,7 @@ Json::Array list_step_states(const lang::Right& right) {
 
 ColumnFacts::ColumnFacts(const ContractDraft& version, const ColumnRenames& names)
     : version_{version}, names_{names}, code_{version.source} {
-    for (const char* name : {"compiler", "utc_offset"})
-        add({name, loose::part_or_null(version.payload, {"description", name})});
+    add({"contract", version.parsed->generation, version.parsed->utc_offset.minutes});
 }
 
 bool ColumnFacts::is_same_as(const ColumnFacts& other) const {
@@ -72,8 +69,8 @@ bool ColumnFacts::is_same_as(const ColumnFacts& other) const {
 
 void ColumnFacts::add(Json::Array fact) { facts_.insert(base::write_json(Json(std::move(fact)))); }
 
-const Json& ColumnFacts::find_entry(const lang::Collection& table) const {
-    return loose::part_or_null(version_.payload, {"collections", table.name});
+const Table& ColumnFacts::describe(const lang::Collection& table) const {
+    return version_.parsed->table(table.name);
 }
 
 std::string ColumnFacts::identify(const lang::Collection& table, const std::string& column) const {
@@ -89,28 +86,26 @@ void ColumnFacts::add_column(const std::string& collection, const std::string& c
     }
     if (!columns_.emplace(collection, column).second) return;
     if (!writers_.contains(collection)) add_table(*table);
-    const Json& entry = find_entry(*table);
-    if (std::ranges::count(loose::list_texts(entry, "members"), column) > 0) {
-        add_labels(*table, column);
-        add_stored(*table, column);
+    if (const auto* stored = describe(*table).find(column)) {
+        add_labels(*table, *stored);
+        add_stored(*table, *stored);
         add_writers(*table, column);
     }
-    for (const Json& derived : loose::items_or_none(loose::member_or_null(entry, "derived"))) {
-        if (loose::text_or_empty(derived, "name") != column) continue;
-        add_labels(*table, column);
-        add({identify(*table, column), "result", loose::member_or_null(derived, "schema")});
-        add_formula(*table, column, loose::text_or_empty(derived, "formula"));
+    for (const auto& derived : describe(*table).derived) {
+        if (derived.name != column) continue;
+        add_labels(*table, derived);
+        add({identify(*table, column), "result", derived.schema});
+        add_formula(*table, column, derived.formula);
     }
 }
 
 void ColumnFacts::add_table(const lang::Collection& table) {
     const auto& writers = writers_[table.name] = code_.find_writers(table.name);
     add_code(writers);
-    const Json& entry = find_entry(table);
-    for (const char* name : {"number", "owned"})
-        add({table.name, name, loose::member_or_null(entry, name)});
-    for (const auto& member : loose::list_texts(entry, "key"))
-        add({identify(table, member), "key"});
+    const auto& described = describe(table);
+    add({table.name, "table", described.is_owned, described.number_pattern.has_value(),
+         described.number_pattern.value_or("")});
+    for (const auto& column : described.key) add({identify(table, column), "is in the key"});
     if (table.is_owned) add_column(table.name, "owner");
     for (const auto& sign_off : table.declared.value().sign_offs)
         if (sign_off.locks) add_column(table.name, sign_off.name);
@@ -128,41 +123,41 @@ std::string ColumnFacts::add_condition(const lang::Collection& table,
     return names_.respell(table.name, condition.tokens);
 }
 
-void ColumnFacts::add_labels(const lang::Collection& table, const std::string& column) {
-    const auto id = identify(table, column);
-    const auto own = table.name + '.' + column;
-    auto general = write_in_words(column);
-    for (const auto& [language, subject, text] : list_labels(version_.payload, table.name + '.')) {
-        if (subject == own && language.empty() && !text.empty())
-            general = text;
-        else if (subject == own || subject.starts_with(own + '='))
-            add({id, "label", language, subject.substr(own.size()), text});
-    }
-    add({id, "label", general});
-    for (const auto& comment : list_labels(version_.payload, "comment:"))
-        if (comment.subject == "comment:" + own)
-            add({id, "comment", comment.language, comment.text});
+void ColumnFacts::add_labels(const lang::Collection& table, const Column& column) {
+    const auto id = identify(table, column.name);
+    add({id, "label", column.labels.choose("", write_in_words(column.name))});
+    for (const auto& [language, text] : column.labels.by_language)
+        if (!language.empty()) add({id, "label", language, text});
+    for (const auto& choice : column.choices)
+        for (const auto& [language, text] : choice.labels.by_language)
+            add({id, "choice", choice.value, language, text});
+    for (const auto& [language, text] : column.comments.by_language)
+        add({id, "comment", language, text});
 }
 
-void ColumnFacts::add_stored(const lang::Collection& table, const std::string& column) {
-    const auto id = identify(table, column);
-    const Json& entry = find_entry(table);
-    const Json& schema = loose::member_or_null(entry, "schema");
-    add({id, "type", loose::part_or_null(schema, {"properties", column}),
-         std::ranges::count(loose::list_texts(schema, "required"), column) > 0});
-    for (const char* part : {"create_defaults", "defaults", "hints", "predecessors", "retired"})
-        add({id, part, loose::part_or_null(entry, {part, column})});
-    const auto described = Table::parse(entry);
-    add({id, "stored as", names_.rename(table.name, column)});
-    for (const auto& name : described.stored_names(column)) add({id, "stored as", name});
-    if (const auto old = described.find_replaced(column); !old.empty()) {
+void ColumnFacts::add_stored(const lang::Collection& table, const Column& column) {
+    const auto& name = column.name;
+    const auto id = identify(table, name);
+    const auto& described = describe(table);
+    const auto& lineage = described.lineage;
+    add({id, "type", column.schema, column.presence == Presence::always_stored});
+    add({id, "default", column.default_value,
+         lineage.defaults.contains(name) ? lineage.defaults.at(name) : Json{}});
+    add({id, "hint", column.comment});
+    for (const auto& choice : column.choices)
+        if (choice.is_retired) add({id, "not offered", choice.value});
+    add({id, "earlier types", ledger::strings_to_json(lineage.list_predecessors(name))});
+    add({id, "stored as", names_.rename(table.name, name)});
+    for (const auto& stored : lineage.stored_names(name)) add({id, "stored as", stored});
+    if (const auto old = lineage.find_replaced(name); !old.empty()) {
         add({id, "replaces", identify(table, old)});
         add_column(table.name, old);
     }
-    if (described.computed.contains(column))
-        add_formula(table, column, described.computed.at(column));
-    for (const Json& sign_off : loose::items_or_none(loose::member_or_null(entry, "signs")))
-        if (loose::text_or_empty(sign_off, "name") == column) add({id, "sign-off", sign_off});
+    if (column.origin == Origin::computed) add_formula(table, name, column.formula);
+    for (const auto& sign_off : described.sign_offs)
+        if (sign_off.name == name)
+            add({id, "sign-off", name, sign_off.meaning, ledger::strings_to_json(sign_off.roles),
+                 sign_off.excludes_authors, sign_off.locks});
 }
 
 void ColumnFacts::add_writers(const lang::Collection& table, const std::string& column) {
@@ -177,7 +172,9 @@ void ColumnFacts::add_writers(const lang::Collection& table, const std::string& 
     add({id, "first value", member.is_initial, member.value_source});
     for (const auto& check : declared.checks)
         if (mentions_name(check.tokens, column)) add({id, "check", add_condition(table, check)});
-    add({id, "states", loose::part_or_null(find_entry(table), {"rights", "states", column})});
+    if (const auto& states = describe(table).rights.states; states.contains(column))
+        add({id, "first state", states.at(column).first,
+             ledger::strings_to_json(states.at(column).creators)});
     for (const auto& right : list_writing_rights(declared)) {
         if (!can_write_column(right, member)) continue;
         const auto condition = right.condition ? add_condition(table, *right.condition) : "";

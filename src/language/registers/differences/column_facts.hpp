@@ -34,12 +34,12 @@ class ColumnFacts {
     void add_code(const WrittenCode::Reach& code);
     /// Adds the functions and constants of a condition, and returns its text.
     std::string add_condition(const lang::Collection& table, const lang::Condition& condition);
-    void add_labels(const lang::Collection& table, const std::string& column);
-    void add_stored(const lang::Collection& table, const std::string& column);
+    void add_labels(const lang::Collection& table, const Column& column);
+    void add_stored(const lang::Collection& table, const Column& column);
     void add_writers(const lang::Collection& table, const std::string& column);
     void add_formula(const lang::Collection& table, const std::string& column,
                      const std::string& formula);
-    [[nodiscard]] const base::Json& find_entry(const lang::Collection& table) const;
+    [[nodiscard]] const Table& describe(const lang::Collection& table) const;
     [[nodiscard]] std::string identify(const lang::Collection& table,
                                        const std::string& column) const;
 

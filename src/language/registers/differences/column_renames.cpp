@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/loose_json.hpp"
 #include "lang/rights/paths.hpp"
 
 namespace registers {
@@ -17,30 +16,24 @@ namespace {
 /// Returns true if the column `to` reads the stored values of the column `from`, and no others.
 bool is_plain_rename(const Table& before, const Table& after, const std::string& from,
                      const std::string& to) {
-    const bool was_used = std::ranges::count(before.members, to) > 0 ||
-                          std::ranges::count(before.removed, to) > 0 ||
-                          before.current_name(to) != to;
-    auto names = before.stored_names(from);
+    const bool was_used = before.find(to) != nullptr || before.lineage.is_removed(to) ||
+                          before.lineage.current_name(to) != to;
+    auto names = before.lineage.stored_names(from);
     names.push_back(to);
-    return !was_used && std::ranges::is_permutation(names, after.stored_names(to));
+    return !was_used && std::ranges::is_permutation(names, after.lineage.stored_names(to));
 }
 
 }  // namespace
 
-ColumnRenames::ColumnRenames(const base::Json& before, const base::Json& after) {
-    for (const auto& [name, entry] : base::loose::members_or_none(before, "collections"))
-        tables_[name] = {Table::parse(entry), Table::parse(find_collection_entry(after, name))};
-}
-
 std::string ColumnRenames::rename(std::string collection, const std::string& path) const {
     auto names = lang::split_path(path);
     for (auto& name : names) {
-        const auto found = tables_.find(collection);
-        if (found == tables_.end()) break;
-        const auto& [before, after] = found->second;
-        if (std::ranges::count(before.members, name) == 0) break;
+        const auto& before = before_.table(collection);
+        const auto& after = after_.table(collection);
+        if (before.find(name) == nullptr) break;
         collection = before.type_of(name).target;
-        if (const auto to = after.current_name(name); is_plain_rename(before, after, name, to))
+        if (const auto to = after.lineage.current_name(name);
+            is_plain_rename(before, after, name, to))
             name = to;
     }
     return fmt::format("{}", fmt::join(names, "."));
@@ -52,8 +45,7 @@ PublishedView ColumnRenames::rename(PublishedView view) const {
         for (auto& column : *columns) column = rename(table, column);
     for (auto* inputs : {&view.shown_inputs, &view.tested_inputs})
         for (const auto& input : std::exchange(*inputs, {})) inputs->insert(rename(table, input));
-    for (auto& condition : view.where)
-        condition.set("member", rename(table, base::loose::text_or_empty(condition, "member")));
+    for (auto& condition : view.where) condition.column = rename(table, condition.column);
     view.sort = view.sort.starts_with('-') ? '-' + rename(table, view.sort.substr(1))
                                            : rename(table, view.sort);
     for (auto& linked : view.linked) {

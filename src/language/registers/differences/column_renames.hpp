@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <map>
 #include <span>
 #include <string>
 
-#include "base/json.hpp"
 #include "lang/lexer.hpp"
-#include "registers/published_view.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace registers {
 
@@ -15,8 +12,8 @@ namespace registers {
 /// counts only if the new name reads the stored values of the old one, and no others.
 class ColumnRenames {
   public:
-    /// Each is the token or the record of a version.
-    ColumnRenames(const base::Json& before, const base::Json& after);
+    /// Both must outlive this.
+    ColumnRenames(const Register& before, const Register& after) : before_{before}, after_{after} {}
 
     /// The path can follow references.  A name that is no column stays.
     [[nodiscard]] std::string rename(std::string collection, const std::string& path) const;
@@ -26,11 +23,8 @@ class ColumnRenames {
                                       std::span<const lang::Token> tokens) const;
 
   private:
-    struct Versions {
-        Table before;
-        Table after;
-    };
-    std::map<std::string, Versions> tables_;
+    const Register& before_;
+    const Register& after_;
 };
 
 }  // namespace registers

@@ -8,10 +8,10 @@
 #include <optional>
 
 #include "base/loose_json.hpp"
-#include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "registers/catalog.hpp"
 #include "registers/differences/audit_difference.hpp"
 #include "registers/differences/certificate_difference.hpp"
 #include "registers/differences/collection_history.hpp"
@@ -21,7 +21,6 @@
 #include "registers/differences/published_difference.hpp"
 #include "registers/differences/rights_difference.hpp"
 #include "registers/role_guards.hpp"
-#include "registers/table.hpp"
 
 namespace registers {
 
@@ -34,11 +33,6 @@ namespace {
 
 Sentence name_callers(const Json& function) {
     return name_role_holders(loose::list_texts(function, "roles"));
-}
-
-/// What the description of a contract says about one of its actions.
-const Json& find_action_entry(const Json& contract, const std::string& name) {
-    return member_or_null(member_or_null(member_or_null(contract, "description"), "actions"), name);
 }
 
 std::string read_stored_source(const Json& record, const contract::RecordView& state) {
@@ -59,9 +53,10 @@ class ContractComparison {
         : state_{state},
           history_{state, functions, sources},
           draft_{draft},
-          payload_{draft.payload},
-          name_{text_or_empty(payload_, "name")},
-          earlier_(read_record(state, ledger::contract_key(name_))) {
+          later_{*draft.parsed},
+          name_{later_.name},
+          record_(read_record(state, ledger::contract_key(name_))),
+          earlier_{find_register(state, name_)} {
         for (const Json& function : draft.functions)
             actions_.emplace(text_or_empty(function, "name"), &function);
         for (const auto& name : functions) {
@@ -74,32 +69,29 @@ class ContractComparison {
     }
 
     ContractDifference run() && {
-        check_version(make_sentence({"object.contract", "the contract {}"}, name_), earlier_);
+        check_version(make_sentence({"object.contract", "the contract {}"}, name_), record_);
         check_generation();
         for (const auto& [name, action] : actions_) compare_action(name, *action);
         for (const auto& [name, function] : registered_)
             if (function.contract == name_ && !function.is_retired && !actions_.contains(name))
                 result_.say({"action.retired", "The action {} is retired."}, name);
-        const auto& collections = member_or_null(payload_, "collections");
-        const auto& described = member_or_null(earlier_, "collections");
-        for (const auto& [name, entry] : loose::members_or_none(collections)) {
-            if (!is_index(name))
-                describe_collection_change(name, described.find(name), entry, result_);
-            compare_access(name, entry);
-            check_records(name, entry);
+        for (const auto& table : later_.tables) {
+            if (!is_index(table.name))
+                describe_table_change(earlier_->find_table(table.name), table, result_);
+            compare_access(table);
+            check_records(table);
         }
-        for (const auto& collection : loose::members_or_none(described))
-            if (!collections.find(collection.name) && !is_index(collection.name))
+        for (const auto& collection : earlier_->tables)
+            if (!later_.find_table(collection.name) && !is_index(collection.name))
                 result_.say({"collection.removed",
                              "The table {} is no longer used. Its records stay, "
                              "but no later version can use them."},
                             collection.name);
-        describe_audit_changes(earlier_, payload_, result_);
-        describe_certificate_changes(described, collections, result_);
-        describe_form_changes(earlier_, payload_, result_);
-        describe_views_and_labels(member_or_null(earlier_, "description"),
-                                  member_or_null(payload_, "description"), result_);
-        describe_published_views(earlier_, payload_, result_);
+        describe_audit_changes(*earlier_, later_, result_);
+        describe_certificate_changes(*earlier_, later_, result_);
+        describe_form_changes(*earlier_, later_, result_);
+        describe_views_and_labels(*earlier_, later_, result_);
+        describe_published_views(*earlier_, later_, result_);
         const auto earlier = make_earlier_draft();
         describe_rights_changes(earlier, draft_, result_);
         describe_ended_offers(earlier, draft_, result_);
@@ -108,13 +100,12 @@ class ContractComparison {
 
   private:
     [[nodiscard]] ContractDraft make_earlier_draft() const {
-        ContractDraft earlier;
-        earlier.payload = earlier_;
+        ContractDraft earlier{record_, {}, "", earlier_};
         for (const auto& [name, function] : registered_)
             if (function.contract == name_ && !function.is_retired)
                 earlier.functions.push_back(Json::object(
                     {{"name", name}, {"roles", member_or_null(function.record, "roles")}}));
-        if (!list_offers(earlier_).empty()) earlier.source = read_stored_source(earlier_, state_);
+        if (!list_offers(*earlier_).empty()) earlier.source = read_stored_source(record_, state_);
         return earlier;
     }
 
@@ -124,7 +115,7 @@ class ContractComparison {
     }
 
     void check_version(const Sentence& what, const Json& record) {
-        if (read_version(record) >= read_version(payload_))
+        if (read_version(record) >= later_.version)
             result_.obstacles.push_back(
                 make_sentence({"contract.version_too_low",
                                "The network has version {} of {}, so this one must be higher."},
@@ -133,9 +124,9 @@ class ContractComparison {
 
     /// Older code does not know the authors that generation 4 has noted.
     void check_generation() {
-        const auto is_signed = [](const auto& one) { return one.value.find("signs") != nullptr; };
-        if (lang::read_generation(earlier_) >= 4 && lang::read_generation(payload_) < 4 &&
-            std::ranges::any_of(loose::members_or_none(earlier_, "collections"), is_signed))
+        const auto is_signed = [](const Table& table) { return !table.sign_offs.empty(); };
+        if (earlier_->generation >= 4 && later_.generation < 4 &&
+            std::ranges::any_of(earlier_->tables, is_signed))
             result_.add_hazard(make_english_sentence("This version has the code of an earlier "
                                                      "release, which would weaken its sign-offs. "
                                                      "Propose it with a newer jotchain, or make it "
@@ -167,7 +158,7 @@ class ContractComparison {
         if (old && !old->is_retired) return compare_versions(name, old->record, action);
         result_.say({"action.new", "The action {} is new. It is for {}, and uses {}."}, name,
                     name_callers(action), name_collections(action));
-        describe_conditions(name, {}, find_action_entry(payload_, name), result_);
+        describe_conditions(name, {}, later_.action(name), result_);
         describe_action_readers(name, {}, action, result_);
     }
 
@@ -182,32 +173,27 @@ class ContractComparison {
         if (name_collections(old).text != name_collections(action).text)
             result_.say({"action.collections", "The action {} uses {} instead of {}."}, name,
                         name_collections(action), name_collections(old));
-        const auto& before = find_action_entry(earlier_, name);
-        const auto& after = find_action_entry(payload_, name);
+        const auto& before = earlier_->action(name);
+        const auto& after = later_.action(name);
         describe_conditions(name, before, after, result_);
         describe_action_readers(name, old, action, result_);
         // The arguments of a generated action are the members of its collection.
-        if (!after.find("verb") ||
-            member_or_null(before, "collection") != member_or_null(after, "collection"))
+        if (after.verb == Verb::written || before.collection != after.collection)
             describe_argument_changes(name, old, action, result_);
         if (differs("image"))
             result_.say({"program.changed", "The program of the action {} changes."}, name);
         else if (said == result_.sentences.size() &&
                  (differs("cells") || differs("gas_max") || differs("params") ||
-                  (earlier_.find("description") && before != after)))
+                  (earlier_->is_described && before.spelling != after.spelling)))
             result_.say({"program.limits", "The limits or the texts of the action {} change."},
                         name);
     }
 
     /// The index behind `unique` and `ref` follows from the other collections.
     [[nodiscard]] bool is_index(const std::string& name) const {
-        const auto is_visible = [&](const Json& version) {
-            const Json* entry = member_or_null(version, "collections").find(name);
-            return entry != nullptr && !Table::parse(*entry).is_hidden;
-        };
-        return name == name_ + "_index" && !is_visible(payload_) && !is_visible(earlier_) &&
-               (member_or_null(payload_, "collections").find(name) ||
-                member_or_null(earlier_, "collections").find(name));
+        return name == later_.name_index() && later_.table(name).is_hidden &&
+               (earlier_->find_table(name) ? earlier_->table(name).is_hidden
+                                           : later_.find_table(name) != nullptr);
     }
 
     [[nodiscard]] Sentence name_collections(const Json& function) const {
@@ -217,24 +203,25 @@ class ContractComparison {
                              : to_sentence_value(fmt::format("{}", fmt::join(names, ", ")));
     }
 
-    void check_records(const std::string& name, const Json& entry) {
-        LaterCollection later{name, entry};
+    void check_records(const Table& table) {
+        LaterCollection later{table};
         for (const auto& [action, function] : actions_)
-            if (find_action_entry(payload_, action).find("any_owner") &&
-                std::ranges::count(loose::list_texts(*function, "collections"), name) > 0)
+            if (later_.action(action).is_for_any_owner &&
+                std::ranges::count(loose::list_texts(*function, "collections"), table.name) > 0)
                 later.has_action_for_any_owner = true;
         for (const auto& hazard : history_.find_hazards(name_, later))
             result_.add_hazard(make_english_sentence(hazard));
     }
 
     /// Finds the other functions that lose a right to the collection.
-    void compare_access(const std::string& name, const Json& entry) {
+    void compare_access(const Table& table) {
+        const auto& name = table.name;
         const auto record = read_record(state_, ledger::collection_owner_key(name));
         std::optional<ledger::CollectionOwner> old;
         if (!record.is_null())
             old = {text_or_empty(record, "contract"),
                    member_or_null(record, "shared") == Json{true}};
-        const ledger::CollectionOwner owner{name_, entry.find("shared") != nullptr};
+        const ledger::CollectionOwner owner{name_, table.is_shared};
         if (old && old->contract != name_)
             take_from_contract(make_sentence({"object.collection", "the table {}"}, name),
                                old->contract);
@@ -276,9 +263,10 @@ class ContractComparison {
     const contract::RecordView& state_;
     CollectionHistory history_;
     const ContractDraft& draft_;
-    const Json& payload_;
+    const Register& later_;
     std::string name_;
-    Json earlier_;  // the record of the contract, or null
+    Json record_;  // of the registered version, or null
+    SharedRegister earlier_;
     std::map<std::string, const Json*> actions_;
     std::map<std::string, RegisteredFunction> registered_;
     ContractDifference result_;

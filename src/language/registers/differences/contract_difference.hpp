@@ -9,6 +9,7 @@
 
 #include "base/json.hpp"
 #include "contract/contract.hpp"
+#include "registers/parser/parser.hpp"
 #include "registers/sentence.hpp"
 
 namespace registers {
@@ -18,6 +19,7 @@ struct ContractDraft {
     base::Json payload;           // of the contract token
     base::Json::Array functions;  // the payloads of the function tokens
     std::string source = {};
+    SharedRegister parsed = parse_register(payload);
 };
 
 /// Adds its functions and its source to the record of a present or an earlier version.

@@ -5,19 +5,15 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
-#include "lang/utc_offset.hpp"
-#include "ledger/organisations/record_lists.hpp"
-#include "registers/closed_tables.hpp"
 #include "registers/differences/limit_difference.hpp"
 #include "registers/differences/schema_members.hpp"
 #include "registers/reader_sources.hpp"
-#include "registers/schema.hpp"
 #include "registers/table.hpp"
-#include "registers/time_zone.hpp"
 
 namespace registers {
 
@@ -48,14 +44,13 @@ struct MemberSet {
     bool is_for_owner = false;  // its private values are restricted to organisations
     bool keeps_history = false;
 
-    static MemberSet of_collection(const Json& entry) {
-        const auto description = Table::parse(entry);
-        MemberSet set{list_schema_members(entry.find("schema")), description.is_for_owner,
-                      entry.find("history") != nullptr};
-        if (description.is_declared) set.members.erase("revision");
+    static MemberSet of_table(const Table& table) {
+        MemberSet set{list_schema_members(table.schema.is_null() ? nullptr : &table.schema),
+                      table.is_for_owner(), table.history.has_value()};
+        if (table.is_declared) set.members.erase("revision");
         // audit_difference.cpp describes the sign-offs.
-        for (const Json& sign_off : loose::items_or_none(member_or_null(entry, "signs")))
-            std::erase_if(set.members, [name = loose::text_or_empty(sign_off, "name")](auto& one) {
+        for (const auto& sign_off : table.sign_offs)
+            std::erase_if(set.members, [&name = sign_off.name](auto& one) {
                 return one.first == name || one.first.starts_with(name + '.');
             });
         return set;
@@ -119,42 +114,59 @@ void compare_member_sets(MemberKind kind, const std::string& owner, const Member
     }
 }
 
-/// Says which members get a new name, and returns the earlier entry with these names.
-Json describe_renames(const std::string& collection, Json before, const Json& after,
-                      ContractDifference& result) {
-    const auto move_member = [](Json& parent, const char* part, const std::string& from,
-                                const std::string& to) {
-        auto object = member_or_null(parent, part);
-        if (!object.find(from)) return;
-        object.set(to, *object.find(from));
-        object.erase(from);
-        parent.set(part, std::move(object));
-    };
-    const auto rename_item = [](Json& parent, const char* part, const std::string& from,
-                                const std::string& to) {
-        auto names = loose::list_texts(parent, part);
-        std::ranges::replace(names, from, to);
-        if (!names.empty()) parent.set(part, ledger::strings_to_json(names));
-    };
-    for (const auto& [name, former] : loose::members_or_none(after, "was"))
-        for (const auto& old : loose::list_texts(former)) {
-            auto schema = member_or_null(before, "schema");
-            const auto& members = member_or_null(schema, "properties");
-            if (members.find(name) || !members.find(old)) continue;
-            result.say({"member.renamed", "{} is renamed to {}."}, name_member(collection, old),
+void rename_column(Table& table, const std::string& from, const std::string& to) {
+    std::ranges::find(table.columns, from, &Column::name)->name = to;
+    auto properties = member_or_null(table.schema, "properties");
+    properties.set(to, Json{*properties.find(from)});
+    properties.erase(from);
+    table.schema.set("properties", std::move(properties));
+    if (auto* required = table.schema.find_mutable("required"); required && required->array())
+        std::ranges::replace(*required->array(), Json{from}, Json{to});
+    for (auto* names : {&table.initial, &table.readers}) std::ranges::replace(*names, from, to);
+    auto& lineage = table.lineage;
+    if (const auto value = lineage.defaults.extract(from)) lineage.defaults[to] = value.mapped();
+    for (auto& old : lineage.replaced | std::views::values)
+        if (old == from) old = to;
+    for (auto& check : table.checks)
+        if (check.purpose == Check::Purpose::requires_column && check.column == from)
+            check.source.replace(check.source.rfind(from), from.size(), to);
+}
+
+/// Says which columns get a new name, and returns the earlier table with these names.
+Table describe_renames(Table before, const Table& after, ContractDifference& result) {
+    for (const auto& [name, former] : after.lineage.former_names)
+        for (const auto& old : former) {
+            if (!before.has_objects || before.find(name) || !before.find(old)) continue;
+            result.say({"member.renamed", "{} is renamed to {}."}, name_member(after.name, old),
                        name);
-            move_member(schema, "properties", old, name);
-            rename_item(schema, "required", old, name);
-            before.set("schema", std::move(schema));
-            for (const char* part :
-                 {"computed", "create_defaults", "defaults", "replaced", "retired"})
-                move_member(before, part, old, name);
-            for (const char* list : {"initial", "readers", "unique"})
-                rename_item(before, list, old, name);
-            rename_item(before, "checks", "exists(" + old + ')', "exists(" + name + ')');
+            rename_column(before, old, name);
         }
     return before;
 }
+
+/// Returns the stored columns in the order of their names.
+std::vector<std::string> list_sorted_columns(const Table& table) {
+    auto names = table.has_objects ? table.list_names() : std::vector<std::string>{};
+    std::ranges::sort(names);
+    return names;
+}
+
+/// One column of one version.  It is empty if the version lacks it.
+struct ColumnVersion {
+    ColumnVersion(const Table& table, const std::string& name)
+        : column{table.find(name) != nullptr ? *table.find(name) : Column{}},
+          stored_default(table.lineage.defaults.contains(name) ? table.lineage.defaults.at(name)
+                                                               : Json{}),
+          other_default(column.default_value == stored_default ? Json{} : column.default_value),
+          successor{table.lineage.find_successor(name)},
+          is_initial{std::ranges::count(table.initial, name) > 0} {}
+
+    Column column;
+    Json stored_default;
+    Json other_default;  // for new records; null if they get the same
+    std::string successor;
+    bool is_initial;
+};
 
 void describe_default(const Sentence& subject, const Json& before, const Json& after,
                       ContractDifference& result) {
@@ -171,58 +183,42 @@ void describe_default(const Sentence& subject, const Json& before, const Json& a
                    subject, base::write_json(after), base::write_json(before));
 }
 
-void describe_member_rules(const std::string& collection, const Json& before, const Json& after,
-                           ContractDifference& result) {
-    for (const auto& member : list_member_schemas(member_or_null(after, "schema"))) {
-        const auto& name = member.name;
-        if (name == "revision") continue;
-        const auto subject = name_member(collection, name);
-        const auto& old = member_or_null(member_or_null(before, "defaults"), name);
-        const auto& value = member_or_null(member_or_null(after, "defaults"), name);
-        if (old != value) describe_default(subject, old, value, result);
-        if (const auto& next = loose::part_or_null(after, {"create_defaults", name});
-            !value.is_null() && next != loose::part_or_null(before, {"create_defaults", name}))
-            result.say({"member.default_for_new",
-                        "{} has the default {} in new records. Stored records stay as they are."},
-                       subject, base::write_json(next.is_null() ? value : next));
-        describe_retired_choices(subject, loose::part_or_null(before, {"retired", name}),
-                                 loose::part_or_null(after, {"retired", name}), result);
-        const auto compare_list = [&](const char* list, Wording if_in, Wording if_out) {
-            const auto has = [&](const Json& entry) {
-                return std::ranges::count(loose::list_texts(entry, list), name) > 0;
-            };
-            if (has(before) != has(after)) result.say(has(after) ? if_in : if_out, subject);
-        };
-        const auto& successor = loose::part_or_null(after, {"replaced", name});
-        if (successor != loose::part_or_null(before, {"replaced", name})) {
-            if (successor.string() == nullptr)
-                result.say({"member.restored", "{} can get new values again."}, subject);
-            else
-                result.say({"member.replaced", "{} is replaced by {}, and gets no new values."},
-                           subject, *successor.string());
-        }
-        compare_list("unique", {"member.unique", "{} is unique."},
-                     {"member.not_unique", "{} is no longer unique."});
-        compare_list("initial",
-                     {"member.initial", "{} is not set by callers of create and update."},
-                     {"member.not_initial", "{} can now be set by callers of create and update."});
-    }
+void describe_column_rules(const Sentence& subject, const ColumnVersion& before,
+                           const ColumnVersion& after, ContractDifference& result) {
+    if (before.stored_default != after.stored_default)
+        describe_default(subject, before.stored_default, after.stored_default, result);
+    if (!after.stored_default.is_null() && after.other_default != before.other_default)
+        result.say({"member.default_for_new",
+                    "{} has the default {} in new records. Stored records stay as they are."},
+                   subject, base::write_json(after.column.default_value));
+    describe_retired_choices(subject, before.column, after.column, result);
+    if (after.successor != before.successor && after.successor.empty())
+        result.say({"member.restored", "{} can get new values again."}, subject);
+    else if (after.successor != before.successor)
+        result.say({"member.replaced", "{} is replaced by {}, and gets no new values."}, subject,
+                   after.successor);
+    if (before.column.is_unique != after.column.is_unique)
+        result.say(after.column.is_unique ? Wording{"member.unique", "{} is unique."}
+                                          : Wording{"member.not_unique", "{} is no longer unique."},
+                   subject);
+    if (before.is_initial != after.is_initial)
+        result.say(after.is_initial
+                       ? Wording{"member.initial", "{} is not set by callers of create and update."}
+                       : Wording{"member.not_initial",
+                                 "{} can now be set by callers of create and update."},
+                   subject);
 }
 
 constexpr Wording kFormulaChanged{"formula.changed", "{} is computed as `{}` instead of `{}`."};
 
-std::map<std::string, Json> list_derived_by_name(const Json& entry) {
-    std::map<std::string, Json> columns;
-    for (const Json& column : loose::items_or_none(member_or_null(entry, "derived")))
-        columns.emplace(loose::text_or_empty(column, "name"), column);
+std::map<std::string, const Column*> list_derived_by_name(const Table& table) {
+    std::map<std::string, const Column*> columns;
+    for (const auto& column : table.derived) columns.emplace(column.name, &column);
     return columns;
 }
 
-void describe_derived_changes(const std::string& collection, const Json& before, const Json& after,
-                              ContractDifference& result) {
-    const auto count_decimals = [](const Json& column) {
-        return read_member_type(member_or_null(column, "schema")).decimals;
-    };
+void describe_derived_changes(const Table& before, const Table& after, ContractDifference& result) {
+    const auto& collection = after.name;
     const auto old = list_derived_by_name(before);
     const auto columns = list_derived_by_name(after);
     for (const auto& column : old)
@@ -230,29 +226,30 @@ void describe_derived_changes(const std::string& collection, const Json& before,
             result.say({"derived.removed", "{} is no longer computed when it is read."},
                        name_member(collection, column.first));
     for (const auto& [name, column] : columns) {
-        const auto formula = loose::text_or_empty(column, "formula");
+        const auto& formula = column->formula;
         if (!old.contains(name)) {
             result.say({"derived.new", "{} is computed as `{}` when it is read, and is not stored. "
                                        "Statements and sign-offs cover only its inputs."},
                        name_member(collection, name), formula);
             continue;
         }
-        if (const auto earlier = loose::text_or_empty(old.at(name), "formula"); earlier != formula)
+        if (const auto& earlier = old.at(name)->formula; earlier != formula)
             result.say(kFormulaChanged, name_member(collection, name), formula, earlier);
-        if (count_decimals(column) != count_decimals(old.at(name)))
+        if (column->type.decimals != old.at(name)->type.decimals)
             result.say({"derived.decimals", "{} is rounded to {} decimals."},
-                       name_member(collection, name), count_decimals(column));
+                       name_member(collection, name), column->type.decimals);
     }
 }
 
-void describe_formulas(const std::string& collection, const Json& before, const Json& after,
-                       ContractDifference& result) {
+void describe_formulas(const Table& before, const Table& after, ContractDifference& result) {
+    const auto& collection = after.name;
     bool is_outdated = false;
-    for (const auto& member : list_member_schemas(member_or_null(after, "schema"))) {
-        const auto old = loose::text_or_empty(member_or_null(before, "computed"), member.name);
-        const auto formula = loose::text_or_empty(member_or_null(after, "computed"), member.name);
+    for (const auto& name : list_sorted_columns(after)) {
+        const auto* earlier = before.find(name);
+        const auto old = earlier != nullptr ? earlier->formula : "";
+        const auto& formula = after.column(name).formula;
         if (old == formula) continue;
-        const auto subject = name_member(collection, member.name);
+        const auto subject = name_member(collection, name);
         if (formula.empty())
             result.say(
                 {"formula.removed", "{} is no longer computed. Records keep its last values."},
@@ -261,25 +258,23 @@ void describe_formulas(const std::string& collection, const Json& before, const 
             result.say(kFormulaChanged, subject, formula, old);
         else
             result.say({"formula.new", "{} is computed as `{}`."}, subject, formula);
-        if (old.empty() &&
-            !find_member_schema(member_or_null(before, "schema"), member.name).is_null())
+        if (old.empty() && earlier != nullptr)
             result.say_also({"formula.replaces_values", "That replaces its stored values."});
         is_outdated = is_outdated || !formula.empty();
     }
     if (!is_outdated) return;
     result.say({"formula.outdated", "The records of {} are outdated until they are recomputed."},
                collection);
-    if (after.find("signs") != nullptr)
+    if (!after.sign_offs.empty())
         result.say_also(
             {"formula.needs_sign_offs", "A record whose values change then needs new sign-offs."});
 }
 
-void describe_numbers(const std::string& collection, const Json& before, const Json& after,
-                      ContractDifference& result) {
-    const auto& number = member_or_null(after, "number");
-    if (before.find("number") == nullptr || number == *before.find("number")) return;
-    const auto pattern = loose::text_or_empty(number, "pattern");
-    if (number.is_null())
+void describe_numbers(const Table& before, const Table& after, ContractDifference& result) {
+    const auto& collection = after.name;
+    if (!before.number_pattern || after.number_pattern == before.number_pattern) return;
+    const auto pattern = after.number_pattern.value_or("");
+    if (!after.number_pattern)
         result.say({"number.removed", "The table {} no longer gives running numbers."}, collection);
     else
         result.say({"number.changed",
@@ -303,16 +298,15 @@ std::vector<Sentence> describe_list_change(const std::string& subject,
     return added;
 }
 
-void describe_collection_readers(const std::string& collection, const Json& before,
-                                 const Json& after, ContractDifference& result) {
-    const auto added = describe_list_change(
-        collection, loose::list_texts(before, "readers"), loose::list_texts(after, "readers"),
-        {"collection.reader_added",
-         "New private values of {} are also for the organisation in {}."},
-        {"collection.reader_removed",
-         "New private values of {} need not be for the organisation in {}."},
-        result);
-    if (!before.is_null())
+void describe_table_readers(const Table& before, const Table& after, ContractDifference& result) {
+    const auto added =
+        describe_list_change(after.name, before.readers, after.readers,
+                             {"collection.reader_added",
+                              "New private values of {} are also for the organisation in {}."},
+                             {"collection.reader_removed",
+                              "New private values of {} need not be for the organisation in {}."},
+                             result);
+    if (!before.name.empty())
         result.new_readers.insert(result.new_readers.end(), added.begin(), added.end());
 }
 
@@ -327,18 +321,19 @@ std::vector<std::string> name_reader_sources(const Json& function) {
     return names;
 }
 
-void describe_checks(const std::string& collection, const Json& before, const Json& after,
-                     ContractDifference& result) {
-    if (is_closed_table(before) != is_closed_table(after))
-        result.say(is_closed_table(after)
+void describe_checks(const Table& before, const Table& after, ContractDifference& result) {
+    const auto& collection = after.name;
+    if (before.is_closed() != after.is_closed())
+        result.say(after.is_closed()
                        ? Wording{"collection.closed",
                                  "The table {} is closed, so that its private values can be erased "
                                  "and it can be retired. Nobody can add or change a record."}
                        : Wording{"collection.reopened", "The table {} is open again."},
                    collection);
-    const auto list_other_checks = [](const Json& entry) {
-        auto checks = loose::list_texts(entry, "checks");
-        std::erase(checks, kClosingCheck);
+    const auto list_other_checks = [](const Table& table) {
+        std::vector<std::string> checks;
+        for (const auto& check : table.checks)
+            if (check.purpose != Check::Purpose::closes_table) checks.push_back(check.source);
         return checks;
     };
     describe_list_change(collection, list_other_checks(before), list_other_checks(after),
@@ -349,32 +344,30 @@ void describe_checks(const std::string& collection, const Json& before, const Js
                          result);
 }
 
-std::map<std::string, Json> list_views_by_name(const Json& description) {
+std::map<std::string, Json> list_views_by_name(const Register& contract) {
     std::map<std::string, Json> views;
-    if (const auto* list = member_or_null(description, "views").array())
-        for (const Json& view : *list) views.emplace(loose::text_or_empty(view, "name"), view);
+    for (const auto& view : contract.views) views.emplace(view.name, view.spelling);
     return views;
 }
 
 }  // namespace
 
-void describe_collection_change(const std::string& name, const Json* before, const Json& after,
-                                ContractDifference& result) {
+void describe_table_change(const Table* before, const Table& after, ContractDifference& result) {
+    const auto& name = after.name;
     const auto& sentences = result.sentences;
-    const auto members = MemberSet::of_collection(after);
+    const auto members = MemberSet::of_table(after);
     const auto said = sentences.size();
     if (before == nullptr) result.say({"collection.new", "The contract gets the table {}."}, name);
-    const auto compare_flag = [&](const char* flag, Wording if_on, Wording if_off) {
-        const bool is_on = after.find(flag) != nullptr;
-        if (is_on != (before != nullptr && before->find(flag) != nullptr))
-            result.say(is_on ? if_on : if_off, name);
+    const auto compare_flag = [&](bool Table::* flag, Wording if_on, Wording if_off) {
+        if (after.*flag != (before != nullptr && before->*flag))
+            result.say(after.*flag ? if_on : if_off, name);
     };
     compare_flag(
-        "owned",
+        &Table::is_owned,
         {"collection.owned", "The table {} is owned: each record belongs to an organisation."},
         {"collection.not_owned", "The table {} is no longer owned: its records are not "
                                  "protected from other organisations."});
-    compare_flag("shared",
+    compare_flag(&Table::is_shared,
                  {"collection.shared", "The table {} is shared: other contracts can read it."},
                  {"collection.not_shared", "The table {} is no longer shared."});
     if (before == nullptr) {
@@ -382,27 +375,25 @@ void describe_collection_change(const std::string& name, const Json* before, con
             if (member.is_private)
                 result.say({"member.audience", "{} is {}."}, name_member(name, path),
                            name_audience(members.audience(member)));
-        describe_collection_readers(name, {}, after, result);
+        describe_table_readers({}, after, result);
         return;
     }
-    const auto renamed = describe_renames(name, *before, after, result);
-    compare_member_sets(MemberKind::stored, name, MemberSet::of_collection(renamed), members,
-                        result);
-    describe_member_rules(name, renamed, after, result);
-    describe_checks(name, renamed, after, result);
-    describe_formulas(name, renamed, after, result);
-    describe_derived_changes(name, renamed, after, result);
-    describe_numbers(name, renamed, after, result);
-    describe_collection_readers(name, renamed, after, result);
-    if (!before->find("key") && after.find("key"))
+    const auto renamed = describe_renames(*before, after, result);
+    compare_member_sets(MemberKind::stored, name, MemberSet::of_table(renamed), members, result);
+    for (const auto& column : list_sorted_columns(after))
+        if (column != "revision")
+            describe_column_rules(name_member(name, column), {renamed, column}, {after, column},
+                                  result);
+    describe_checks(renamed, after, result);
+    describe_formulas(renamed, after, result);
+    describe_derived_changes(renamed, after, result);
+    describe_numbers(renamed, after, result);
+    describe_table_readers(renamed, after, result);
+    if (before->key.empty() && !after.key.empty())
         result.say({"collection.key", "The table {} has the key ({}). Generated actions find "
                                       "only the records that are stored under it."},
-                   name, fmt::format("{}", fmt::join(loose::list_texts(after, "key"), ", ")));
-    const auto without_announced = [](Json entry) {
-        for (const char* part : {"certificate", "history", "rights", "signs"}) entry.erase(part);
-        return entry;
-    };
-    if (said == sentences.size() && without_announced(after) != without_announced(*before))
+                   name, fmt::format("{}", fmt::join(after.key, ", ")));
+    if (said == sentences.size() && after.spelling != before->spelling)
         result.say({"collection.description", "The description of the table {} changes."}, name);
 }
 
@@ -412,10 +403,10 @@ void describe_argument_changes(const std::string& action, const Json& before, co
                         MemberSet::of_action(after), result);
 }
 
-void describe_conditions(const std::string& action, const Json& before, const Json& after,
+void describe_conditions(const std::string& action, const Action& before, const Action& after,
                          ContractDifference& result) {
-    const auto old = loose::text_or_empty(before, "condition");
-    const auto condition = loose::text_or_empty(after, "condition");
+    const auto& old = before.condition;
+    const auto& condition = after.condition;
     if (condition.empty() && !old.empty())
         result.say({"action.condition_removed", "The action {} no longer has the condition `{}`."},
                    action, old);
@@ -426,29 +417,27 @@ void describe_conditions(const std::string& action, const Json& before, const Js
         result.say(
             {"action.condition_changed", "The action {} has the condition `{}` instead of `{}`."},
             action, condition, old);
-    if (const bool needs_reason = loose::text_or_empty(after, "reason") == "required";
-        needs_reason != (loose::text_or_empty(before, "reason") == "required"))
+    if (const bool needs_reason = after.reason == Reason::required;
+        needs_reason != (before.reason == Reason::required))
         result.say(needs_reason
                        ? Wording{"action.reason", "The action {} needs a reason."}
                        : Wording{"action.no_reason", "The action {} no longer needs a reason."},
                    action);
-    if (const bool needs_own_key = after.find("own_key") != nullptr;
-        needs_own_key != (before.find("own_key") != nullptr))
-        result.say(needs_own_key
+    if (after.needs_own_key != before.needs_own_key)
+        result.say(after.needs_own_key
                        ? Wording{"action.own_key", "The action {} needs an own key."}
                        : Wording{"action.no_own_key", "The action {} no longer needs an own key."},
                    action);
-    if (const bool is_for_any = after.find("any_owner") != nullptr;
-        is_for_any != (before.find("any_owner") != nullptr))
+    if (after.is_for_any_owner != before.is_for_any_owner)
         result.say(
-            is_for_any
+            after.is_for_any_owner
                 ? Wording{"action.any_owner",
                           "The action {} can change the records of all organisations."}
                 : Wording{"action.not_any_owner",
                           "The action {} can no longer change the records of other organisations."},
             action);
-    const auto list_parties = [](const Json& entry) {
-        auto names = loose::list_texts(entry, "for");
+    const auto list_parties = [](const Action& version) {
+        auto names = version.parties;
         std::erase(names, "owner");
         return names;
     };
@@ -474,24 +463,8 @@ void describe_action_readers(const std::string& action, const Json& before, cons
         result.new_readers.insert(result.new_readers.end(), added.begin(), added.end());
 }
 
-/// Returns the other labels of a description.
-Json omit_zone(const Json& description) {
-    auto labels = member_or_null(description, "labels");
-    if (labels.find(kZoneLanguage) == nullptr) return labels;
-    labels.erase(kZoneLanguage);
-    return labels.members()->empty() ? Json{} : labels;
-}
-
-void describe_time_zone(const Json& before, const Json& after, ContractDifference& result) {
-    const auto zone = read_time_zone(Json::object({{"description", after}}));
-    if (zone == read_time_zone(Json::object({{"description", before}}))) return;
-    if (zone.empty())
-        result.say({"contract.no_time_zone", "The contract no longer names a time zone."});
-    else
-        result.say({"contract.time_zone", "Times are typed and shown in the time zone {}."}, zone);
-}
-
-void describe_views_and_labels(const Json& before, const Json& after, ContractDifference& result) {
+void describe_views_and_labels(const Register& before, const Register& after,
+                               ContractDifference& result) {
     const auto say = [&](const std::string& view, Wording wording) {
         result.say(wording, base::quote_json(view));
     };
@@ -507,22 +480,21 @@ void describe_views_and_labels(const Json& before, const Json& after, ContractDi
         else if (old.at(name) != view)
             say(name, {"view.changed", "The view {} changes."});
     }
-    const auto differs = [&](const char* part) {
-        return member_or_null(before, part) != member_or_null(after, part);
-    };
-    if (said == result.sentences.size() && differs("views"))
+    if (said == result.sentences.size() &&
+        !std::ranges::equal(before.views, after.views, {}, &View::spelling, &View::spelling))
         result.say({"view.order", "The order of the views changes."});
-    if (!before.is_null() && omit_zone(before) != omit_zone(after))
+    if (!before.is_described) return;
+    if (before.label_spelling != after.label_spelling)
         result.say({"contract.labels", "The labels change."});
-    if (!before.is_null()) describe_time_zone(before, after, result);
-    if (!before.is_null() && differs("utc_offset")) {
-        const auto name_offset = [](const Json& description) {
-            return lang::read_utc_offset(Json::object({{"description", description}})).write();
-        };
+    if (before.time_zone != after.time_zone && after.time_zone.empty())
+        result.say({"contract.no_time_zone", "The contract no longer names a time zone."});
+    else if (before.time_zone != after.time_zone)
+        result.say({"contract.time_zone", "Times are typed and shown in the time zone {}."},
+                   after.time_zone);
+    if (before.utc_offset.minutes != after.utc_offset.minutes)
         result.say(
             {"contract.utc_offset", "The day of the contract follows UTC{} instead of UTC{}."},
-            name_offset(after), name_offset(before));
-    }
+            after.utc_offset.write(), before.utc_offset.write());
 }
 
 }  // namespace registers

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says in words how the descriptions of two versions differ.  Each function adds to the `sentences`
-// and the `new_readers` of the result.  No description need be valid.
+// and the `new_readers` of the result.
 #pragma once
 #include <string>
 
@@ -8,9 +8,8 @@
 
 namespace registers {
 
-/// Compares two entries of `collections`.  `before` is null for a new collection.
-void describe_collection_change(const std::string& name, const base::Json* before,
-                                const base::Json& after, ContractDifference& result);
+/// `before` is null for a new table.
+void describe_table_change(const Table* before, const Table& after, ContractDifference& result);
 
 /// Compares two functions.
 void describe_argument_changes(const std::string& action, const base::Json& before,
@@ -20,12 +19,11 @@ void describe_argument_changes(const std::string& action, const base::Json& befo
 void describe_action_readers(const std::string& action, const base::Json& before,
                              const base::Json& after, ContractDifference& result);
 
-/// Compares two entries of `description.actions`: which records the action may change.
-void describe_conditions(const std::string& action, const base::Json& before,
-                         const base::Json& after, ContractDifference& result);
+/// Says which records the action may change, and what it needs for that.
+void describe_conditions(const std::string& action, const Action& before, const Action& after,
+                         ContractDifference& result);
 
-/// Compares the members `description` of two contracts.
-void describe_views_and_labels(const base::Json& before, const base::Json& after,
+void describe_views_and_labels(const Register& before, const Register& after,
                                ContractDifference& result);
 
 }  // namespace registers

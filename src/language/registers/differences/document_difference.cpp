@@ -40,10 +40,9 @@ std::vector<std::string> list_wording_fields(const std::string& text) {
 /// The columns that one version of a contract has, and the next one lacks.
 class RemovedColumns {
   public:
-    RemovedColumns(const base::Json& before, const base::Json& after) {
-        for (const auto& [name, entry] : base::loose::members_or_none(before, "collections"))
-            tables_[name] = {Table::parse_listed(entry),
-                             Table::parse_listed(find_collection_entry(after, name))};
+    RemovedColumns(const Register& before, const Register& after) {
+        for (const auto& table : before.tables)
+            tables_[table.name] = {table.with_derived(), after.table(table.name).with_derived()};
     }
 
     /// The wordings of a table that is removed as a whole have no records left to print.
@@ -80,10 +79,9 @@ class RemovedColumns {
         for (const auto& name : lang::split_path(path)) {
             if (!tables_.contains(table)) return;
             const auto& [before, after] = tables_.at(table);
-            const auto column = before.find_column(name);
-            if (std::ranges::count(before.members, column) == 0) return;
-            if (std::ranges::count(after.members, after.find_column(name)) == 0)
-                used.emplace(table, column);
+            const auto column = before.lineage.find_column(name);
+            if (before.find(column) == nullptr) return;
+            if (after.find(after.lineage.find_column(name)) == nullptr) used.emplace(table, column);
             table = before.type_of(column).target;
         }
     }
@@ -93,7 +91,7 @@ class RemovedColumns {
 
 }  // namespace
 
-std::vector<Sentence> describe_broken_wordings(const base::Json& before, const base::Json& after,
+std::vector<Sentence> describe_broken_wordings(const Register& before, const Register& after,
                                                const base::Json::Array& wordings) {
     const RemovedColumns removed{before, after};
     std::map<TableAndColumn, std::set<std::string>> users;

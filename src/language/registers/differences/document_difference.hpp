@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "registers/register.hpp"
 #include "registers/sentence.hpp"
 
 namespace registers {
@@ -12,9 +13,9 @@ namespace registers {
 /// The collection of contracts/documents/documents.jot.
 inline constexpr const char* kWordingsCollection = "document_wordings";
 
-/// Returns a sentence for each column that `after` removes, and that a wording uses.  `before` and
-/// `after` are tokens or records of the contract, and `wordings` are stored records.
-std::vector<Sentence> describe_broken_wordings(const base::Json& before, const base::Json& after,
+/// Returns a sentence for each column that `after` removes, and that a wording uses.  `wordings`
+/// are stored records.
+std::vector<Sentence> describe_broken_wordings(const Register& before, const Register& after,
                                                const base::Json::Array& wordings);
 
 }  // namespace registers

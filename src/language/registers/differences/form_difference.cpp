@@ -7,19 +7,16 @@
 #include <string>
 #include <vector>
 
-#include "registers/form.hpp"
-#include "registers/table.hpp"
-
 namespace registers {
 
 namespace {
 
 /// Other sentences tell about a renamed or converted column.
-std::vector<Form> list_renamed_forms(const base::Json& before, const base::Json& after) {
-    auto forms = list_forms(before);
+std::vector<Form> list_renamed_forms(const Register& before, const Register& after) {
+    auto forms = before.forms;
     for (auto& form : forms) {
-        const auto table = Table::parse(find_collection_entry(after, form.collection));
-        for (auto& column : form.columns) column = table.find_column(column);
+        const auto& lineage = after.table(form.collection).lineage;
+        for (auto& column : form.columns) column = lineage.find_column(column);
     }
     return forms;
 }
@@ -47,10 +44,10 @@ void announce_form(const Form* old, const Form& form, ContractDifference& result
 
 }  // namespace
 
-void describe_form_changes(const base::Json& before, const base::Json& after,
+void describe_form_changes(const Register& before, const Register& after,
                            ContractDifference& result) {
     const auto old = list_renamed_forms(before, after);
-    const auto forms = list_forms(after);
+    const auto& forms = after.forms;
     for (const auto& form : forms) {
         const auto earlier = std::ranges::find(old, form.name, &Form::name);
         announce_form(earlier == old.end() ? nullptr : &*earlier, form, result);

@@ -38,6 +38,13 @@ void name_further_choices(Wording wording, const Sentence& subject, const Json& 
             result.say(wording, subject, base::write_json(choice));
 }
 
+Json list_retired_values(const Column& column) {
+    Json::Array values;
+    for (const auto& choice : column.choices)
+        if (choice.is_retired) values.emplace_back(choice.value);
+    return Json(std::move(values));
+}
+
 void describe_choices(const Sentence& subject, const Json& before, const Json& after,
                       ContractDifference& result) {
     const auto said = result.sentences.size();
@@ -76,8 +83,10 @@ void describe_limit_changes(const Sentence& subject, const std::string& path, Js
     if (before != after) result.say({"member.type", "{} changes its type or its limits."}, subject);
 }
 
-void describe_retired_choices(const Sentence& subject, const Json& before, const Json& after,
+void describe_retired_choices(const Sentence& subject, const Column& earlier, const Column& later,
                               ContractDifference& result) {
+    const auto before = list_retired_values(earlier);
+    const auto after = list_retired_values(later);
     name_further_choices(
         {"choice.retired", "{} no longer offers the choice {}. Records that have it keep it."},
         subject, after, before, result);

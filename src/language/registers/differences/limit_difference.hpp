@@ -11,8 +11,7 @@ namespace registers {
 void describe_limit_changes(const Sentence& subject, const std::string& path, base::Json before,
                             base::Json after, ContractDifference& result);
 
-/// Compares two lists of the choices that forms no longer offer.
-void describe_retired_choices(const Sentence& subject, const base::Json& before,
-                              const base::Json& after, ContractDifference& result);
+void describe_retired_choices(const Sentence& subject, const Column& earlier, const Column& later,
+                              ContractDifference& result);
 
 }  // namespace registers

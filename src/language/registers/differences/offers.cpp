@@ -2,15 +2,11 @@
 #include "registers/differences/offers.hpp"
 
 #include <algorithm>
-#include <map>
 #include <optional>
 #include <utility>
 
 #include "registers/differences/column_facts.hpp"
 #include "registers/differences/column_renames.hpp"
-#include "registers/form.hpp"
-#include "registers/labels.hpp"
-#include "registers/published_view.hpp"
 
 namespace registers {
 
@@ -19,14 +15,15 @@ namespace {
 /// One version of an offer, with the names that its columns have in `newest`.
 class OfferVersion {
   public:
-    OfferVersion(const ContractDraft& version, const base::Json& newest, const OfferName& offer)
-        : names_{version.payload, newest}, facts_{version, names_} {
-        for (const auto& view : list_published_views(version.payload)) {
+    OfferVersion(const ContractDraft& version, const Register& newest, const OfferName& offer)
+        : names_{*version.parsed, newest}, facts_{version, names_} {
+        for (const auto& view : version.parsed->published_views) {
             if (offer != OfferName{view.collection, view.name, false}) continue;
             add_columns(view);
             view_ = names_.rename(view);
+            view_labels_ = version.parsed->find_view(view.collection, view.name)->labels;
         }
-        for (auto& form : list_forms(version.payload)) {
+        for (auto form : version.parsed->forms) {
             if (offer != OfferName{form.collection, form.name, true}) continue;
             for (auto& column : form.columns) {
                 facts_.add_column(form.collection, column);
@@ -34,15 +31,12 @@ class OfferVersion {
             }
             form_ = std::move(form);
         }
-        for (const char* prefix : {"view:", "comment:view:"})
-            for (const auto& [language, subject, text] : list_labels(version.payload, prefix))
-                if (subject == prefix + offer.name) labels_[prefix + language] = text;
     }
     OfferVersion(OfferVersion&&) = delete;
 
     [[nodiscard]] bool is_same_as(const OfferVersion& other) const {
         return (view_ || form_) && view_ == other.view_ && form_ == other.form_ &&
-               labels_ == other.labels_ && facts_.is_same_as(other.facts_);
+               view_labels_ == other.view_labels_ && facts_.is_same_as(other.facts_);
     }
 
   private:
@@ -56,29 +50,28 @@ class OfferVersion {
     ColumnFacts facts_;
     std::optional<PublishedView> view_;
     std::optional<Form> form_;
-    std::map<std::string, std::string> labels_;  // of its title and its introduction
+    Labels view_labels_;
 };
 
 }  // namespace
 
-std::vector<OfferName> list_offers(const base::Json& contract) {
+std::vector<OfferName> list_offers(const Register& contract) {
     std::vector<OfferName> offers;
-    for (const auto& view : list_published_views(contract))
+    for (const auto& view : contract.published_views)
         offers.push_back({view.collection, view.name, false});
-    for (const auto& form : list_forms(contract))
-        offers.push_back({form.collection, form.name, true});
+    for (const auto& form : contract.forms) offers.push_back({form.collection, form.name, true});
     return offers;
 }
 
 bool keeps_offer(const ContractDraft& before, const ContractDraft& after, const OfferName& offer) {
-    const OfferVersion seen{before, after.payload, offer};
-    return seen.is_same_as({after, after.payload, offer});
+    const OfferVersion seen{before, *after.parsed, offer};
+    return seen.is_same_as({after, *after.parsed, offer});
 }
 
 void describe_ended_offers(const ContractDraft& before, const ContractDraft& after,
                            ContractDifference& result) {
-    const auto remaining = list_offers(after.payload);
-    for (const auto& offer : list_offers(before.payload)) {
+    const auto remaining = list_offers(*after.parsed);
+    for (const auto& offer : list_offers(*before.parsed)) {
         if (std::ranges::count(remaining, offer) == 0 || keeps_offer(before, after, offer))
             continue;
         result.say(offer.is_form ? Wording{"form.switched_off",

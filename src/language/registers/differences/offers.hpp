@@ -19,8 +19,7 @@ struct OfferName {
     bool operator==(const OfferName&) const = default;
 };
 
-/// `contract` is the payload of its token, or its record.
-std::vector<OfferName> list_offers(const base::Json& contract);
+std::vector<OfferName> list_offers(const Register& contract);
 
 /// Whether both versions have the offer, with the same facts about all columns that it uses.  The
 /// answer can be trusted only if `after` matches its source.

@@ -56,7 +56,7 @@ ContractDraft compile_offers(const SourceChanges& changes) {
 
 std::string list_kept_offers(const ContractDraft& before, const ContractDraft& after) {
     std::string kept;
-    for (const auto& offer : list_offers(before.payload))
+    for (const auto& offer : list_offers(*before.parsed))
         if (keeps_offer(before, after, offer)) kept += (kept.empty() ? "" : " ") + offer.name;
     return kept;
 }

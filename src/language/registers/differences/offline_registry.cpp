@@ -27,10 +27,10 @@ void OfflineRegistry::add(const lang::Contract& contract, const std::string& sou
         records_.put(ledger::contract_key(name), payload);
         records_.put(ledger::source_key(loose::text_or_empty(payload, "source")),
                      Json::object({{"source", source}}));
-        for (const auto& [collection, entry] : loose::members_or_none(contract.collections))
-            ledger::put_collection_owner(
-                records_, collection,
-                {name, entry.find("shared") != nullptr, entry.find("owned") != nullptr});
+        const auto parsed = parse_register(payload);
+        for (const auto& table : parsed->tables)
+            ledger::put_collection_owner(records_, table.name,
+                                         {name, table.is_shared, table.is_owned});
     }
     for (const auto& action : contract.actions) {
         auto function = lang::payload(action, {});

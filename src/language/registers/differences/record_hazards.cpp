@@ -37,26 +37,26 @@ struct StoredMember {
     const Json* fallback = nullptr;  // what a record without the member reads as
 };
 
-/// Adds the schemas to a description.  The entry must outlive this.
+/// Adds to a table how its records have each column.
 struct RecordLayout : Table {
-    explicit RecordLayout(const Json& entry)
-        : Table{parse(entry)}, schema{loose::member_or_null(entry, "schema")} {
-        const auto unique = loose::list_texts(entry, "unique");
-        for (const auto& [name, type] : list_member_schemas(schema)) {
-            auto names = stored_names(name);
+    explicit RecordLayout(const Table& table) : Table{table} {
+        for (const auto& one : has_objects ? table.columns : std::vector<Column>{}) {
+            auto names = lineage.stored_names(one.name);
             std::ranges::rotate(names, names.end() - 1);
             // Records from before the collection was owned have no owner.
             const bool is_required =
-                requires_member(schema, name) && !(is_owned && name == "owner");
-            stored[name] = {type, std::move(names), is_required, is_among(name, unique),
-                            loose::member_or_null(entry, "defaults").find(name)};
+                one.presence == Presence::always_stored && !(is_owned && one.name == "owner");
+            const auto fallback = table.lineage.defaults.find(one.name);
+            stored[one.name] = {one.schema, std::move(names), is_required, one.is_unique,
+                                fallback == table.lineage.defaults.end() ? nullptr
+                                                                         : &fallback->second};
         }
     }
+
     [[nodiscard]] bool has_records() const {
         return loose::text_or_empty(schema, "type") == "object";
     }
 
-    Json schema;
     std::map<std::string, StoredMember> stored;
 };
 
@@ -75,7 +75,7 @@ Json narrow_to_key(Json type, const Json& key_type) {
 class HazardSearch {
   public:
     HazardSearch(const EarlierCollection& earlier, const LaterCollection& later)
-        : earlier_{earlier}, later_{later}, old_{earlier.entry}, new_{later.entry} {
+        : earlier_{earlier}, later_{later}, old_{earlier.table}, new_{later.table} {
         if (!earlier.is_index_lost) return;
         for (auto& [name, member] : old_.stored) {
             member.type = without_references(member.type);
@@ -107,7 +107,7 @@ class HazardSearch {
     template <class... Values>
     void report(const std::string& path, const char* text, const Values&... values) {
         hazards_.push_back(
-            (path.empty() ? "The collection " : "The member " + path + " of ") + later_.name + ' ' +
+            (path.empty() ? "The collection " : "The member " + path + " of ") + new_.name + ' ' +
             fmt::format(fmt::runtime(text), values..., fmt::arg("origin", earlier_.origin)));
     }
 
@@ -129,14 +129,13 @@ class HazardSearch {
                               ? narrow_to_key(old->type, member.type)
                               : old->type,
                           member.type);
-        if (old != nullptr && old_.is_for_owner && !new_.is_for_owner &&
+        if (old != nullptr && old_.is_for_owner() && !new_.is_for_owner() &&
             has_private_part(old->type) && has_private_part(member.type))
             report(name, "is `private(owner)` in {origin}, so its writers expect that other "
                          "organisations cannot read it. Keep that, or use a new collection.");
         if (old != nullptr && member.is_unique && !old->is_unique)
             report_missing_index(name, "unique");
-        if (member.fallback &&
-            !loose::part_or_null(later_.entry, {"create_defaults", name}).is_null() &&
+        if (member.fallback && new_.column(name).default_value != *member.fallback &&
             (old == nullptr || !old->fallback || *old->fallback != *member.fallback))
             report(
                 name,
@@ -155,7 +154,8 @@ class HazardSearch {
             const auto is_other = [&](const auto& item) {
                 return &item.second != old && is_among(used, item.second.names);
             };
-            if (!is_among(used, old_.removed) && std::ranges::none_of(old_.stored, is_other))
+            if (!is_among(used, old_.lineage.removed) &&
+                std::ranges::none_of(old_.stored, is_other))
                 continue;
             report(name,
                    "uses the name {0}, under which records of {origin} or earlier can have "
@@ -216,7 +216,7 @@ class HazardSearch {
     }
 
     void check_lost_names() {
-        MemberNames kept = new_.removed;
+        MemberNames kept = new_.lineage.removed;
         for (const auto& [name, member] : new_.stored)
             kept.insert(kept.end(), member.names.begin(), member.names.end());
         const auto report_forgotten = [&](const MemberNames& names) {
@@ -225,9 +225,9 @@ class HazardSearch {
                     report(name, "can be in records from before {origin}. Add `removed {0};`.",
                            name);
         };
-        report_forgotten(old_.removed);
+        report_forgotten(old_.lineage.removed);
         for (const auto& [name, member] : old_.stored) {
-            if (is_among(name, new_.removed))
+            if (is_among(name, new_.lineage.removed))
                 report_forgotten(member.names);
             else if (!is_among(name, kept))
                 report_lost_member(name, member);
@@ -276,7 +276,7 @@ class HazardSearch {
 
     /// Only the index says which numbers are in use.
     void check_numbers() {
-        if (new_.is_numbered && (!old_.is_numbered || earlier_.is_index_lost))
+        if (new_.is_numbered() && (!old_.is_numbered() || earlier_.is_index_lost))
             report("", "cannot get running numbers, because this contract has not counted the "
                        "records of {origin}. Keep the type of its key, or use a new collection.");
     }

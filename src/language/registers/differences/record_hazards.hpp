@@ -10,28 +10,26 @@
 #include <string>
 #include <vector>
 
-#include "base/json.hpp"
 #include "registers/differences/type_changes.hpp"
+#include "registers/table.hpp"
 
 namespace registers {
 
 /// A collection as the version that has written its records describes it.
 struct EarlierCollection {
-    base::Json entry;    // as in the member `collections` of a contract token
+    const Table& table;
     std::string origin;  // such as "version 2"
     /// Another contract has kept the index behind `unique` and `ref`, so the new one lacks it.
     bool is_index_lost = false;
 };
 
 struct LaterCollection {
-    std::string name;
-    base::Json entry;
+    const Table& table;
     Expectation expectation = Expectation::exact_type;
     bool has_action_for_any_owner = false;
 };
 
 /// Returns a text for each hazard, which names the member, the earlier version and the correction.
-/// The entries need not be valid.
 std::vector<std::string> find_record_hazards(const EarlierCollection& earlier,
                                              const LaterCollection& later);
 

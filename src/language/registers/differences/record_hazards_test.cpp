@@ -353,9 +353,11 @@ TEST(RecordHazards, any_json_can_be_a_description) {
             odd.set(member.name, *base::parse_json(text));
             for (const auto& [before, after] : {std::pair{valid, odd}, {odd, valid}, {odd, odd}}) {
                 ContractDifference difference;
-                describe_collection_change("items", &before, after, difference);
+                const auto earlier = parse_table("items", before);
+                const auto later = parse_table("items", after);
+                describe_table_change(&earlier, later, difference);
                 EXPECT_EQ(difference.sentences.empty(), before == after) << member.name << text;
-                EXPECT_THAT(find_record_hazards({before, "version 1"}, {"items", after}),
+                EXPECT_THAT(find_record_hazards({earlier, "version 1"}, {later}),
                             testing::Each(HasSubstr("items")));
             }
         }

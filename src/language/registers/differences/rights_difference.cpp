@@ -45,25 +45,21 @@ struct Grant {
     }
 };
 
-std::string rename_path(const std::string& path, std::string table, const Json& later) {
+std::string rename_path(const std::string& path, const Table* table, const Register& later) {
     auto names = lang::split_path(path);
     for (auto& name : names | std::views::take(lang::kPathReferencesMax + 1)) {
-        const auto description = Table::parse(loose::part_or_null(later, {"collections", table}));
-        name = description.find_column(name);
-        table = description.type_of(name).target;
+        name = table->lineage.find_column(name);
+        table = &later.table(table->type_of(name).target);
     }
     return fmt::format("{}", fmt::join(names, "."));
 }
 
 /// Gives each column the name that it has in the later version, so that a rename is no difference.
-Rights rename_rights(Rights rights, const std::string& table, const Json& later) {
-    const auto description = Table::parse(loose::part_or_null(later, {"collections", table}));
-    const auto rename = [&](const std::string& name) { return description.find_column(name); };
+Rights rename_rights(Rights rights, const Table& table, const Register& later) {
+    const auto rename = [&](const std::string& name) { return table.lineage.find_column(name); };
     const auto rename_in = [&](ColumnRight& right) {
-        for (Json& comparison : right.where)
-            if (comparison.find("member") != nullptr)
-                comparison.set("member", rename_path(loose::text_or_empty(comparison, "member"),
-                                                     table, later));
+        for (auto& condition : right.where)
+            condition.column = rename_path(condition.column, &table, later);
         if (!right.columns) return;
         auto names = std::exchange(*right.columns, {});
         std::ranges::transform(names, names.begin(), rename);
@@ -98,17 +94,11 @@ std::vector<Grant> list_grants(const Rights& rights) {
 
 /// Returns the right to call a generated action, if the collection has it.
 std::vector<ColumnRight> find_action_right(const ContractDraft& draft, const std::string& table,
-                                           const char* verb) {
-    for (const Json& function : draft.functions) {
-        const auto name = loose::text_or_empty(function, "name");
-        const Json& action = loose::part_or_null(draft.payload, {"description", "actions", name});
-        if (loose::text_or_empty(action, "collection") == table &&
-            loose::text_or_empty(action, "verb") == verb)
-            return {{.roles = loose::list_texts(function, "roles"),
-                     .condition = loose::text_or_empty(action, "condition"),
-                     .needs_reason = loose::text_or_empty(action, "reason") == "required",
-                     .needs_own_key = action.find("own_key") != nullptr}};
-    }
+                                           Verb verb) {
+    for (const Json& function : draft.functions)
+        if (const auto& action = draft.parsed->action(loose::text_or_empty(function, "name"));
+            action.collection == table && action.verb == verb)
+            return {action.make_right(function)};
     return {};
 }
 
@@ -167,9 +157,8 @@ void describe_surplus(const std::string& table, const Grant& grant,
 /// Returns the roles that may create records, and may change only the columns that they name.
 std::vector<std::string> list_limited_creators(const ContractDraft& draft,
                                                const std::string& table) {
-    const auto create = find_action_right(draft, table, "create");
-    const auto updates =
-        Rights::parse(loose::part_or_null(draft.payload, {"collections", table})).updates;
+    const auto create = find_action_right(draft, table, Verb::create);
+    const auto& updates = draft.parsed->table(table).rights.updates;
     std::vector<std::string> roles;
     for (const auto& right : updates) lang::add_new_names(roles, right.roles);
     std::erase_if(roles, [&](const std::string& role) {
@@ -209,13 +198,14 @@ void describe_state_changes(const std::string& table, const Rights& before, cons
 
 void describe_rights_changes(const ContractDraft& before, const ContractDraft& draft,
                              ContractDifference& result) {
-    for (const auto& [table, entry] : loose::members_or_none(draft.payload, "collections")) {
-        const Json& earlier = loose::part_or_null(before.payload, {"collections", table});
-        if (earlier.find("rights") == nullptr && entry.find("rights") == nullptr) continue;
-        const auto old = rename_rights(Rights::parse(earlier), table, draft.payload);
-        auto next = rename_rights(Rights::parse(entry), table, draft.payload);
+    for (const auto& later : draft.parsed->tables) {
+        const auto& table = later.name;
+        const auto& earlier = before.parsed->table(table).rights;
+        if (!earlier.is_declared && !later.rights.is_declared) continue;
+        const auto old = rename_rights(earlier, later, *draft.parsed);
+        auto next = rename_rights(later.rights, later, *draft.parsed);
         if (old.divides_update() && !next.divides_update())
-            next.updates = find_action_right(draft, table, "update");
+            next.updates = find_action_right(draft, table, Verb::update);
         const auto said = result.sentences.size();
         describe_state_changes(table, old, next, result);
         const auto old_grants = list_grants(old);
@@ -227,7 +217,7 @@ void describe_rights_changes(const ContractDraft& before, const ContractDraft& d
             describe_surplus(table, grant, old_grants,
                              {"rights.added", "In the table {}, {} may {}."}, result);
         if (said == result.sentences.size() &&
-            !std::ranges::equal(old.steps, next.steps, {}, &StepRight::label, &StepRight::label))
+            !std::ranges::equal(old.steps, next.steps, {}, &StepRight::name, &StepRight::name))
             result.say({"rights.labels", "The labels of the steps of {} change."}, table);
         describe_limited_creators(before, draft, table, result);
     }

@@ -9,7 +9,7 @@ using base::Json;
 namespace {
 
 /// Spreadsheets write capital letters.
-Json read_boolean(const std::string& text, const MemberType& /*type*/) {
+Json read_boolean(const std::string& text, const ColumnType& /*type*/) {
     if (text == "true" || text == "TRUE" || text == "True" || text == "yes") return true;
     if (text == "false" || text == "FALSE" || text == "False" || text == "no") return false;
     return text;
@@ -30,6 +30,6 @@ constinit const ValueType kBooleanType{
     .is_comparable = is_boolean,
     .noun = "a Boolean",
     .advice = "Write true or false.",
-    .make_sql_type = [](const MemberType&) { return SqlType{"boolean"}; }};
+    .make_sql_type = [](const ColumnType&) { return SqlType{"boolean"}; }};
 
 }  // namespace registers

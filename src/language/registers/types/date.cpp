@@ -38,9 +38,9 @@ constinit const ValueType kDateType{
     .noun = "a date",
     .advice = "Write a day that exists as YYYY-MM-DD, such as 2027-01-25.",
     .make_sort_key = make_date_sort_key,
-    .make_sql_type = [](const MemberType&) { return SqlType{"date", kDatePattern}; },
+    .make_sql_type = [](const ColumnType&) { return SqlType{"date", kDatePattern}; },
     .make_cell_format =
-        [](const MemberType&) { return CellFormat{"yyyy\\-mm\\-dd", write_serial_date}; },
+        [](const ColumnType&) { return CellFormat{"yyyy\\-mm\\-dd", write_serial_date}; },
     .library_alias = "DateText"};
 
 }  // namespace registers

@@ -16,12 +16,12 @@ int count_decimals(std::string_view number) {
     return static_cast<int>(number.size() - number.find('.') - 1);
 }
 
-std::string write_zeros(const MemberType& type) {
+std::string write_zeros(const ColumnType& type) {
     return std::string(static_cast<std::size_t>(type.decimals), '0');
 }
 
 std::string describe_decimal(const Json& schema) {
-    const auto decimals = read_member_type(schema).decimals;
+    const auto decimals = read_column_type(schema).decimals;
     const auto digits = fmt::format("with at most {} {} after the point", decimals,
                                     decimals == 1 ? "digit" : "digits");
     if (const auto range = contract::DecimalRange::of_schema(schema))
@@ -31,7 +31,7 @@ std::string describe_decimal(const Json& schema) {
 }
 
 Json make_decimal_example(const Json& schema) {
-    const auto decimals = read_member_type(schema).decimals;
+    const auto decimals = read_column_type(schema).decimals;
     const auto [low, high] = read_limits(schema);
     return contract::write_decimal(std::clamp(contract::power_of_ten(decimals), low, high),
                                    decimals)
@@ -39,7 +39,7 @@ Json make_decimal_example(const Json& schema) {
 }
 
 /// Makes 1.500 of 1.5 and of 1.5000.  Returns a number that would need rounding as it is.
-Json read_decimal(const std::string& text, const MemberType& type) {
+Json read_decimal(const std::string& text, const ColumnType& type) {
     const auto point = std::min(text.find('.'), text.size());
     auto fraction = text.substr(std::min(point + 1, text.size()));
     fraction.erase(fraction.find_last_not_of('0') + 1);
@@ -63,20 +63,20 @@ std::optional<std::string> make_decimal_sort_key(const std::string& text) {
     return make_number_sort_key((*units - rest) / one, fraction);
 }
 
-SqlType make_numeric_type(const MemberType& type) {
+SqlType make_numeric_type(const ColumnType& type) {
     return {fmt::format("numeric({}, {})", contract::kDecimalDigitsMax, type.decimals),
             fmt::format("^-?[0-9]{{1,{}}}[.][0-9]{{{}}}$",
                         contract::kDecimalDigitsMax - type.decimals, type.decimals)};
 }
 
-std::optional<std::string> write_exact_number(const std::string& text, const MemberType& type) {
+std::optional<std::string> write_exact_number(const std::string& text, const ColumnType& type) {
     constexpr int kExactDigits = 15;
     const auto units = contract::parse_decimal(text, type.decimals);
     if (!units || std::abs(*units) >= contract::power_of_ten(kExactDigits)) return std::nullopt;
     return text;
 }
 
-CellFormat make_decimal_format(const MemberType& type) {
+CellFormat make_decimal_format(const ColumnType& type) {
     return {"0." + write_zeros(type),
             [type](const std::string& text) { return write_exact_number(text, type); }};
 }
@@ -91,7 +91,7 @@ constinit const ValueType kDecimalType{
         [](const Json& schema) {
             if (const auto range = contract::DecimalRange::of_schema(schema))
                 return range->to_source();
-            return fmt::format("decimal({})", read_member_type(schema).decimals);
+            return fmt::format("decimal({})", read_column_type(schema).decimals);
         },
     .make_example = make_decimal_example,
     .read = read_decimal,

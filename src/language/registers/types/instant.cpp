@@ -30,7 +30,7 @@ std::optional<std::int64_t> parse_time_offset(const std::string& text) {
     return seconds && text.starts_with('-') ? std::optional{-*seconds} : seconds;
 }
 
-Json read_instant(const std::string& text, const MemberType& /*type*/) {
+Json read_instant(const std::string& text, const ColumnType& /*type*/) {
     const auto seconds = parse_rfc3339(text);
     return seconds ? contract::write_instant(*seconds).value() : text;
 }
@@ -41,7 +41,7 @@ std::optional<std::string> make_instant_sort_key(const std::string& text) {
     return seconds ? std::optional{'5' + contract::write_instant(*seconds).value()} : std::nullopt;
 }
 
-SqlType make_timestamp_type(const MemberType& type) {
+SqlType make_timestamp_type(const ColumnType& type) {
     auto day = kDateType.make_sql_type(type).pattern;
     day.pop_back();  // the `$`
     return {"timestamptz", day + "T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"};

@@ -25,7 +25,7 @@ Json make_integer_example(const Json& schema) {
     return std::min(std::max<std::int64_t>(1, low), high);
 }
 
-Json read_integer(const std::string& text, const MemberType& /*type*/) {
+Json read_integer(const std::string& text, const ColumnType& /*type*/) {
     std::int64_t number = 0;
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
     const bool is_number = read.ec == std::errc{} && read.ptr == text.data() + text.size() &&
@@ -53,6 +53,6 @@ constinit const ValueType kIntegerType{
     .is_comparable = is_integer,
     .noun = "a whole number",
     .advice = "Write only digits, such as 42 or -7.",
-    .make_sql_type = [](const MemberType&) { return SqlType{"bigint"}; }};
+    .make_sql_type = [](const ColumnType&) { return SqlType{"bigint"}; }};
 
 }  // namespace registers

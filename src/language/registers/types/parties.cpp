@@ -21,7 +21,7 @@ constinit const ValueType kOrganisationType{
     .describe = [](const Json&) -> std::string { return "the id of an organisation"; },
     .write_source = [](const Json&) -> std::string { return "organisation"; },
     .make_example = [](const Json&) -> Json { return "alpha"; },
-    .make_sql_type = [](const MemberType&) { return SqlType{"text"}; },
+    .make_sql_type = [](const ColumnType&) { return SqlType{"text"}; },
     .library_alias = "OrganisationId"};
 
 constinit const ValueType kWalletType{
@@ -30,7 +30,7 @@ constinit const ValueType kWalletType{
     .describe = [](const Json&) -> std::string { return "the id of a wallet"; },
     .write_source = [](const Json&) -> std::string { return "wallet"; },
     .make_example = [](const Json&) -> Json { return std::string(kWalletIdCharacters, 'A'); },
-    .make_sql_type = [](const MemberType&) { return SqlType{"text"}; },
+    .make_sql_type = [](const ColumnType&) { return SqlType{"text"}; },
     .library_alias = "WalletId"};
 
 }  // namespace registers

@@ -23,7 +23,7 @@ std::string describe_text(const Json& schema) {
 }
 
 std::string write_text_source(const Json& schema) {
-    if (const auto target = read_member_type(schema).target; !target.empty())
+    if (const auto target = read_column_type(schema).target; !target.empty())
         return "ref " + target;
     const auto format = loose::text_or_empty(schema, "format");
     return (format.empty() ? "string" : format) + write_limits(schema);
@@ -46,6 +46,6 @@ constinit const ValueType kTextType{
     .describe = describe_text,
     .write_source = write_text_source,
     .make_example = make_text_example,
-    .make_sql_type = [](const MemberType&) { return SqlType{"text"}; }};
+    .make_sql_type = [](const ColumnType&) { return SqlType{"text"}; }};
 
 }  // namespace registers

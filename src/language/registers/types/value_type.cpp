@@ -31,14 +31,14 @@ std::string list_choices(const Json& choices) {
 
 }  // namespace
 
-MemberType read_member_type(const Json& schema) {
+ColumnType read_column_type(const Json& schema) {
     const auto format = contract::Format::of_schema(schema);
-    MemberType type{&value_type_of(read_kind(schema))};
+    ColumnType type{&value_type_of(read_kind(schema))};
     if (type.is(kDecimalType)) type.decimals = format.value().decimals;
     if (type.is(kTextType)) type.choices = loose::list_texts(schema, "enum");
     if (type.is(kTextType) && format) type.target = format->collection;
     if (type.is(kListType))
-        type.target = read_member_type(loose::member_or_null(schema, "items")).target;
+        type.target = read_column_type(loose::member_or_null(schema, "items")).target;
     return type;
 }
 
@@ -85,13 +85,13 @@ std::string describe_type(const Json& schema) {
                describe_file_limits(*file);
     if (const Json* constant = schema.find("const")) return base::write_json(*constant);
     if (const Json* choices = schema.find("enum")) return "one of " + list_choices(*choices);
-    return read_member_type(schema).kind->describe(schema);
+    return read_column_type(schema).kind->describe(schema);
 }
 
 std::string write_type_source(const Json& schema) {
     if (const auto file = contract::read_file_limits(schema)) return file->to_source();
     if (const Json* choices = schema.find("enum")) return "string(" + list_choices(*choices) + ')';
-    return read_member_type(schema).kind->write_source(schema);
+    return read_column_type(schema).kind->write_source(schema);
 }
 
 }  // namespace registers

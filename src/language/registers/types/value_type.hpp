@@ -29,7 +29,7 @@ struct CellFormat {
     std::function<std::optional<std::string>(const std::string& text)> write_number;
 };
 
-struct MemberType;
+struct ColumnType;
 
 struct ValueType {
     /// The members `type` and `format` of its schemas.  Without a format, it takes all others.
@@ -42,7 +42,7 @@ struct ValueType {
     /// Returns a small value.  It is null for lists and objects, which consist of other values.
     base::Json (*make_example)(const base::Json& schema) = nullptr;
     /// Returns the value that a user means with a text, or the text itself if it has none.
-    base::Json (*read)(const std::string& text, const MemberType& type) = nullptr;
+    base::Json (*read)(const std::string& text, const ColumnType& type) = nullptr;
 
     /// Whether a list can compare a member with this text.  Otherwise it shows the two others.
     bool (*is_comparable)(const std::string& text) = nullptr;
@@ -52,8 +52,8 @@ struct ValueType {
     /// Returns nothing if the text is no value of the type.
     std::optional<std::string> (*make_sort_key)(const std::string& text) = nullptr;
 
-    SqlType (*make_sql_type)(const MemberType& type) = nullptr;  // null: jsonb
-    CellFormat (*make_cell_format)(const MemberType& type) = nullptr;
+    SqlType (*make_sql_type)(const ColumnType& type) = nullptr;  // null: jsonb
+    CellFormat (*make_cell_format)(const ColumnType& type) = nullptr;
     const char* library_alias = nullptr;  // which library_types.cpp declares
 };
 
@@ -70,7 +70,7 @@ extern const ValueType kTextType;  // also a key, a reference or a choice
 extern const ValueType kWalletType;
 
 /// For a private member, this is the type of its plain value.
-struct MemberType {
+struct ColumnType {
     const ValueType* kind = &kAnyType;
     int decimals = 0;
     bool is_private = false;
@@ -78,11 +78,11 @@ struct MemberType {
     std::string target = {};                // the collection to which it or its items refer
 
     [[nodiscard]] bool is(const ValueType& type) const { return kind == &type; }
-    bool operator==(const MemberType&) const = default;
+    bool operator==(const ColumnType&) const = default;
 };
 
 /// The schema of a private value counts as a list.
-MemberType read_member_type(const base::Json& schema);
+ColumnType read_column_type(const base::Json& schema);
 
 /// Returns the limits of a number in units of its last digit, or of the length of a text or a list.
 std::pair<std::int64_t, std::int64_t> read_limits(const base::Json& schema);

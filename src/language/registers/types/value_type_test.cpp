@@ -32,7 +32,7 @@ TEST(ValueType, reads_describes_and_compares_its_own_example) {
              {R"({"type":"string","minLength":6,"maxLength":9})", "string(6..9)", "123456",
               R"("123456")"}}) {
         const auto schema = base::parse_json(text).value();
-        const auto type = read_member_type(schema);
+        const auto type = read_column_type(schema);
         const auto& kind = *type.kind;
         EXPECT_EQ(write_type_source(schema), source);
         EXPECT_NE(describe_type(schema), "");

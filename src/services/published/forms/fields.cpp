@@ -2,16 +2,9 @@
 #include "published/forms/fields.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "base/loose_json.hpp"
-#include "contract/disclosure.hpp"
-#include "lang/utc_offset.hpp"
-#include "registers/labels.hpp"
-#include "registers/schema.hpp"
-#include "registers/table.hpp"
-#include "registers/time_zone.hpp"
 
 namespace published {
 
@@ -20,14 +13,7 @@ using base::Json;
 
 namespace {
 
-using Labels = std::map<std::string, std::string>;
-
-std::string find_label(const Labels& labels, const std::string& subject,
-                       const std::string& otherwise) {
-    return labels.contains(subject) ? labels.at(subject) : otherwise;
-}
-
-Control choose_control(const registers::MemberType& type, const Json& schema) {
+Control choose_control(const registers::ColumnType& type, const Json& schema) {
     if (type.is(registers::kBooleanType) || !type.choices.empty()) return Control::choice;
     if (type.is(registers::kIntegerType)) return Control::integer;
     if (type.is(registers::kDecimalType)) return Control::decimal;
@@ -36,61 +22,40 @@ Control choose_control(const registers::MemberType& type, const Json& schema) {
     return loose::text_or_empty(schema, "format") == "text" ? Control::lines : Control::line;
 }
 
-/// The designer requires a column with a check, which makes an exception for old records while
-/// the type of the column changes.
-bool needs_answer(const Json& entry, const registers::Table& table, const std::string& column) {
-    const auto lists = [&](const char* part, const std::string& text) {
-        return std::ranges::count(loose::list_texts(entry, part), text) > 0;
-    };
-    if (table.defaults.contains(column) || lists("today", column) || lists("now", column))
-        return false;
-    const auto check = "exists(" + column + ')';
-    return registers::requires_member(loose::member_or_null(entry, "schema"), column) ||
-           lists("checks", check) ||
-           lists("checks", check + " || exists(" + table.find_replaced(column) + ')') ||
-           lists("checks", check + " || revision > 1");
-}
-
-std::vector<Field::Choice> list_choices(const Field& field, const Json& entry, const Labels& labels,
-                                        const Words& words) {
-    if (field.type.is(registers::kBooleanType))
+std::vector<Field::Choice> list_choices(const registers::Column& column, const Words& words) {
+    if (column.type.is(registers::kBooleanType))
         return {{"true", std::string{words.yes}}, {"false", std::string{words.no}}};
-    const auto retired = loose::list_texts(loose::part_or_null(entry, {"retired", field.name}));
     std::vector<Field::Choice> choices;
-    for (const auto& choice : field.type.choices)
-        if (std::ranges::count(retired, choice) == 0)
-            choices.push_back({choice, find_label(labels, field.name + '=' + choice, choice)});
+    for (const auto& choice : column.choices)
+        if (!choice.is_retired && std::ranges::count(column.type.choices, choice.value) > 0)
+            choices.push_back(
+                {choice.value, choice.labels.choose(std::string{words.code}, choice.value)});
     return choices;
 }
 
 }  // namespace
 
-Questionnaire Questionnaire::make(const Json& contract, const registers::Form& form,
+Questionnaire Questionnaire::make(const registers::Register& contract, const registers::Form& form,
                                   const FormWords& words) {
-    const auto list_labels = [&](const std::string& prefix) {
-        return registers::choose_labels(contract, prefix, std::string{words.common->code});
-    };
-    const auto entry = registers::find_collection_entry(contract, form.collection);
-    const auto table = registers::Table::parse(entry);
-    const auto labels = list_labels(form.collection + '.');
-    Questionnaire result{find_label(list_labels("view:"), form.name, form.name),
-                         find_label(list_labels("comment:view:"), form.name, form.introduction)};
-    auto zone_name = registers::read_time_zone(contract);
-    if (zone_name.empty()) zone_name = "UTC" + lang::read_utc_offset(contract).write();
+    const std::string language{words.common->code};
+    Questionnaire result{form.labels.choose(language, form.name),
+                         form.introductions.choose(language, form.introduction)};
+    const auto zone_name =
+        contract.time_zone.empty() ? "UTC" + contract.utc_offset.write() : contract.time_zone;
     const auto zone = text::find_time_zone(zone_name);
-    for (const auto& column : form.columns) {
-        const Json& stored = loose::part_or_null(entry, {"schema", "properties", column});
-        const auto plain = contract::plain_schema(stored).value_or(stored);
-        Field field{.name = column,
-                    .label = find_label(labels, column, registers::write_in_words(column)),
-                    .control = choose_control(table.type_of(column), plain),
-                    .is_required = needs_answer(entry, table, column),
-                    .type = table.type_of(column),
+    for (const auto& name : form.columns) {
+        const auto& column = contract.table(form.collection).column(name);
+        const auto plain = column.plain_schema();
+        Field field{.name = name,
+                    .label = column.labels.choose(language, registers::write_in_words(name)),
+                    .control = choose_control(column.type, plain),
+                    .is_required = column.is_required() && !column.has_default(),
+                    .choices = list_choices(column, *words.common),
+                    .type = column.type,
                     .zone_name = zone_name,
                     .zone = zone};
         // With a malformed schema, the field accepts no answer.
         if (auto parsed = contract::Schema::parse(plain)) field.schema = std::move(*parsed);
-        field.choices = list_choices(field, entry, labels, *words.common);
         result.fields.push_back(std::move(field));
     }
     return result;

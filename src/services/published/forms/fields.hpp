@@ -10,8 +10,7 @@
 #include "base/json.hpp"
 #include "contract/schema.hpp"
 #include "published/forms/form_words.hpp"
-#include "registers/form.hpp"
-#include "registers/types/value_type.hpp"
+#include "registers/register.hpp"
 #include "text/time_zones.hpp"
 
 namespace published {
@@ -30,7 +29,7 @@ struct Field {
     Control control = Control::lines;
     bool is_required = false;
     std::vector<Choice> choices = {};
-    registers::MemberType type = {};
+    registers::ColumnType type = {};
     contract::Schema schema = {};  // of the plain value
     /// A time is typed in this zone, such as `Europe/Berlin` or `UTC+01:00`.
     std::string zone_name = {};
@@ -47,7 +46,7 @@ struct Questionnaire {
     std::string introduction = {};
     std::vector<Field> fields = {};
 
-    static Questionnaire make(const base::Json& contract, const registers::Form& form,
+    static Questionnaire make(const registers::Register& contract, const registers::Form& form,
                               const FormWords& words);
     /// Returns a FormPreview of openapi/schemas.json, without `version` and `retention`.
     [[nodiscard]] base::Json describe() const;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
-#include <memory>
 #include <optional>
 #include <string>
 
@@ -8,21 +7,20 @@
 #include "engine/view.hpp"
 #include "published/forms/fields.hpp"
 #include "published/offer.hpp"
-#include "registers/form.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace published {
 
 /// A form in the present version of the contract that owns its collection.
 struct OfferedForm : Offer {
-    registers::Form form;
-    registers::Table table;
+    const registers::Form& form;    // of `contract`
+    const registers::Table& table;  // of `contract`
     Questionnaire english;
     Questionnaire german;
     std::string fingerprint;  // of all that a stranger reads
-    bool takes_records;       // the table has a `create` right, and is not closed
 
-    OfferedForm(const std::shared_ptr<const base::Json>& record, const registers::Form& declared);
+    /// `declared` is one of the forms of `owner`.
+    OfferedForm(const registers::SharedRegister& owner, const registers::Form& declared);
 
     [[nodiscard]] const Questionnaire& choose_language(const FormWords& words) const {
         return &words == &kGermanForm ? german : english;

@@ -62,7 +62,7 @@ api::Response present_outcome(const Questionnaire& form, const FormState& state,
 bool follow_columns(const OfferedForm& offered, Submission& sent) {
     bool are_asked = true;
     for (auto& [name, answer] : std::exchange(sent.answers, {})) {
-        const auto column = offered.table.find_column(name);
+        const auto column = offered.table.lineage.find_column(name);
         if (std::ranges::count(offered.form.columns, column) == 0 ||
             !sent.answers.emplace(column, std::move(answer)).second)
             are_asked = false;
@@ -103,7 +103,7 @@ api::Response Reception::preview(const OfferedForm& offered, const api::Request&
     const auto state = begin_page(request);
     auto answer = offered.choose_language(*state.words).describe();
     answer.set("retention", state.retention);
-    answer.set("version", offered.version());
+    answer.set("version", offered.contract->version);
     return api::json_response(answer);
 }
 
@@ -142,9 +142,9 @@ void Reception::receive(const std::shared_ptr<const OfferedForm>& offered,
         respond(present_outcome(offered->choose_language(*state.words), state, outcome));
     };
     if (receipts_->await(digest, answer))
-        inbox_->add(
-            {offered->form.collection, offered->form.name, offered->version(), std::move(values)},
-            std::bind_front(&Receipts::finish, receipts_, digest));
+        inbox_->add({offered->form.collection, offered->form.name, offered->contract->version,
+                     std::move(values)},
+                    std::bind_front(&Receipts::finish, receipts_, digest));
 }
 
 }  // namespace published

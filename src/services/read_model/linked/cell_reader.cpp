@@ -55,7 +55,7 @@ CellReader::CellReader(Request& request, std::string name, Collection collection
       look_ups_left_{std::max(kLookUpsMin, collection_.count_records() / kPassedRecordsPerLookUp)} {
     if (request.at == request.queries.height()) return;
     changed_ = list_changed_after(collection_, request.at);
-    form_.emplace(collection_, name_, request.queries.block().state, request.at);
+    conversions_ = read_conversions(collection_, name_, request.queries.block().state, request.at);
 }
 
 void CellReader::count_look_up() {
@@ -72,8 +72,8 @@ bool CellReader::has_changed(std::int64_t record) const {
 }
 
 bool CellReader::is_unconverted(const std::string& member) const {
-    return (form_ && form_->is_converted(member)) ||
-           !collection_.description.find_replaced(member).empty();
+    return (conversions_ && conversions_->predecessors.contains(member)) ||
+           !collection_.description->lineage.find_replaced(member).empty();
 }
 
 void CellReader::load_keys() {
@@ -122,9 +122,9 @@ const Json& CellReader::load_row(std::int64_t record) {
     loaded_record_ = record;
     loaded_row_ = {};
     if (!row.next() || row.view(0).empty()) return loaded_row_;
-    loaded_row_ = form_ && form_->has_conversions()
-                      ? form_->show(parse_members(row.view(0)))
-                      : parse_members(row.view(0), collection_.description);
+    loaded_row_ = conversions_ ? collection_.description->converted_form(parse_members(row.view(0)),
+                                                                         *conversions_)
+                               : parse_members(row.view(0), *collection_.description);
     return loaded_row_;
 }
 
@@ -136,12 +136,13 @@ bool CellReader::is_outdated(std::int64_t record) {
 
 Cell CellReader::read(std::int64_t record, const std::string& member) {
     request_.budget.spend(1);
-    if (collection_.description.computed.contains(member) && is_outdated(record))
+    if (collection_.description->column(member).origin == registers::Origin::computed &&
+        is_outdated(record))
         return std::unexpected{Cause::outdated};
     if (auto known = read_sort_key(record, member)) return std::move(*known);
     auto stored = read_stored(record, member);
     if (!stored || stored->is_null()) return stored;
-    auto value = registers::read_in_type(*stored, collection_.description.type_of(member));
+    auto value = registers::read_in_type(*stored, collection_.description->type_of(member));
     if (!value)
         return std::unexpected{is_unconverted(member) ? Cause::not_converted : Cause::invalid};
     return std::move(*value);
@@ -149,13 +150,13 @@ Cell CellReader::read(std::int64_t record, const std::string& member) {
 
 void CellReader::note_input(const std::string& key, const std::string& member) const {
     if (reader_ != nullptr && reader_->reads() != nullptr &&
-        collection_.description.type_of(member).is_private)
+        collection_.description->type_of(member).is_private)
         reader_->reads()->add({name_, {member}, true}, key);
 }
 
 std::optional<Cell> CellReader::read_sort_key(std::int64_t record, const std::string& member) {
     if (has_changed(record) || !collection_.members.contains(member)) return std::nullopt;
-    const auto& type = collection_.description.type_of(member);
+    const auto& type = collection_.description->type_of(member);
     bool is_withheld = reader_ == nullptr;
     // A page waits neither for the private terms after a start, nor for rules to test all records.
     if (const auto* terms = collection_.private_terms;
@@ -185,9 +186,9 @@ Cell CellReader::read_stored(std::int64_t record, const std::string& member) {
     if (!has_erased_cells_) return Json{};
     count_look_up();
     auto erased = read_erased_names(database_, record, request_.at);
-    if (form_) erased = form_->show(std::move(erased));
+    if (conversions_) erased = add_converted_names(std::move(erased), *conversions_);
     // The evaluator reads the old member of a cell that is not converted.
-    if (!registers::names_column(collection_.description, erased, member)) return Json{};
+    if (!registers::names_column(*collection_.description, erased, member)) return Json{};
     return std::unexpected{Cause::erased};
 }
 
@@ -224,7 +225,7 @@ RecordIds CellReader::list_present_referring(const std::string& index,
 
 RecordIds CellReader::list_referring(const std::string& path, const std::string& key) {
     if (!collection_.members.contains(path.substr(0, path.find('.')))) return {};
-    const auto& description = collection_.description;
+    const auto& description = *collection_.description;
     const auto index = name_reference_index(description, path);
     const Json value{key};
     const auto sort_key = sort_key_of(&value);

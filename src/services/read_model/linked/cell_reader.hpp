@@ -16,7 +16,7 @@
 #include <vector>
 
 #include "api/records/queries.hpp"
-#include "read_model/earlier_form.hpp"
+#include "read_model/conversions.hpp"
 #include "read_model/selection.hpp"
 #include "registers/derived/evaluator.hpp"
 #include "registers/table.hpp"
@@ -90,8 +90,8 @@ class CellReader {
     const api::PrivateReader* reader_;
     Database& database_ = collection_.database;
     bool has_erased_cells_;
-    std::optional<EarlierForm> form_;
-    RecordIds changed_;  // after the height of the request
+    std::optional<registers::Lineage> conversions_;  // since the height of the request
+    RecordIds changed_;                              // after the height of the request
     std::optional<RecordIds> outdated_;
     std::int64_t look_ups_left_;
 

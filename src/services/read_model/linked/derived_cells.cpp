@@ -12,10 +12,11 @@ using registers::Cause;
 using registers::Cell;
 
 DerivedCells::DerivedCells(LinkedTables& tables, const api::RecordQuery& query,
-                           const Json& contract, const std::vector<std::string>& names)
+                           registers::DerivedColumns formulas,
+                           const std::vector<std::string>& names)
     : tables_{tables},
       collection_{query.collection},
-      columns_{contract},
+      columns_{std::move(formulas)},
       evaluator_{columns_, *this, query.today.value()},
       shown_{columns_, *this, query.today.value()} {
     const auto* reader = query.find_reader ? query.find_reader(collection_) : nullptr;
@@ -37,7 +38,7 @@ std::expected<std::vector<std::string>, Cause> DerivedCells::list_referring(
     auto& table = tables_.open(reference.collection);
     // The index would miss some records, and the result would be a partial one.
     if (table.is_unconverted(reference.member) ||
-        table.collection().description.type_of(reference.member).is_private)
+        table.collection().description->type_of(reference.member).is_private)
         return std::unexpected{Cause::not_converted};
     std::vector<std::string> keys;
     for (const auto record : table.list_referring(reference.member, key))
@@ -83,7 +84,7 @@ std::vector<DerivedCells::Result> DerivedCells::compute_column(
     return cells;
 }
 
-Verdict DerivedCells::test(std::int64_t record, const std::vector<Filter>& filters) {
+Verdict DerivedCells::test(std::int64_t record, const std::vector<SortKeyFilter>& filters) {
     auto verdict = Verdict::passes;
     for (const auto& filter : filters) {
         if (!has(filter.member) || verdict == Verdict::fails) continue;

@@ -24,9 +24,9 @@ class DerivedCells final : private registers::DerivedSource {
         registers::Cell value;
     };
 
-    /// `contract` declares the columns with these names.  Requires: the query has `today`.
-    DerivedCells(LinkedTables& tables, const api::RecordQuery& query, const base::Json& contract,
-                 const std::vector<std::string>& names);
+    /// `names` are columns of the listed collection.  Requires: the query has `today`.
+    DerivedCells(LinkedTables& tables, const api::RecordQuery& query,
+                 registers::DerivedColumns formulas, const std::vector<std::string>& names);
 
     [[nodiscard]] bool has(const std::string& name) const { return own_.contains(name); }
     /// Returns the member `derived` of a row.  It has marks instead of throwing TooManyCells.
@@ -35,7 +35,7 @@ class DerivedCells final : private registers::DerivedSource {
     std::vector<Result> compute_column(const std::string& name,
                                        const std::optional<RecordIds>& selected);
     /// Applies those of the filters that name derived columns.
-    Verdict test(std::int64_t record, const std::vector<Filter>& filters);
+    Verdict test(std::int64_t record, const std::vector<SortKeyFilter>& filters);
 
   private:
     registers::Cell read(const registers::DerivedInput& input, const std::string& key) override;

@@ -16,6 +16,7 @@
 #include "private_data/snapshot.hpp"
 #include "read_model/reader.hpp"
 #include "read_model/records_fixture.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace read_model {
 
@@ -35,7 +36,7 @@ collection fees {
 
 struct DerivedFees : testing::Test, RecordsFixture {
     DerivedFees() : RecordsFixture{"null"} {
-        index.describe(1, base::loose::part_or_null(club, {"collections", "fees"}));
+        index.describe(1, registers::extract_table(club, "fees"));
         put("plain", R"({"gross":2,"net":1,"size":"5"})");
     }
 
@@ -45,7 +46,8 @@ struct DerivedFees : testing::Test, RecordsFixture {
         cells.reset();
         linked.emplace(reader, query,
                        [this](const api::RecordQuery&) { return Collection{database, 1}; });
-        cells.emplace(*linked, query, club, std::vector<std::string>{"total"});
+        cells.emplace(*linked, query, registers::parse_register(club)->formulas,
+                      std::vector<std::string>{"total"});
     }
     /// Returns the total, or the cause of its mark.
     std::string show(const std::string& key) {

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "api/records/record_filters.hpp"
 #include "lang/rights/paths.hpp"
 
 namespace read_model {
@@ -19,17 +18,17 @@ Verdict negate_if(bool is_negated, Verdict verdict) {
 /// The cell of a column that is not converted has its value in another member.
 registers::Cell read_compared(CellReader& table, std::int64_t record, const std::string& member) {
     auto cell = table.read(record, member);
-    const auto old = table.collection().description.find_replaced(member);
+    const auto old = table.collection().description->lineage.find_replaced(member);
     if (!cell || !cell->is_null() || old.empty()) return cell;
     if (const auto earlier = table.read(record, old); earlier && earlier->is_null()) return cell;
     return std::unexpected{registers::Cause::not_converted};
 }
 
 Verdict compare_cell(CellReader& table, std::int64_t record, const std::string& member,
-                     const api::RecordQuery::Filter& filter) {
+                     const registers::Condition& filter) {
     const auto cell = read_compared(table, record, member);
     if (!cell) return Verdict::undecided;
-    const auto* kind = table.collection().description.type_of(member).kind;
+    const auto* kind = table.collection().description->type_of(member).kind;
     return to_verdict(make_plain_filter(filter, kind).accepts(sort_key_of(&*cell, kind)));
 }
 
@@ -44,9 +43,12 @@ RecordIds list_sorted_referring(CellReader& table, const std::string& member,
 
 LinkConditions::LinkConditions(LinkedTables& tables, const api::RecordQuery& query)
     : tables_{tables}, own_{tables.open(query.collection)} {
-    for (const auto& filter : query.links.paths)
-        paths_.push_back({&filter, lang::split_path(filter.member)});
-    for (const auto& search : query.links.searches) searches_.push_back({&search});
+    for (const auto& link : query.links) {
+        if (link.is_search())
+            searches_.push_back({&link});
+        else
+            paths_.push_back({&link, lang::split_path(link.column)});
+    }
 }
 
 Verdict LinkConditions::test(std::int64_t record) {
@@ -55,8 +57,8 @@ Verdict LinkConditions::test(std::int64_t record) {
         if (verdict != Verdict::fails) verdict = combine(verdict, test_path(path, 0, own_, record));
     for (auto& search : searches_)
         if (verdict != Verdict::fails)
-            verdict =
-                combine(verdict, negate_if(search.wanted->is_negated, test_search(search, record)));
+            verdict = combine(verdict, negate_if(search.wanted->op == registers::Operator::none,
+                                                 test_search(search, record)));
     return verdict;
 }
 
@@ -66,7 +68,7 @@ Verdict LinkConditions::test_path(Path& path, std::size_t step, CellReader& tabl
     if (step + 1 == path.names.size()) return compare_cell(table, record, member, *path.filter);
     const auto key = read_compared(table, record, member);
     if (!key) return Verdict::undecided;
-    const auto& target = table.collection().description.type_of(member).target;
+    const auto& target = table.collection().description->type_of(member).target;
     if (key->string() == nullptr || target.empty()) return Verdict::fails;
     const auto [known, is_new] = path.known.try_emplace({step, *key->string()}, Verdict::fails);
     if (!is_new) return known->second;
@@ -77,9 +79,9 @@ Verdict LinkConditions::test_path(Path& path, std::size_t step, CellReader& tabl
 }
 
 RecordIds LinkConditions::list_candidates(Search& search, CellReader& table, std::int64_t record) {
-    for (const auto& one : search.wanted->comparisons)
-        if (one.filter.op == api::FilterOperator::refers && !search.of_caller)
-            search.of_caller = list_sorted_referring(table, one.filter.member, one.filter.value);
+    for (const auto& one : search.wanted->where)
+        if (one.op == registers::Operator::refers && !search.of_caller)
+            search.of_caller = list_sorted_referring(table, one.column, one.write_value());
     const auto& reference = search.wanted->reference;
     if (reference.empty()) return search.of_caller.value();
     return intersect(search.of_caller,
@@ -87,23 +89,23 @@ RecordIds LinkConditions::list_candidates(Search& search, CellReader& table, std
 }
 
 Verdict LinkConditions::test_search(Search& search, std::int64_t record) {
-    auto& table = tables_.open(search.wanted->collection);
-    auto comparisons = search.wanted->comparisons;
+    auto& table = tables_.open(search.wanted->table);
+    auto comparisons = search.wanted->where;
     // The index misses the records that are not converted.
     auto found =
         table.is_unconverted(search.wanted->reference) ? Verdict::undecided : Verdict::fails;
-    for (auto& [filter, other, is_negated] : comparisons) {
-        if (other.empty()) continue;
-        const auto value = read_compared(own_, record, other);
+    for (auto& one : comparisons) {
+        if (one.other.empty()) continue;
+        const auto value = read_compared(own_, record, one.other);
         if (!value) return Verdict::undecided;
         if (value->is_null()) return Verdict::fails;
-        filter.value = api::write_filter_value(*value);
+        one.value = *value;
     }
     for (const auto candidate : list_candidates(search, table, record)) {
         auto verdict = Verdict::passes;
-        for (const auto& [filter, other, is_negated] : comparisons)
-            verdict = combine(verdict, negate_if(is_negated, compare_cell(table, candidate,
-                                                                          filter.member, filter)));
+        for (const auto& one : comparisons)
+            verdict = combine(verdict, negate_if(one.is_negated,
+                                                 compare_cell(table, candidate, one.column, one)));
         if (verdict == Verdict::passes) return verdict;
         if (verdict == Verdict::undecided) found = verdict;
     }

@@ -27,12 +27,12 @@ class LinkConditions {
 
   private:
     struct Path {
-        const api::RecordQuery::Filter* filter;
+        const registers::Condition* filter;
         std::vector<std::string> names;
         std::map<std::pair<std::size_t, std::string>, Verdict> known = {};  // by step and key
     };
     struct Search {
-        const api::RecordQuery::RowSearch* wanted;
+        const registers::Condition* wanted;
         std::optional<RecordIds> of_caller = {};  // they are the same for each listed record
     };
 

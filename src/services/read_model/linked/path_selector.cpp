@@ -16,9 +16,9 @@ RecordIds select_by_reference(const Collection& table, const std::string& refere
     return table.list_in_ranges({reference, reference, std::move(keys)});
 }
 
-RecordIds select_by_filter(const Collection& table, const api::RecordQuery::Filter& filter) {
+RecordIds select_by_filter(const Collection& table, const registers::Condition& filter) {
     const api::RecordQuery query{.collection = {}, .filters = {filter}};
-    const auto filters = make_filters(table.database, query, table.description);
+    const auto filters = make_filters(table.database, query, *table.description);
     if (table.members.empty() || refuse_members(table, query, filters, "")) return {};
     return apply_filters(table, std::nullopt, filters).value();
 }
@@ -54,7 +54,7 @@ SortKeyRanges PathSelector::find_keys(const api::ReadRule& rule,
 bool PathSelector::may_follow(const api::ReadRule& rule, const api::ReachedColumn& column,
                               const Collection& table, std::int64_t record) const {
     if (!rule.is_restricted && !column.is_private()) return true;
-    if (table.private_terms != nullptr && table.description.has_private) {
+    if (table.private_terms != nullptr && table.description->has_private()) {
         const auto number = static_cast<std::size_t>(record - table.first_record());
         if (const auto* facts = table.private_terms->records().at(number).find_facts(*column.table))
             return rights_.may_follow(rule, column, *facts);

@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/loose_json.hpp"
 #include "contract/contract.hpp"
 
 namespace read_model {
@@ -21,11 +20,10 @@ constexpr int kSearchedReferencesMax = 2;
 constexpr int kInnerTitlesMax = 2;
 
 std::vector<std::string> list_title_members(const Collection& collection) {
-    if (!collection.description.is_declared) return {"name", "title"};
-    const auto pattern = base::loose::text_or_empty(
-        read_collection_entry(collection.database, collection.id), "title");
-    if (pattern.empty()) return collection.description.key;
-    auto members = collection.description.members;
+    if (!collection.description->is_declared) return {"name", "title"};
+    const auto& pattern = collection.description->title;
+    if (pattern.empty()) return collection.description->key;
+    auto members = collection.description->list_names();
     std::erase_if(members, [&](const auto& name) { return !pattern.contains('{' + name + '}'); });
     return members;
 }
@@ -47,16 +45,16 @@ std::string guess_target(Database& database, std::string noun) {
 
 /// Returns an empty text unless the path is that of a public reference.
 std::string find_target(const Collection& collection, const std::string& path) {
-    const auto& type = collection.description.type_of(path);
+    const auto& type = collection.description->type_of(path);
     if (type.is_private || collection.is_private(path) || is_items(path)) return "";
-    const bool is_certain = collection.description.is_declared || !type.target.empty() ||
+    const bool is_certain = collection.description->is_declared || !type.target.empty() ||
                             !collection.members.contains(path);
     return is_certain ? type.target : guess_target(collection.database, path);
 }
 
 std::vector<std::string> list_member_paths(const Collection& collection) {
     std::set<std::string> paths;
-    for (const auto& path : collection.description.types | std::views::keys) paths.insert(path);
+    for (const auto* column : collection.description->list_with_parts()) paths.insert(column->path);
     for (const auto& name : collection.members | std::views::keys) paths.insert(name);
     return {paths.begin(), paths.end()};
 }
@@ -98,7 +96,7 @@ struct TitleSearch {
             return !has_term(words + ' ', term, is_whole);
         });
         const bool follows_all =
-            depth + 1 < kSearchedReferencesMax && table.collection().description.is_declared;
+            depth + 1 < kSearchedReferencesMax && table.collection().description->is_declared;
         const auto paths = follows_all ? list_member_paths(table.collection()) : members;
         return titled[{name, depth}] = add_referring(std::move(ids), table, paths, depth + 1);
     }

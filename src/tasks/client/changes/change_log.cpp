@@ -44,8 +44,8 @@ class ChangeLogPages {
         : node_{node},
           newer_{selection.needs_unchanged ? "&compact=true" : "&compact=true&only_changed=true"},
           keeps_digests_{selection.keeps_digests} {
-        for (auto& collection : request_collections(node))
-            collections_[collection.name] = collection;
+        for (const auto& collection : request_collections(node))
+            collections_[collection->name] = collection;
     }
 
     RowsAnswer request(const std::string& query) {
@@ -67,13 +67,14 @@ class ChangeLogPages {
     }
 
     Json reveal(const RowsAnswer& page, const Json& item) {
-        const auto& collection = collections_[text_of(item, "collection")];
+        auto& collection = collections_[text_of(item, "collection")];
+        if (!collection) collection = make_bare_table(text_of(item, "collection"));
         const auto open = [&](const std::string& name, const Json& value) {
             if (keeps_digests_) return value;
             if (name != "before" && name != "after") return page.values.reveal(value);
             const Json& states =
                 base::loose::member_or_null(base::loose::member_or_null(item, "cells"), name);
-            return page.read_cells(collection, states, value).to_record();
+            return page.read_cells(*collection, states, value).to_record();
         };
         Json::Object change;
         change.reserve(members_of(item).size());
@@ -105,7 +106,7 @@ class ChangeLogPages {
     bool keeps_digests_;
     bool has_tried_ = false;  // to sign in
     bool is_signed_in_ = false;
-    std::map<std::string, ListedCollection> collections_;
+    std::map<std::string, registers::SharedTable> collections_;
 };
 
 }  // namespace

@@ -14,12 +14,13 @@
 #include "client/errors.hpp"
 #include "client/records.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/catalog.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/document_difference.hpp"
 #include "registers/differences/offline_registry.hpp"
 #include "registers/differences/schema_members.hpp"
-#include "registers/lineage.hpp"
-#include "registers/table.hpp"
+#include "registers/parser/earlier_sources.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace client {
 
@@ -68,8 +69,7 @@ registers::ContractDraft make_next_draft(const Source& source, const lang::Linea
     if (file.generation < 4 || lineage.empty())
         return registers::make_contract_draft(source.contract, source.text);
     const auto next = lang::compile(source.text, file.generation, file.operand_order, lineage);
-    if (!next)
-        throw RefusedError{lang::format_diagnostic(next.error().front(), source.text, source.file)};
+    if (!next) throw NextVersionError{next.error(), source};
     return registers::make_contract_draft(*next, source.text);
 }
 
@@ -101,26 +101,30 @@ base::Json::Array request_wordings(const Node& node, const NodeRecords& records)
 void compare_with_state(ComparedContract& contract, const contract::RecordView& state,
                         const std::vector<std::string>& functions,
                         const registers::FunctionSources& sources) {
-    const auto& payload = contract.draft.payload;
+    const auto& next = *contract.draft.parsed;
     contract.difference = registers::compare_contract(contract.draft, state, functions, sources);
-    contract.heading = registers::announce_contract(payload, state).text;
-    const auto registered = ledger::find_contract(state, text_of(payload, "name"));
+    contract.heading = registers::announce_contract(contract.draft.payload, state).text;
+    const auto registered = registers::find_register(state, next.name);
     contract.is_registered =
-        registered && !registered->find("retired") &&
-        (contract.difference.sentences.empty() ||
-         lang::read_generation(*registered) < lang::read_generation(payload)) &&
-        member_of(*registered, "source") == member_of(payload, "source");
+        !registered->name.empty() && !registered->is_retired &&
+        (contract.difference.sentences.empty() || registered->generation < next.generation) &&
+        registered->source_id == next.source_id;
 }
 
 }  // namespace
+
+NextVersionError::NextVersionError(std::vector<lang::Diagnostic> found, const Source& source)
+    : RefusedError{lang::format_diagnostic(found.front(), source.text, source.file)},
+      diagnostics{std::move(found)} {}
 
 ComparedContract::ComparedContract(const Node& node, const Source& source) {
     NodeRecords records{node};
     const auto keys = records.load("functions");
     draft = make_next_draft(source, request_lineage(source.contract.file.name, records, keys));
     compare_with_state(*this, records, keep_function_names(keys), request_function_sources(node));
-    if (const auto registered = ledger::find_contract(records, source.contract.file.name))
-        std::ranges::move(registers::describe_broken_wordings(*registered, draft.payload,
+    if (const auto registered = registers::find_register(records, source.contract.file.name);
+        !registered->name.empty())
+        std::ranges::move(registers::describe_broken_wordings(*registered, *draft.parsed,
                                                               request_wordings(node, records)),
                           std::back_inserter(difference.sentences));
 }
@@ -135,19 +139,17 @@ ComparedContract::ComparedContract(const Source& earlier, const Source& source)
 
 std::vector<std::string> describe_unconverted(const Node& node, const ComparedContract& contract) {
     std::vector<std::string> warnings;
-    for (const auto& [name, entry] :
-         base::loose::members_or_none(contract.draft.payload, "collections")) {
-        const auto next = registers::Table::parse(entry);
-        if (next.removed.empty()) continue;
-        const auto present = registers::Table::parse(request_collection_entry(node, name));
-        for (const auto& [column, old] : present.replaced) {
-            const auto is_removed = std::ranges::count(next.removed, old) > 0;
-            if (const auto count = is_removed ? count_unconverted(node, name, column) : 0;
+    for (const auto& next : contract.draft.parsed->tables) {
+        if (next.lineage.removed.empty()) continue;
+        const auto present = request_table(node, next.name);
+        for (const auto& [column, old] : present->lineage.replaced) {
+            const bool is_removed = next.lineage.is_removed(old);
+            if (const auto count = is_removed ? count_unconverted(node, next.name, column) : 0;
                 count > 0)
                 warnings.push_back(fmt::format(
                     "Records of {} that are not converted to {}: {}. This version removes {}, so "
                     "their cells become empty.",
-                    name, column, count, old));
+                    next.name, column, count, old));
         }
     }
     return warnings;
@@ -166,13 +168,11 @@ std::string find_version_2_feature(const lang::Contract& contract) {
         return "collections that declare their members";
     if (std::ranges::any_of(collections, &lang::Collection::is_owned)) return "organisations";
     if (!contract.file.views.empty()) return "views";
-    const auto has_types = [](const base::JsonMember& one) {
-        return uses_formats(one.value.find("schema"));
-    };
+    const auto parsed = registers::parse_register(contract);
     if (std::ranges::any_of(contract.actions,
                             [](const auto& one) { return uses_formats(&one.params); }) ||
-        (contract.collections.members() &&
-         std::ranges::any_of(*contract.collections.members(), has_types)))
+        std::ranges::any_of(parsed->tables,
+                            [](const auto& one) { return uses_formats(&one.schema); }))
         return "the type date, decimal, key, ref or text";
     if (std::ranges::any_of(contract.actions, [](const auto& one) { return one.image.ports > 1; }))
         return "organisations, dates, decimals, keys of several parts or `delete` for a member";

@@ -4,11 +4,21 @@
 #include <vector>
 
 #include "client/contract_source.hpp"
+#include "client/errors.hpp"
 #include "client/node.hpp"
 #include "registers/differences/contract_difference.hpp"
 
 namespace client {
 
+/// A source compiles alone, but not as the next version of its contract, whose description must
+/// also list the earlier names of its columns.
+struct NextVersionError : RefusedError {
+    NextVersionError(std::vector<lang::Diagnostic> found, const Source& source);
+
+    std::vector<lang::Diagnostic> diagnostics;
+};
+
+/// Both constructors can throw NextVersionError.
 struct ComparedContract {
     /// Compares the source with the contracts and functions of the node.
     ComparedContract(const Node& node, const Source& source);

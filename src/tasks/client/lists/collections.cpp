@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "client/lists/collections.hpp"
 
-#include <algorithm>
+#include <memory>
 #include <optional>
 #include <utility>
 
-#include "base/loose_json.hpp"
 #include "base/nearest.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
@@ -13,6 +12,8 @@
 #include "contract/contract.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/registration.hpp"
+#include "registers/catalog.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace client {
 
@@ -24,61 +25,82 @@ std::optional<Json> find_state_record(const Node& node, const ledger::RecordKey&
     return node.find("/v1/state/" + key.collection + '/' + base::percent_encode(key.key));
 }
 
+registers::SharedTable read_listed_table(const Json& item) {
+    registers::Table table{text_of(item, "name")};
+    const auto read_column = [](const Json& one, registers::Origin origin) {
+        return registers::Column{.name = text_of(one, "name"),
+                                 .type = {.is_private = flag_of(one, "private")},
+                                 .origin = origin};
+    };
+    for (const Json& one : list_of(item, "members")) {
+        table.columns.push_back(read_column(one, registers::Origin::entered));
+        if (table.columns.back().type.is_private) table.privacy = registers::Privacy::readers;
+    }
+    if (item.find("derived"))
+        for (const Json& one : list_of(item, "derived"))
+            table.derived.push_back(read_column(one, registers::Origin::derived));
+    return std::make_shared<const registers::Table>(std::move(table));
+}
+
 }  // namespace
 
-const ListedCollection::Member* ListedCollection::find(const std::string& member) const {
-    const auto found = std::ranges::find(members, member, &Member::name);
-    return found == members.end() ? nullptr : &*found;
-}
-
-bool ListedCollection::has_private() const {
-    return std::ranges::any_of(members, &Member::is_private);
-}
-
-registers::CellStates ListedCollection::read_states(const Json& item, const Json& record) const {
-    auto states = registers::CellStates::read(item);
-    for (const auto& [member, value] : base::loose::members_or_none(record)) {
-        if (states.emptied.contains(member) || !registers::has_gap(&value)) continue;
-        const bool is_private = find(member) != nullptr && find(member)->is_private;
-        if (!states.has_gaps && (is_private || !registers::is_cleared(value)))
-            states.missing[member] = registers::Cause::erased;
-        else if (is_private && registers::is_cleared(value) && !states.missing.contains(member))
-            states.emptied.insert(member);
-    }
-    return states;
-}
-
-std::vector<ListedCollection> request_collections(const Node& node) {
-    const auto answer = node.get("/v1/collections");
-    std::vector<ListedCollection> all;
-    for (const Json& item : list_of(answer, "collections")) {
-        all.push_back({text_of(item, "name"), number_of(item, "count"), flag_of(item, "protocol")});
-        for (const Json& member : list_of(item, "members"))
-            all.back().members.push_back({text_of(member, "name"), flag_of(member, "private")});
-        if (item.find("derived"))
-            for (const Json& column : list_of(item, "derived"))
-                all.back().derived.push_back({text_of(column, "name"), flag_of(column, "private")});
-    }
+registers::Registers request_registers(const Node& node) {
+    const auto answer = node.get("/v1/contracts");
+    registers::Registers all;
+    for (const Json& item : list_of(answer, "contracts"))
+        all.push_back(registers::parse_register(item));
     return all;
 }
 
-ListedCollection request_collection(const Node& node, const std::string& name) {
+registers::SharedRegister request_register(const Node& node, const std::string& name) {
+    return registers::parse_register(node.get("/v1/contracts/" + base::percent_encode(name)));
+}
+
+registers::SharedRegister request_owning_register(const Node& node, const std::string& collection) {
+    const auto owner = find_state_record(node, ledger::collection_owner_key(collection));
+    const auto record =
+        owner && owner->find("contract")
+            ? find_state_record(node, ledger::contract_key(text_of(*owner, "contract")))
+            : std::nullopt;
+    return registers::share_register(base::write_json(record.value_or(Json{})));
+}
+
+registers::SharedTable request_table(const Node& node, const std::string& collection) {
+    return registers::share_table(request_owning_register(node, collection), collection);
+}
+
+std::vector<registers::SharedTable> request_collections(const Node& node) {
+    const auto answer = node.get("/v1/collections");
+    std::vector<registers::SharedTable> all;
+    for (const Json& item : list_of(answer, "collections")) all.push_back(read_listed_table(item));
+    return all;
+}
+
+registers::SharedTable request_collection(const Node& node, const std::string& name) {
     std::vector<std::string> known;
-    for (auto& collection : request_collections(node)) {
-        if (collection.name == name) return std::move(collection);
-        known.push_back(collection.name);
+    for (const auto& collection : request_collections(node)) {
+        if (collection->name == name) return collection;
+        known.push_back(collection->name);
     }
-    if (contract::is_protocol_collection(name)) return {name, 0, true};
+    if (contract::is_protocol_collection(name)) return make_bare_table(name);
     throw RefusedError{"There is no collection called " + name + '.' +
                        suggest_listed_name(name, known)};
 }
 
-Json request_collection_entry(const Node& node, const std::string& name) {
-    const auto owner = find_state_record(node, ledger::collection_owner_key(name));
-    if (!owner || !owner->find("contract")) return {};
-    const auto contract =
-        find_state_record(node, ledger::contract_key(text_of(*owner, "contract")));
-    return registers::find_collection_entry(contract.value_or(Json{}), name);
+registers::SharedTable make_bare_table(std::string name) {
+    return std::make_shared<const registers::Table>(registers::Table{std::move(name)});
+}
+
+std::map<std::string, std::int64_t> request_record_counts(const Node& node) {
+    const auto answer = node.get("/v1/collections");
+    std::map<std::string, std::int64_t> counts;
+    for (const Json& item : list_of(answer, "collections"))
+        counts[text_of(item, "name")] = number_of(item, "count");
+    return counts;
+}
+
+std::int64_t request_record_count(const Node& node, const std::string& collection) {
+    return request_record_counts(node)[collection];
 }
 
 std::string suggest_listed_name(const std::string& typed, const std::vector<std::string>& known) {

@@ -1,42 +1,39 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a node says about its collections.  All requests throw as those of client::Node.
+// What a node says about its contracts and collections.  All requests throw as those of
+// client::Node.  No result is null.
 #pragma once
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
-#include "base/json.hpp"
 #include "client/node.hpp"
-#include "registers/cell_history.hpp"
+#include "registers/register.hpp"
 
 namespace client {
 
-/// What the read model has seen in a collection, also in one that no contract describes.
-struct ListedCollection {
-    struct Member {
-        std::string name;
-        bool is_private = false;
-    };
-    std::string name;
-    std::int64_t count = 0;
-    bool is_protocol = false;
-    std::vector<Member> members = {};  // that any record has or had
-    std::vector<Member> derived = {};  // such a column is private if an input is
+/// Returns all, also the retired ones, in the order of their names.
+registers::Registers request_registers(const Node& node);
+/// Throws RefusedError if there is no such contract.
+registers::SharedRegister request_register(const Node& node, const std::string& name);
+/// These two return a register or a table without a name if no contract describes the collection.
+registers::SharedRegister request_owning_register(const Node& node, const std::string& collection);
+registers::SharedTable request_table(const Node& node, const std::string& collection);
 
-    /// Returns null if no record has had this member.
-    [[nodiscard]] const Member* find(const std::string& member) const;
-    [[nodiscard]] bool has_private() const;
-    /// Reads the states of a record from an item of the API.  A node of an earlier release, or one
-    /// without a read model, does not say them all.  Each private gap then counts as erased.
-    [[nodiscard]] registers::CellStates read_states(const base::Json& item,
-                                                    const base::Json& record) const;
-};
+/// Returns each collection as the read model has seen it, also one that no contract describes.
+/// Its `columns` are those that any record has or had, in the order of their names.  These and
+/// `derived` say only whether they are private.
+std::vector<registers::SharedTable> request_collections(const Node& node);
+/// Returns one of `request_collections`.  Throws RefusedError, with a similar name, if there is no
+/// such collection.
+registers::SharedTable request_collection(const Node& node, const std::string& name);
+/// Returns a table without columns, for a reader that needs only the name.
+registers::SharedTable make_bare_table(std::string name);
 
-std::vector<ListedCollection> request_collections(const Node& node);
-/// Throws RefusedError, with a similar name, if there is no such collection.
-ListedCollection request_collection(const Node& node, const std::string& name);
-/// Returns what the contract of a collection says about it, for registers::Table, or null.
-base::Json request_collection_entry(const Node& node, const std::string& name);
+/// Returns the number of records by collection.
+std::map<std::string, std::int64_t> request_record_counts(const Node& node);
+/// Returns 0 for an unknown collection.
+std::int64_t request_record_count(const Node& node, const std::string& collection);
 
 /// Returns a sentence that begins with a space, and suggests a similar name or lists all.
 std::string suggest_listed_name(const std::string& typed, const std::vector<std::string>& known);

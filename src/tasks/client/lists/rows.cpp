@@ -51,6 +51,22 @@ class PagingProgress {
     int idle_pages_ = 0;  // consecutive pages without a new item
 };
 
+/// Reads the states of a record from an item of the API.  A node of an earlier release, or one
+/// without a read model, does not say them all.  Each private gap then counts as erased.
+registers::CellStates read_cell_states(const registers::Table& collection, const Json& item,
+                                       const Json& record) {
+    auto states = registers::CellStates::read(item);
+    for (const auto& [name, value] : loose::members_or_none(record)) {
+        if (states.emptied.contains(name) || !registers::has_gap(&value)) continue;
+        const bool is_private = collection.type_of(name).is_private;
+        if (!states.has_gaps && (is_private || !registers::is_cleared(value)))
+            states.missing[name] = registers::Cause::erased;
+        else if (is_private && registers::is_cleared(value) && !states.missing.contains(name))
+            states.emptied.insert(name);
+    }
+    return states;
+}
+
 }  // namespace
 
 RowsAnswer::RowsAnswer(Json answer)
@@ -60,13 +76,13 @@ RowsAnswer::RowsAnswer(Json answer)
     if (document.find("disclosures") != nullptr) document.erase("disclosures");
 }
 
-registers::Row RowsAnswer::read_cells(const ListedCollection& collection, const Json& item,
+registers::Row RowsAnswer::read_cells(const registers::Table& collection, const Json& item,
                                       const Json& stored) const {
-    return registers::Row{stored, collection.read_states(item, stored),
+    return registers::Row{stored, read_cell_states(collection, item, stored),
                           [this](const std::string& digest) { return values.open(digest); }};
 }
 
-Json RowsAnswer::read_version(const ListedCollection& collection, Json version) const {
+Json RowsAnswer::read_version(const registers::Table& collection, Json version) const {
     if (const Json* stored = version.find("value"))
         version.set("value", read_cells(collection, version, *stored).to_record());
     if (const Json* actions = version.find("actions"))
@@ -74,7 +90,7 @@ Json RowsAnswer::read_version(const ListedCollection& collection, Json version) 
     return version;
 }
 
-Rows::Rows(ListedCollection collection, Request request, Visit visit, std::int64_t limit)
+Rows::Rows(registers::SharedTable collection, Request request, Visit visit, std::int64_t limit)
     : collection_{std::move(collection)},
       request_{std::move(request)},
       visit_{std::move(visit)},
@@ -84,7 +100,7 @@ ListedRecord Rows::read_record(const RowsAnswer& page, Json& item) const {
     const Json& stored = member_of(item, "value");
     ListedRecord record{text_of(item, "key"),
                         {},
-                        page.read_cells(collection_, item, stored),
+                        page.read_cells(*collection_, item, stored),
                         number_of(item, "height")};
     record.cells.add_derived(loose::member_or_null(item, "derived"));
     for (const auto& [name, member] : loose::members_or_none(stored))
@@ -94,7 +110,7 @@ ListedRecord Rows::read_record(const RowsAnswer& page, Json& item) const {
     record.earlier = loose::member_or_null(item, "earlier");
     if (auto* versions = record.earlier.array())
         for (Json& version : *versions)
-            version = page.read_version(collection_, std::move(version));
+            version = page.read_version(*collection_, std::move(version));
     record.stored = std::move(*item.find_mutable("value"));
     return record;
 }

@@ -35,10 +35,10 @@ struct RowsAnswer {
     explicit RowsAnswer(base::Json answer);
 
     /// `stored` is a record or a version in this page, and `item` has its states.
-    [[nodiscard]] registers::Row read_cells(const ListedCollection& collection,
+    [[nodiscard]] registers::Row read_cells(const registers::Table& collection,
                                             const base::Json& item, const base::Json& stored) const;
     /// Returns an item of a history with values and markers in place of its digests and gaps.
-    [[nodiscard]] base::Json read_version(const ListedCollection& collection,
+    [[nodiscard]] base::Json read_version(const registers::Table& collection,
                                           base::Json version) const;
 
     base::Json document;
@@ -52,8 +52,9 @@ class Rows {
     using Request = std::function<RowsAnswer(const std::string& query)>;
     using Visit = std::function<void(ListedRecord)>;
 
-    /// It visits at most `limit` records.
-    Rows(ListedCollection collection, Request request, Visit visit, std::int64_t limit = INT64_MAX);
+    /// `collection` says which columns are private.  It visits at most `limit` records.
+    Rows(registers::SharedTable collection, Request request, Visit visit,
+         std::int64_t limit = INT64_MAX);
 
     /// Returns the answer of the node, without the values of its records.
     base::Json read_page(const std::string& query);
@@ -73,7 +74,7 @@ class Rows {
     [[nodiscard]] ListedRecord read_record(const RowsAnswer& page, base::Json& item) const;
     [[nodiscard]] bool is_full() const { return std::ssize(visited_) >= limit_; }
 
-    ListedCollection collection_;
+    registers::SharedTable collection_;
     Request request_;
     Visit visit_;
     std::int64_t limit_;

@@ -151,8 +151,8 @@ std::vector<std::string> choose_readers(const Node& node, const jose::Signer& si
         }
         if (!contract::has_readers_argument(known->second.schema().document())) continue;
         // Only the reason of a deletion is private, so any node can take one that has none.
-        if (known->second.description().verb() == "delete" && !action.find(kReasonArgument) &&
-            choice.further.empty())
+        if (known->second.description().verb() == registers::Verb::remove &&
+            !action.find(kReasonArgument) && choice.further.empty())
             continue;
         add_further_readers(action, choice.further);
         // Sealing adds the declared readers.  An idempotency key must not depend on a record.

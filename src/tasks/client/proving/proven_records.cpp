@@ -38,7 +38,7 @@ void check_node(const Node& node, const base::NetworkId& network, std::int64_t h
 
 /// Returns the value of the record after block `height` as the node knows it, or null.
 Json find_value(const Node& node, const ledger::RecordKey& key, std::int64_t height) {
-    RecordReader reader{node, {key.collection}};
+    RecordReader reader{node, make_bare_table(key.collection)};
     reader.skip_private_values();
     Json value;
     reader.read({.keys = {key.key}, .at = height},

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "base/loose_json.hpp"
-#include "registers/table.hpp"
+#include "client/lists/collections.hpp"
 
 namespace client {
 
@@ -16,19 +16,14 @@ std::vector<std::string> describe_erasure_effects(const Node& node,
         if (action.find("erased") != nullptr) names.insert(loose::text_or_empty(action, "action"));
     std::vector<std::string> texts;
     if (names.empty()) return texts;
-    const auto answer = node.get("/v1/contracts");
-    for (const auto& one : loose::items_or_none(loose::member_or_null(answer, "contracts"))) {
-        if (one.find("retired") != nullptr) continue;
-        const auto& all =
-            loose::member_or_null(loose::member_or_null(one, "description"), "actions");
-        for (const auto& [name, action] : loose::members_or_none(all)) {
-            if (!names.contains(name) || loose::text_or_empty(action, "verb") != "erase") continue;
-            texts.push_back(name +
+    for (const auto& contract : request_registers(node)) {
+        if (contract->is_retired) continue;
+        for (const auto& action : contract->actions) {
+            if (!names.contains(action.name) || action.verb != registers::Verb::erase) continue;
+            texts.push_back(action.name +
                             " also erases the private reasons of all changes of the record, and "
                             "the earlier values of these columns, also under their earlier names.");
-            const auto entry =
-                registers::find_collection_entry(one, loose::text_or_empty(action, "collection"));
-            if (entry.find("signs") != nullptr)
+            if (!contract->table(action.collection).sign_offs.empty())
                 texts.back() += " If the record loses a value, its sign-offs and their locks end.";
         }
     }

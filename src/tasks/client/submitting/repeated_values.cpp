@@ -35,7 +35,7 @@ bool keeps_value_readers(const ArgumentFields& update, const ListedRecord& recor
     if (found == record.readers.end()) return false;
     const std::set<std::string> before{found->second.begin(), found->second.end()};
     auto after = chosen.empty() ? before : chosen;
-    for (const auto& name : loose::list_texts(update.description().collection_entry(), "readers"))
+    for (const auto& name : update.description().table().readers)
         if (const auto id = loose::text_or_empty(record.stored, name); !id.empty())
             after.insert(id);
     return after == before;
@@ -59,7 +59,7 @@ void omit_in_calls(const Node& node, jose::Signer& signer, const ArgumentFields&
     }
     if (first_calls.empty()) return;
     const auto wallet = node.get("/v1/wallets/" + base::text(signer.key().id()));
-    RecordReader reader{node, request_collection(node, update.description().collection()), &signer};
+    RecordReader reader{node, request_collection(node, update.description().table().name), &signer};
     reader.read(selection, [&](const ListedRecord& record) {
         if (const auto call = first_calls.find(record.key); call != first_calls.end())
             omit_repeated_values(update, record, list_call_readers(wallet, *call->second),
@@ -73,7 +73,7 @@ void omit_in_calls(const Node& node, jose::Signer& signer, const ArgumentFields&
 
 std::string find_record_key(const ArgumentFields& fields, const Json& action) {
     Json::Array parts;
-    for (const auto& name : fields.description().key()) {
+    for (const auto& name : fields.description().table().key) {
         const Json* part = member_of(action, kRecordArgument).find(name);
         if (part == nullptr) return {};
         parts.push_back(*part);
@@ -124,7 +124,7 @@ void omit_repeated_values(const Node& node, jose::Signer& signer, Json::Array& a
             calls[name].push_back(&action);
     for (const auto& [name, own] : calls)
         if (const auto update = ArgumentFields::request(node, name);
-            update.description().verb() == "update")
+            update.description().verb() == registers::Verb::update)
             omit_in_calls(node, signer, update, own);
 }
 

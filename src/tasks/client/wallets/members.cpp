@@ -7,10 +7,10 @@
 #include "base/nearest.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
+#include "client/lists/collections.hpp"
 #include "contract/ports.hpp"
 #include "jose/jws.hpp"
 #include "oisc/image.hpp"
-#include "registers/rights.hpp"
 #include "text/saved_text.hpp"
 
 namespace client {
@@ -95,9 +95,7 @@ void check_roles(const Node& node, const std::vector<std::string>& roles) {
     std::set<std::string> used{"admin", "miner", "witness"};
     const auto functions = node.get("/v1/state/functions");
     for (const auto& [name, function] : members_of(functions)) add_roles_of(function, used);
-    const auto contracts = node.get("/v1/contracts");
-    for (const Json& contract : list_of(contracts, "contracts"))
-        used.merge(registers::list_reading_roles(contract));
+    for (const auto& contract : request_registers(node)) used.merge(contract->list_reading_roles());
     for (const auto& role : roles) {
         if (used.contains(role)) continue;
         const auto meant = base::closest_match(role, {used.begin(), used.end()});

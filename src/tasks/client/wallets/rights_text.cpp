@@ -8,7 +8,7 @@
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
-#include "registers/rights.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace client {
 
@@ -17,23 +17,25 @@ using base::Json;
 
 namespace {
 
-std::string describe_rule_condition(const Json& condition) {
-    const std::map<std::string, std::string> signs{{"eq", "=="}, {"ne", "!="}, {"lt", "<"},
-                                                   {"le", "<="}, {"gt", ">"},  {"ge", ">="}};
-    const auto member = loose::text_or_empty(condition, "member");
-    const auto op = loose::text_or_empty(condition, "op");
-    const Json& value = loose::member_or_null(condition, "value");
-    if (op == "empty") return member + (value == Json{false} ? " is not empty" : " is empty");
-    auto operand = condition.find("variable") ? loose::text_or_empty(condition, "variable")
-                                              : base::write_json(value);
-    if (const auto days = loose::number_or(condition, "days", 0); days != 0)
+std::string describe_rule_condition(const registers::Condition& condition) {
+    using enum registers::Operator;
+    const std::map<registers::Operator, std::string_view> signs{{eq, "=="}, {ne, "!="}, {lt, "<"},
+                                                                {le, "<="}, {gt, ">"},  {ge, ">="}};
+    const auto op = condition.op;
+    if (op == empty)
+        return condition.column + (condition.value == Json{false} ? " is not empty" : " is empty");
+    auto operand = condition.variable == registers::Variable::none
+                       ? base::write_json(condition.value)
+                       : std::string{registers::name_variable(condition.variable)};
+    if (const auto days = condition.days.value_or(0); days != 0)
         operand += fmt::format(" {:+} days", days);
-    return fmt::format("{} {} {}", member, signs.contains(op) ? signs.at(op) : op, operand);
+    return fmt::format("{} {} {}", condition.column,
+                       signs.contains(op) ? signs.at(op) : registers::name_operator(op), operand);
 }
 
-std::string describe_rule_rows(const Json::Array& where) {
+std::string describe_rule_rows(const registers::Conditions& where) {
     std::string text;
-    for (const Json& condition : where)
+    for (const auto& condition : where)
         text += (text.empty() ? " if " : " and ") + describe_rule_condition(condition);
     return text;
 }
@@ -48,8 +50,9 @@ void add_reading_lines(const Json& read, std::vector<std::string>& lines) {
     lines.emplace_back(text_of(read, "access") == "all" ? "  reads all columns"
                                                         : "  reads the public columns");
     for (const Json& rule : loose::items_or_none(loose::member_or_null(read, "rules")))
-        lines.push_back(fmt::format("  reads {}{}", fmt::join(texts_of(rule, "columns"), ", "),
-                                    describe_rule_rows(list_of(rule, "where"))));
+        lines.push_back(
+            fmt::format("  reads {}{}", fmt::join(texts_of(rule, "columns"), ", "),
+                        describe_rule_rows(registers::parse_conditions(member_of(rule, "where")))));
     if (read.find("detail")) lines.push_back("    " + text_of(read, "detail"));
 }
 
@@ -93,14 +96,14 @@ std::vector<std::string> describe_rights(const Json& answer) {
 }
 
 /// The node obeys `where`, so the text does not come from the source of the condition.
-std::vector<std::string> describe_read_rights(const Json& contract) {
+std::vector<std::string> describe_read_rights(const registers::Register& contract) {
     std::vector<std::string> lines;
-    for (const auto& [name, entry] : loose::members_or_none(contract, "collections"))
-        for (const auto& right : registers::Rights::parse(entry).reads)
+    for (const auto& table : contract.tables)
+        for (const auto& right : table.rights.reads)
             lines.push_back(fmt::format(
                 "The role {} reads {} in {}{}.", fmt::join(right.roles, " or "),
                 fmt::join(right.columns.value_or(std::vector<std::string>{"all columns"}), ", "),
-                name, describe_rule_rows(right.where)));
+                table.name, describe_rule_rows(right.where)));
     return lines;
 }
 

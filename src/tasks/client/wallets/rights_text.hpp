@@ -5,13 +5,14 @@
 #include <vector>
 
 #include "base/json.hpp"
+#include "registers/register.hpp"
 
 namespace client {
 
 /// Returns the lines for an answer of `GET /v1/rights`.
 std::vector<std::string> describe_rights(const base::Json& answer);
 
-/// Returns a line for each `read` right of a contract, as `GET /v1/contracts/NAME` has it.
-std::vector<std::string> describe_read_rights(const base::Json& contract);
+/// Returns a line for each `read` right of a contract.
+std::vector<std::string> describe_read_rights(const registers::Register& contract);
 
 }  // namespace client

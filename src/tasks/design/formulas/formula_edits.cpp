@@ -88,11 +88,14 @@ void add_stored_twins(const lang::File& file, lang::FormulaTables& all) {
 
 }  // namespace
 
-void set_formula(EditedCollection& edited, const Edit& edit) {
-    const auto scope = FormulaScope::of_source(edited.file(), edit.language);
-    if (!scope.tables.contains(edit.collection))
+void apply_change(EditedCollection& edited, const SetFormula& change) {
+    const auto& table = edited.collection().name;
+    const auto& calculation = change.calculation;
+    const auto scope = FormulaScope::of_source(edited.file(), change.language);
+    if (!scope.tables.contains(table))
         refuse("no_collection", "Only the contract that owns a collection can give it a formula.");
-    auto column = edit.member;
+    Member column{.name = change.column, .label = change.label};
+    if (calculation.decimals) column.decimals = *calculation.decimals;
     const bool is_new = column.name.empty();
     if (is_new) {
         column.label = require_label(column.label);
@@ -100,11 +103,10 @@ void set_formula(EditedCollection& edited, const Edit& edit) {
     }
     // Without such a right, nobody could store the results.
     column.is_private = lang::find_recompute_model(edited.collection()) == nullptr;
-    const auto& calculation = edit.calculation;
-    const auto member = calculation.text
-                            ? make_computed_member(*calculation.text, column, scope,
-                                                   edit.collection, calculation.decimals)
-                            : make_calculated_member(calculation, column, scope, edit.collection);
+    const auto member =
+        calculation.text
+            ? make_computed_member(*calculation.text, column, scope, table, calculation.decimals)
+            : make_calculated_member(calculation, column, scope, table);
     if (is_new) return edited.text().add_after(edited.list_members().back(), write_member(member));
     replace_formula(edited, member, calculation.text.has_value());
 }

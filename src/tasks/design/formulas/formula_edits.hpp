@@ -11,7 +11,7 @@ namespace design {
 
 /// Adds a computed column, or changes its formula.  A stored one that becomes derived or gets
 /// another type also gets a new name, because records still have its values.
-void set_formula(EditedCollection& edited, const Edit& edit);
+void apply_change(EditedCollection& edited, const SetFormula& change);
 
 /// Renames a column in the derived columns of all collections.
 void rename_derived_input(EditedCollection& edited, const std::string& from, const std::string& to);

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "base/loose_json.hpp"
-#include "design/design_json.hpp"
 #include "design/formulas/notation.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
 #include "tables/remark.hpp"

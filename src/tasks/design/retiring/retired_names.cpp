@@ -5,6 +5,7 @@
 
 #include "base/loose_json.hpp"
 #include "client/client.hpp"
+#include "client/lists/collections.hpp"
 #include "client/node.hpp"
 #include "lang/registers/parse_register.hpp"
 
@@ -41,15 +42,14 @@ RetiredNames request_retired_names(const client::Node& node) {
              loose::list_texts(loose::member_or_null(functions, last), "collections"))
             retired.collections.insert(used);
     }
-    const auto answer = node.get("/v1/contracts");
-    for (const auto& one : client::list_of(answer, "contracts")) {
-        if (one.find("retired") != nullptr) {
-            retired.contracts.insert(client::text_of(one, "name"));
+    for (const auto& one : client::request_registers(node)) {
+        if (one->is_retired) {
+            retired.contracts.insert(one->name);
             continue;
         }
-        for (const auto& [name, entry] : loose::members_or_none(one, "collections")) {
-            retired.collections.erase(name);
-            retired.singulars.erase(loose::text_or_empty(entry, "singular"));
+        for (const auto& table : one->tables) {
+            retired.collections.erase(table.name);
+            retired.singulars.erase(table.singular);
         }
     }
     return retired;

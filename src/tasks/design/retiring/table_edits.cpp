@@ -11,7 +11,7 @@
 #include "design/member_uses.hpp"
 #include "design/rights/certificate_edits.hpp"
 #include "lang/registers/generated_actions.hpp"
-#include "registers/closed_tables.hpp"
+#include "registers/table.hpp"
 
 namespace design {
 

@@ -38,15 +38,13 @@ auto is_refused_with(const std::string& text) {
 }
 
 struct Retiring : testing::Test {
-    using enum Edit::Verb;
-
     Retiring() {
         clerk.submit(R"([{"action":"create_boat","record":{"id":"B1"}},
             {"action":"create_trip","record":{"id":"T1","boat":"B1","guest":"Ann"}},
             {"action":"create_trip","record":{"id":"T2","boat":"B1","fax":"555"}},
             {"action":"create_trip","record":{"id":"T3","boat":"B1"}}])");
-        change({rename, "trips", {.name = "guest", .label = "Rower"}});
-        change({remove, "trips", {.name = "fax"}});
+        change({"trips", RenameColumn{"guest", "Rower"}});
+        change({"trips", RemoveColumn{"fax"}});
         clerk.submit(R"([{"action":"delete_trip","id":"T2"}])");
     }
     void change(const Edit& edit) const { admin.change_register("harbour", {edit}); }
@@ -76,9 +74,9 @@ struct Retiring : testing::Test {
 }  // namespace
 
 TEST_F(Retiring, a_table_is_closed_and_erased_before_it_is_removed) {
-    const auto remove_trips = [&] { change({remove_collection, "trips"}); };
+    const auto remove_trips = [&] { change({"trips", RemoveTable{}}); };
     EXPECT_THAT(remove_trips, is_refused_with("Close the table"));
-    change({close_collection, "trips"});
+    change({"trips", CloseTable{}});
     EXPECT_THAT(
         [&] { clerk.submit(R"([{"action":"create_trip","record":{"id":"T4","boat":"B1"}}])"); },
         is_refused_with("being retired"));
@@ -88,17 +86,15 @@ TEST_F(Retiring, a_table_is_closed_and_erased_before_it_is_removed) {
     remove_trips();
     clerk.submit(R"([{"action":"delete_boat","id":"B1"}])");
 
-    change({.verb = add_collection,
-            .collection = "boats",
-            .member = Member{.label = "Guest"},
-            .value = "Trips",
-            .retired = request_retired_names(admin.node)});
+    change({"boats", AddTable{.label = "Trips",
+                              .column_label = "Guest",
+                              .retired = request_retired_names(admin.node)}});
     clerk.submit(R"([{"action":"create_trip_2","record":{"guest":"Bea"}}])");
     EXPECT_EQ(client::number_of(clerk.node.get("/v1/records/trips_2"), "total"), 1);
 }
 
 TEST_F(Retiring, an_approval_waits_for_a_reason_that_came_after_the_erasure) {
-    change({close_contract, "trips"});
+    change({"trips", CloseAllTables{}});
     erase_all();
     const auto& second = node.user("bob");
     admin.submit(R"([{"action":"set_roles","give":["admin"],"take":[],"wallet":")" +

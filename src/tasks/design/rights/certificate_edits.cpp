@@ -24,35 +24,36 @@ std::optional<TokenRange> find_certificate(const EditedCollection& edited) {
 }
 
 std::string write_certificate(const EditedCollection& edited, const std::string& title,
-                              const Edit& edit) {
-    const auto& roles = edit.right.roles;
-    if (edit.right.columns.empty() || roles.empty())
+                              const SetCertificate& change) {
+    const auto& roles = change.roles;
+    if (change.columns.empty() || roles.empty())
         refuse("empty_certificate", "A certificate needs a column, and a role that issues it.");
     for (const auto& role : roles) check_role(role);
-    auto shown = edit.right.columns;
+    auto shown = change.columns;
     for (auto& column : shown) column = edited.describe(column).name;
     auto text = fmt::format("certificate {} for {} {{\n    show {};\n", base::quote_json(title),
-                            edit.collection, fmt::join(shown, ", "));
-    if (!edit.conditions.empty())
-        text += fmt::format("    while {};\n", write_comparisons(edited, edit));
-    if (!edit.member.name.empty())
-        text += fmt::format("    until {};\n", edited.describe(edit.member.name).name);
+                            edited.collection().name, fmt::join(shown, ", "));
+    if (!change.where.empty())
+        text += fmt::format("    while {};\n",
+                            write_conditions(edited, change.where, ConditionUse::other));
+    if (!change.until.empty())
+        text += fmt::format("    until {};\n", edited.describe(change.until).name);
     return text + fmt::format("    issue by {};\n}}", fmt::join(roles, ", "));
 }
 
 }  // namespace
 
-void declare_certificate(EditedCollection& edited, const Edit& edit) {
-    const auto title = require_label(edit.value);
+void apply_change(EditedCollection& edited, const SetCertificate& change) {
+    const auto title = require_label(change.title);
     for (const auto& other : edited.file().certificates) {
-        const bool is_own = other.collection.text == edit.collection;
+        const bool is_own = other.collection.text == edited.collection().name;
         if (!is_own && other.title == title)
             refuse("certificate_taken", "Another certificate has this title. Choose another one.");
         if (is_own && other.rows)
             refuse("certificate_rows",
                    "This certificate shows linked rows, so only its source can change it.");
     }
-    const auto declaration = write_certificate(edited, title, edit);
+    const auto declaration = write_certificate(edited, title, change);
     if (const auto old = find_certificate(edited))
         edited.text().replace(*old, declaration);
     else

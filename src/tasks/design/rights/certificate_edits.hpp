@@ -9,10 +9,8 @@
 
 namespace design {
 
-/// Adds the certificate, or replaces it.  `value` is its title, `right.roles` issue it, and it
-/// shows `right.columns`.  It holds while `conditions` do, and until the date `member.name`, if
-/// any.
-void declare_certificate(EditedCollection& edited, const Edit& edit);
+/// Adds the certificate, or replaces it.
+void apply_change(EditedCollection& edited, const SetCertificate& change);
 /// Refuses if a certificate of any collection shows or tests this member.
 void require_no_certified_use(const EditedCollection& edited, const std::string& member);
 void require_no_certificate(const EditedCollection& edited);

@@ -5,10 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "design/design_json.hpp"
 #include "design/file_survey.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
+#include "tables/remark.hpp"
 
 namespace design {
 

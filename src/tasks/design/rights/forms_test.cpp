@@ -7,11 +7,12 @@
 #include <utility>
 #include <vector>
 
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
+#include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
 #include "registers/differences/form_difference.hpp"
 #include "registers/differences/offline_registry.hpp"
-#include "registers/form.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace design {
 
@@ -58,7 +59,7 @@ class DeclaredForm : public testing::Test {
 
     [[nodiscard]] std::vector<std::string> list_sentences() const {
         registers::ContractDifference result;
-        describe_form_changes(compile(before_).payload, compile(source_).payload, result);
+        describe_form_changes(*compile(before_).parsed, *compile(source_).parsed, result);
         return list_english(result.sentences);
     }
 
@@ -69,10 +70,18 @@ class DeclaredForm : public testing::Test {
 TEST_F(DeclaredForm, changes_only_the_description) {
     const auto draft = compile(source_);
     EXPECT_EQ(draft.functions, compile(before_).functions);
-    EXPECT_THAT(registers::list_forms(draft.payload),
-                ElementsAre(registers::Form{"stalls", "Büro", {"form", "introduction"}, "Hi"}));
-    EXPECT_THAT(registers::list_askable_columns(*draft.payload.find("collections")->find("stalls")),
-                ElementsAre("form", "ask", "introduction"));
+    const auto german = [](const char* text) {
+        registers::Labels labels;
+        labels.by_language["de"] = text;
+        return labels;
+    };
+    const registers::Form form{"stalls", "Büro",           {"form", "introduction"},
+                               "Hi",     german("Antrag"), german("Hallo")};
+    EXPECT_THAT(draft.parsed->forms, ElementsAre(form));
+    std::vector<std::string> askable;
+    for (const auto& column : draft.parsed->table("stalls").columns)
+        if (column.is_askable) askable.push_back(column.name);
+    EXPECT_THAT(askable, ElementsAre("form", "ask", "introduction"));
 }
 
 TEST_F(DeclaredForm, is_added_changed_and_removed_with_sentences_for_the_approvers) {
@@ -133,7 +142,7 @@ TEST_F(DeclaredForm, that_no_compiler_has_written_does_not_count) {
         const auto text =
             R"({"views":[{"name":"V"}],"forms":[1,{"collection":"stalls",)" + members + "}]}";
         payload.set("description", base::parse_json(text).value());
-        return registers::list_forms(payload).size();
+        return registers::parse_register(payload)->forms.size();
     };
     EXPECT_EQ(count(R"("name":"F","columns":["ask"])"), 1);
     for (const char* members :

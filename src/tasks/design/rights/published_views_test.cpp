@@ -7,11 +7,12 @@
 #include <utility>
 #include <vector>
 
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
+#include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
 #include "registers/differences/offline_registry.hpp"
 #include "registers/differences/published_difference.hpp"
-#include "registers/published_view.hpp"
+#include "registers/parser/parser.hpp"
 
 namespace design {
 
@@ -52,7 +53,8 @@ base::Json compile_permits(const std::string& source) {
 
 std::vector<std::string> compare_permits(const std::string& before, const std::string& after) {
     registers::ContractDifference result;
-    describe_published_views(compile_permits(before), compile_permits(after), result);
+    describe_published_views(*registers::parse_register(compile_permits(before)),
+                             *registers::parse_register(compile_permits(after)), result);
     return list_english(result.sentences);
 }
 
@@ -136,7 +138,7 @@ TEST(PublishedColumns, that_no_compiler_has_written_do_not_count) {
     const auto count = [&](const std::string& members) {
         const auto text = R"({"views":[{"collection":"permits","name":"V",)" + members + "}]}";
         payload.set("description", base::parse_json(text).value());
-        return registers::list_published_views(payload).size();
+        return registers::parse_register(payload)->published_views.size();
     };
     EXPECT_EQ(count(R"("published":["no"],"where":[])"), 1);
     for (const char* members :

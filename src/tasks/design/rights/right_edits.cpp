@@ -77,22 +77,22 @@ void merge_right(RightList& rights, WrittenRight added) {
     rights.push_back(std::move(added));
 }
 
-NameList require_roles(const RightChoices& chosen) {
-    if (chosen.roles.empty() || chosen.roles.size() > kRightRolesMax)
+NameList require_roles(const NameList& chosen) {
+    if (chosen.empty() || chosen.size() > kRightRolesMax)
         refuse("no_role", "A right or a step needs 1 to 16 roles.");
-    for (const auto& role : chosen.roles) check_role(role);
+    for (const auto& role : chosen) check_role(role);
     NameList roles;
-    add_to_list(roles, chosen.roles);
+    add_to_list(roles, chosen);
     return roles;
 }
 
-void check_right(const Edit& edit) {
-    const auto& verb = edit.right.verb;
-    const auto columns = edit.right.columns.size();
+void check_right(const SetRight& change) {
+    const auto& verb = change.verb;
+    const auto columns = change.columns.size();
     const bool is_plain =
         verb == "create" || verb == "delete" || verb == "erase" || verb == kLimitVerb;
     const bool has_columns = verb == "update" || (verb == kCreateAnyVerb && columns == 1);
-    if (verb != "read" && !(edit.conditions.empty() && (is_plain ? columns == 0 : has_columns)))
+    if (verb != "read" && !(change.where.empty() && (is_plain ? columns == 0 : has_columns)))
         refuse("bad_right",
                "A right is create, delete, erase, limit, create_any with one column, update "
                "with any columns, or read with any columns and conditions.");
@@ -268,26 +268,26 @@ void keep_recompute(const EditedCollection& edited, RightList& rights) {
                                      .needs_own_key = right.needs_own_key});
 }
 
-bool is_edited_step(const WrittenRight& right, const Edit& edit) {
-    return right.verb == "step" && is_listed(right.columns, edit.member.name) &&
-           right.from == edit.right.from && right.to == edit.right.to;
+bool is_edited_step(const WrittenRight& right, const Transition& transition) {
+    return right.verb == "step" && is_listed(right.columns, transition.column) &&
+           right.from == transition.from && right.to == transition.to;
 }
 
 /// Returns the edited step as a further role gets it.  Its statements may differ only in limits.
-WrittenRight copy_usual_step(const RightList& rights, const Edit& edit) {
+WrittenRight copy_usual_step(const RightList& rights, const Transition& transition) {
     RightList steps;
     for (const auto& right : rights)
-        if (is_edited_step(right, edit)) merge_right(steps, without_limit(rights, right));
+        if (is_edited_step(right, transition)) merge_right(steps, without_limit(rights, right));
     if (steps.size() > 1) refuse_several_rights();
     if (!steps.empty()) return steps.front();
     const auto update = copy_usual_right(rights, "update");
     return {.verb = "step",
-            .columns = {edit.member.name},
-            .from = edit.right.from,
-            .to = edit.right.to,
+            .columns = {transition.column},
+            .from = transition.from,
+            .to = transition.to,
             .is_for_any_owner = update.is_for_any_owner,
             .needs_own_key = update.needs_own_key,
-            .condition = is_listed(update.tested, edit.member.name) ? "" : update.condition};
+            .condition = is_listed(update.tested, transition.column) ? "" : update.condition};
 }
 
 /// The compiler refuses the translation of a label that nothing has.
@@ -307,16 +307,13 @@ void remove_step_translations(EditedCollection& edited, const RightList& remaini
     }
 }
 
-}  // namespace
-
-void grant_right(EditedCollection& edited, const Edit& edit) {
-    check_right(edit);
-    const auto& verb = edit.right.verb;
-    const auto roles = require_roles(edit.right);
+void grant_right(EditedCollection& edited, const SetRight& change) {
+    check_right(change);
+    const auto& verb = change.verb;
+    const auto roles = require_roles(change.roles);
     auto rights = read_with_erase(edited, verb);
     NameList columns;
-    for (const auto& name : edit.right.columns)
-        add_to_list(columns, {edited.find_rules(name).name});
+    for (const auto& name : change.columns) add_to_list(columns, {edited.find_rules(name).name});
     if (verb == "update") {
         for (const auto& name : columns) require_no_steps(rights, name);
         for (const auto& role : roles) give_update(rights, role, columns);
@@ -327,24 +324,25 @@ void grant_right(EditedCollection& edited, const Edit& edit) {
         keep_recompute(edited, rights);
     } else if (verb == "read" || verb == kCreateAnyVerb) {
         if (verb == "read") check_readers(roles);
-        merge_right(rights, {.verb = verb,
-                             .columns = columns,
-                             .roles = roles,
-                             .condition = write_comparisons(edited, edit)});
+        merge_right(rights,
+                    {.verb = verb,
+                     .columns = columns,
+                     .roles = roles,
+                     .condition = write_conditions(edited, change.where, ConditionUse::other)});
     } else {
         give_plain_right(rights, verb, roles);
     }
     write_right_list(edited, rights);
 }
 
-void withdraw_right(EditedCollection& edited, const Edit& edit) {
-    const auto& verb = edit.right.verb;
-    if (verb != kCreateAnyVerb) check_right(edit);
+void withdraw_right(EditedCollection& edited, const SetRight& change) {
+    const auto& verb = change.verb;
+    if (verb != kCreateAnyVerb) check_right(change);
     const auto before = read_with_erase(edited, verb);
     auto rights = before;
-    if (edit.right.roles.empty())
+    if (change.roles.empty())
         std::erase_if(rights, [&](auto& one) { return one.verb == verb && one.roles.empty(); });
-    for (const auto& role : edit.right.roles) {
+    for (const auto& role : change.roles) {
         remove_listed(rights, verb, &WrittenRight::roles, role);
         if (verb == kLimitVerb) set_limit(rights, role, "");
         if (verb == "create") remove_listed(rights, kCreateAnyVerb, &WrittenRight::roles, role);
@@ -357,25 +355,32 @@ void withdraw_right(EditedCollection& edited, const Edit& edit) {
     write_right_list(edited, rights);
 }
 
-void declare_step(EditedCollection& edited, const Edit& edit) {
-    const auto& name = edit.member.name;
+}  // namespace
+
+void apply_change(EditedCollection& edited, const SetRight& change) {
+    (change.is_given ? grant_right : withdraw_right)(edited, change);
+}
+
+void apply_change(EditedCollection& edited, const SetStep& change) {
+    const auto& [name, from, to] = change.transition;
     if (edited.describe(name).is_private)
         refuse("private_steps", "Every node checks a step, and not every node can read a private "
                                 "value. Make the column public first.");
-    for (const auto& state : {edit.right.from, edit.right.to})
-        require_stored_choice(edited, name, state);
-    if (edit.right.from == edit.right.to) refuse("bad_step", "A step must lead to another state.");
+    for (const auto& state : {from, to}) require_stored_choice(edited, name, state);
+    if (from == to) refuse("bad_step", "A step must lead to another state.");
     auto rights = read_with_erase(edited, "update");
-    const auto is_edited = [&](const WrittenRight& one) { return is_edited_step(one, edit); };
-    const auto usual = copy_usual_step(rights, edit);
+    const auto is_edited = [&](const WrittenRight& one) {
+        return is_edited_step(one, change.transition);
+    };
+    const auto usual = copy_usual_step(rights, change.transition);
     RightList steps;
-    for (const auto& role : require_roles(edit.right)) {
+    for (const auto& role : require_roles(change.roles)) {
         const auto own = std::ranges::find_if(
             rights, [&](auto& one) { return is_edited(one) && is_listed(one.roles, role); });
         auto step = own != rights.end() ? *own : copy_for_role(rights, usual, role);
         step.roles = {role};
-        step.needs_reason = edit.right.needs_reason;
-        step.label = make_label(edit.member.label);
+        step.needs_reason = change.needs_reason;
+        step.label = make_label(change.label);
         merge_right(steps, std::move(step));
     }
     const auto place = std::ranges::find_if(rights, is_edited) - rights.begin();
@@ -386,11 +391,12 @@ void declare_step(EditedCollection& edited, const Edit& edit) {
     write_right_list(edited, rights);
 }
 
-void delete_step(EditedCollection& edited, const Edit& edit) {
-    const auto& name = edit.member.name;
+void apply_change(EditedCollection& edited, const RemoveStep& change) {
+    const auto& name = change.transition.column;
     const auto before = read_right_list(edited);
     auto rights = before;
-    if (std::erase_if(rights, [&](auto& one) { return is_edited_step(one, edit); }) == 0)
+    if (std::erase_if(rights, [&](auto& one) { return is_edited_step(one, change.transition); }) ==
+        0)
         refuse("no_step", "The column has no such step.");
     if (!has_steps(rights, name)) {
         const bool is_open = std::ranges::any_of(

@@ -12,13 +12,12 @@ namespace design {
 /// A reading right adds to the others.  A writing right replaces that of the same roles.  It keeps
 /// the condition and the need for a reason or an own key, which a new role gets from the others.
 /// `limit` keeps the updates and steps of a role to its reading condition.  No role inherits that.
-void grant_right(EditedCollection& edited, const Edit& edit);
-/// Without roles, it removes the right that everyone has.
-void withdraw_right(EditedCollection& edited, const Edit& edit);
+/// Taking a right without roles removes the one that everyone has.
+void apply_change(EditedCollection& edited, const SetRight& change);
 
 /// Adds the step between two states, or replaces it.
-void declare_step(EditedCollection& edited, const Edit& edit);
-void delete_step(EditedCollection& edited, const Edit& edit);
+void apply_change(EditedCollection& edited, const SetStep& change);
+void apply_change(EditedCollection& edited, const RemoveStep& change);
 
 /// Changes the lists of columns.  `rename_uses` changes the conditions.
 void rename_in_rights(EditedCollection& edited, const std::string& from, const std::string& to);

@@ -8,9 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "lang/compiler.hpp"
+#include "tables/remark.hpp"
 #include "test_node/usual_register.hpp"
 
 namespace design {

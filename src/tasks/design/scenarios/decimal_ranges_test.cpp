@@ -10,7 +10,7 @@
 #include "contract/decimal_range.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/schema.hpp"
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "test_node/test_node.hpp"
 #include "workbench/source_fixture.hpp"

@@ -11,6 +11,7 @@
 #include "design/proposal.hpp"
 #include "design/workbook_fixture.hpp"
 #include "lang/compiler.hpp"
+#include "registers/parser/parser.hpp"
 #include "sheets/sheet_fixture.hpp"
 #include "tables/import_file.hpp"
 
@@ -43,9 +44,7 @@ KeptReading read_kept(const std::string& file, const Choices& choices, std::size
                                             &lang::CompiledAction::name);
     const tables::ImportFile imported{
         file,
-        {action.name,
-         action.params,
-         {lang::contract_payload(compiled, proposal.source, {}), action.name}},
+        {action.name, action.params, {registers::parse_register(compiled), action.name}},
         sheet.import};
     KeptReading reading{proposal.source, imported.header()};
     client::NormalTexts texts{[](const auto&) { return client::StoredKeys{}; }};

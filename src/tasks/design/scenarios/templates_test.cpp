@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "client/changes/compared_contract.hpp"
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "templates/catalog.hpp"
 #include "workbench/testing.hpp"
@@ -54,14 +54,9 @@ TEST(Faculty, an_admin_can_add_columns) {
 }
 
 TEST(Faculty, its_form_and_its_list_stay_on_after_new_columns) {
-    std::vector<Edit> edits{{.verb = Edit::Verb::add_form,
-                             .collection = "students",
-                             .value = "Apply",
-                             .view = {.columns = {"name"}}},
-                            {.verb = Edit::Verb::add_view,
-                             .collection = "results",
-                             .value = "Enrolled",
-                             .view = {.published = {"student.name", "course.name"}}}};
+    std::vector<Edit> edits{
+        {"students", SetForm{"Apply", {"name"}}},
+        {"results", AddView{.name = "Enrolled", .published = {"student.name", "course.name"}}}};
     const auto seen = compile_faculty(edits);
     const auto count_ended = [&] {
         const client::ComparedContract compared{seen, compile_faculty(edits)};
@@ -76,9 +71,7 @@ TEST(Faculty, its_form_and_its_list_stay_on_after_new_columns) {
                                                  {"type", "string"},
                                                  {"public", true}})));
     EXPECT_EQ(count_ended(), 0);
-    edits.push_back({.verb = Edit::Verb::give_right,
-                     .collection = "students",
-                     .right = {"update", {"teacher"}, {"name"}}});
+    edits.push_back({"students", SetRight{"update", {"teacher"}, {"name"}}});
     EXPECT_EQ(count_ended(), 2);
 }
 

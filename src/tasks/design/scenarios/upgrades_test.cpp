@@ -16,9 +16,10 @@
 #include "client/contracts/contract_registration.hpp"
 #include "client/errors.hpp"
 #include "design/corrections.hpp"
-#include "design/design_json.hpp"
+#include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
 #include "lang/description.hpp"
+#include "registers/parser/parser.hpp"
 #include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
 #include "test_node/test_node.hpp"
@@ -187,8 +188,8 @@ TEST(Upgrades, exactly_the_affected_templates_are_corrected) {
         const client::Source next{"", next_text, lang::compile(next_text).value()};
         EXPECT_EQ(next.contract.file.generation, 4) << file;
         if (!file.starts_with("contracts/") || old.contract.file.name.empty()) continue;
-        const auto faults =
-            api::describe_rights_faults(lang::contract_payload(old.contract, text, {}), text);
+        const auto faults = api::describe_rights_faults(
+            *registers::parse_register(lang::contract_payload(old.contract, text, {})), text);
         EXPECT_EQ(!faults.empty(),
                   file.ends_with("calibration.jot") || file.ends_with("custody.jot"))
             << file << faults;

@@ -11,7 +11,6 @@
 #include <string_view>
 #include <utility>
 
-#include "client/client.hpp"
 #include "design/blocks/sheet_blocks.hpp"
 #include "design/columns/drop_downs.hpp"
 #include "design/edited_collection.hpp"
@@ -87,10 +86,9 @@ base::Json describe_register(const ProposalContext& context, const Choices& choi
 }
 
 Partition check_room(const RegisteredPart& part, const Proposal& proposal) {
-    const auto compiled =
-        compile_to_fit(proposal.source, part.generation, lang::read_lineage(part.record));
+    const auto compiled = compile_to_fit(proposal.source, part.generation, part.lineage);
     // Older code would take features away from the existing tables.
-    if (compiled && compiled->file.generation >= lang::read_generation(part.record))
+    if (compiled && compiled->file.generation >= part.registered->generation)
         return std::vector{ProposedContract{proposal.contract, proposal.order, proposal.source}};
     std::vector<std::string> labels;
     labels.reserve(proposal.order.size());
@@ -107,7 +105,7 @@ Partition check_room(const RegisteredPart& part, const Proposal& proposal) {
 
 Extension extend_part(const RegisteredPart& part, const std::vector<SheetSurvey>& surveys,
                       const Choices& choices, const std::function<void()>& tick) {
-    auto source = client::text_of(part.record, "source");
+    auto source = part.source;
     const auto file = parse_edited_source(source);
     const auto& model = find_main_table(file);
     Extension extension{.surveys = surveys,

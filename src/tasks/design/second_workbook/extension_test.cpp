@@ -51,8 +51,7 @@ class SecondWorkbook : public testing::Test {
 };
 
 TEST_F(SecondWorkbook, refers_to_the_register_by_key_and_by_name_and_can_be_erased) {
-    admin.change_register("club",
-                          {{Edit::Verb::rename, "people", {.name = "name", .label = "Called"}}});
+    admin.change_register("club", {{"people", RenameColumn{"name", "Called"}}});
     const auto before = client::text_of(admin.node.get("/v1/contracts/club"), "source");
     const auto people = admin.export_table("people");
     const std::string boats = "Skipper,Payer,Berth\nPerson 7,P0002,North\nPerson 3,P0002,South\n";

@@ -14,6 +14,7 @@
 #include "design/edited_collection.hpp"
 #include "design/second_workbook/added_tables.hpp"
 #include "lang/registers/outline.hpp"
+#include "registers/parser/parser.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/registers/named_references.hpp"
 
@@ -21,21 +22,13 @@ namespace design {
 
 namespace {
 
-/// Returns null if it does not exist or is retired.
-base::Json request_live_contract(const client::Node& node, const std::string& name) {
-    const auto record = contract::is_name(name) ? node.find("/v1/contracts/" + name) : std::nullopt;
-    return record && record->find("retired") == nullptr ? *record : base::Json{};
-}
-
 /// Collections and actions have one name in the whole network.
 void reserve_network_names(const client::Node& node, ProposalContext& context) {
     for (const auto& collection : client::request_collections(node))
-        context.collections.reserve(collection.name);
-    const auto all = node.get("/v1/contracts");
-    for (const auto& other : client::list_of(all, "contracts")) {
-        for (const auto& collection : base::loose::members_or_none(other, "collections"))
-            context.collections.reserve(collection.name);
-        for (const auto& action : base::loose::list_texts(other, "functions"))
+        context.collections.reserve(collection->name);
+    for (const auto& other : client::request_registers(node)) {
+        for (const auto& table : other->tables) context.collections.reserve(table.name);
+        for (const auto& action : other->functions)
             for (const std::string verb : {"create_", "update_", "delete_", "erase_", "recompute_"})
                 if (action.starts_with(verb)) context.singulars.reserve(action.substr(verb.size()));
     }
@@ -46,13 +39,13 @@ std::vector<std::vector<std::string>> read_keys_and_names(client::RecordReader& 
                                                           const registers::Table& described,
                                                           const std::vector<std::string>& members) {
     // The node logs each read of private values.
-    if (std::ranges::none_of(members,
-                             [&](const auto& one) { return described.has_private_part(one); }))
+    if (std::ranges::none_of(
+            members, [&](const auto& one) { return described.column(one).has_private_part(); }))
         reader.skip_private_values();
     std::vector<std::vector<std::string>> columns(members.size() + 1);
     reader.read({.limit = kComparedRecordsMax}, [&](const client::ListedRecord& record) {
         columns[0].push_back(record.key);
-        const auto value = described.current_form(record.cells.to_record());
+        const auto value = described.lineage.current_form(record.cells.to_record());
         for (std::size_t index = 0; index < members.size(); ++index)
             // An import takes digits for a key.
             if (auto name = base::loose::text_or_empty(value, members[index]);
@@ -71,11 +64,9 @@ std::string find_table_label(const lang::File& file, const std::string& name) {
 
 void add_registered_table(const client::Node& node, const lang::File& file, const std::string& name,
                           RegisteredPart& part) {
-    const auto& entry = base::loose::part_or_null(part.record, {"collections", name});
-    const auto described = registers::Table::parse(entry);
+    const auto& described = part.registered->table(name);
     if (described.key.size() != 1) return;
-    auto members =
-        tables::list_naming_members(described, base::loose::text_or_empty(entry, "title"));
+    auto members = tables::list_naming_members(described);
     client::RecordReader reader{node, client::request_collection(node, name)};
     auto values = read_keys_and_names(reader, described, members);
     RegisteredTable table{SheetSurvey{.name = '/' + name, .is_left_out = true},
@@ -86,8 +77,8 @@ void add_registered_table(const client::Node& node, const lang::File& file, cons
                            .is_registered = true}};
     for (std::size_t index = 0; index < values.size(); ++index) table.targets.push_back(index);
     members.insert(members.begin(), described.key[0]);
-    for (const auto& member : described.members)
-        if (std::ranges::count(members, member) == 0) members.push_back(member);
+    for (const auto& column : described.columns)
+        if (std::ranges::count(members, column.name) == 0) members.push_back(column.name);
     values.resize(members.size());
     for (std::size_t index = 0; index < members.size(); ++index) {
         table.survey.columns.push_back(survey_list(members[index], values[index]));
@@ -104,14 +95,19 @@ std::vector<RegisteredPart> request_register(const client::Node& node, const std
     std::vector<RegisteredPart> parts;
     std::vector names{contract};
     for (std::size_t index = 0; index < std::min(names.size(), kSheetsMax); ++index) {
-        auto record = request_live_contract(node, names[index]);
-        if (record.is_null()) continue;
-        const auto file = parse_edited_source(client::text_of(record, "source"));
+        const auto& name = names[index];
+        const auto record =
+            contract::is_name(name) ? node.find("/v1/contracts/" + name) : std::nullopt;
+        if (!record) continue;
+        auto registered = registers::parse_register(*record);
+        if (registered->is_retired) continue;
+        const auto source = client::text_of(*record, "source");
+        const auto file = parse_edited_source(source);
         if (const auto outline = lang::read_outline(file); outline && index == 0)
             for (const auto& other : outline->contracts)
                 if (other != contract) names.push_back(other);
-        RegisteredPart part{std::move(record), client::request_generation(node),
-                            list_taken_names(file)};
+        RegisteredPart part{std::move(registered), source, lang::read_lineage(*record),
+                            client::request_generation(node), list_taken_names(file)};
         reserve_network_names(node, part.context);
         bool has_tables = false;
         for (const auto& collection : file.collections) {

@@ -8,6 +8,8 @@
 
 #include "client/node.hpp"
 #include "design/proposal.hpp"
+#include "lang/lineage.hpp"
+#include "registers/register.hpp"
 
 namespace design {
 
@@ -16,7 +18,9 @@ inline constexpr std::int64_t kComparedRecordsMax = 100'000;
 
 /// One contract of a register.
 struct RegisteredPart {
-    base::Json record;   // as `/v1/contracts/NAME` has it
+    registers::SharedRegister registered;
+    std::string source;
+    lang::Lineage lineage;
     int generation = 0;  // of the compiler for its next version
     ProposalContext context;
     std::vector<std::string> unread = {};  // the labels of tables with names that the caller lacks

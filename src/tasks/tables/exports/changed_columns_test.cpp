@@ -188,7 +188,7 @@ TEST(ChangedColumns, are_exported_with_the_signer_and_what_they_have_not_signed)
 }
 
 TEST(ChangedColumns, read_an_old_value_only_if_it_is_clear) {
-    const registers::MemberType amount{&registers::kDecimalType, 2};
+    const registers::ColumnType amount{&registers::kDecimalType, 2};
     EXPECT_EQ(registers::read_in_type(-7, amount), base::Json{"-7.00"});
     for (const char* text : {"1.500", "1,500", "007", "1.2.3", "", "5 EUR"})
         EXPECT_FALSE(registers::read_in_type(text, amount)) << text;

@@ -41,7 +41,7 @@ struct LabelledColumn {
 /// Returns nothing if the titles would only repeat the keys.
 std::optional<LabelledColumn> make_title_column(const ExportSheet& sheet,
                                                 const LabelledColumn& column,
-                                                const registers::MemberType& type,
+                                                const registers::ColumnType& type,
                                                 TitleReader& reader) {
     const auto& target = type.target;
     const auto& described = reader.describe(target);

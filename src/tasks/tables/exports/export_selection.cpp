@@ -26,18 +26,18 @@ std::vector<std::string> read_linked_keys(const Node& node, const ExportSelectio
                                           RecordSelection& selection) {
     const auto dot = options.in.find('.');
     const auto links = request_collection(node, options.in.substr(0, dot));
-    if (links.count == 0 && links.members.empty()) return {};
+    if (links->columns.empty() && request_record_count(node, links->name) == 0) return {};
     const auto& name = options.collection;
     const auto member = dot != std::string::npos
                             ? options.in.substr(dot + 1)
                             : name.substr(0, name.size() - (name.ends_with('s') ? 1 : 0));
-    if (!links.find(member) || links.find(member)->is_private)
+    if (!links->find(member) || links->type_of(member).is_private)
         throw UsageError{fmt::format("The records in {0} have no public member {1}. Name the one "
                                      "that has keys of {2}: --in {0}.MEMBER.",
-                                     links.name, member, name)};
+                                     links->name, member, name)};
     RecordSelection linking{.at = selection.at};
     for (const auto& filter : std::exchange(selection.conditions, {}))
-        (links.find(filter.member) ? linking : selection).conditions.push_back(filter);
+        (links->find(filter.column) ? linking : selection).conditions.push_back(filter);
     std::vector<std::string> keys;
     RecordReader{node, links}.read(linking, [&](const ListedRecord& record) {
         if (const Json& key = record.cells.value(member); !key.is_null())
@@ -52,15 +52,13 @@ std::vector<std::string> read_linked_keys(const Node& node, const ExportSelectio
 std::optional<std::vector<std::string>> read_present_keys(const Node& node, RecordReader& reader,
                                                           RecordSelection& selection,
                                                           const std::string& search) {
-    const auto& collection = reader.collection();
-    const auto is_private = [&](const std::string& member) {
-        return collection.find(member) != nullptr && collection.find(member)->is_private;
+    const auto& collection = *reader.collection();
+    const auto is_private = [&](const registers::Condition& condition) {
+        return collection.type_of(condition.column).is_private;
     };
-    const bool has_private_view =
-        !selection.view.empty() &&
-        std::ranges::any_of(request_view(node, collection.name, selection.view).tested, is_private);
-    if (!has_private_view && search.empty() &&
-        std::ranges::none_of(selection.conditions, is_private, &RecordSelection::Condition::member))
+    const auto view = request_view(node, collection.name, selection.view);
+    if (std::ranges::none_of(view.where, is_private) && search.empty() &&
+        std::ranges::none_of(selection.conditions, is_private))
         return std::nullopt;
     // Only all conditions together tell which records are undecided.
     const RecordSelection present{.keys = selection.keys,
@@ -80,7 +78,7 @@ ExportTable read_export_table(const Node& node, const ExportSelection& options,
     if (options.at && !options.search.empty())
         throw UsageError{"An earlier day cannot be searched. Use either --at or --search."};
     RecordReader reader{node, request_collection(node, options.collection)};
-    ExportTable table{reader.collection(), request_collection_entry(node, options.collection)};
+    ExportTable table{reader.collection(), *request_table(node, options.collection)};
     RecordSelection selection{.at = height,
                               .conditions = parse_where_options(options.where),
                               .view = options.view,

@@ -111,10 +111,6 @@ api::Response serve_export(const TableCall& call) try {
         fmt::format("The export has more than {} million cells or {} MiB. Choose fewer rows, or "
                     "use `jotchain export` or `jotchain change-log`.",
                     cells / 1'000'000, bytes >> 20));
-} catch (const client::UsageError& error) {
-    return api::problem(400, "Bad Request", error.what());
-} catch (const client::RefusedError& error) {
-    return api::problem(409, "Conflict", error.what());
 }
 
 }  // namespace tables

@@ -14,6 +14,7 @@
 #include "csv/table.hpp"
 #include "tables/exports/list_report.hpp"
 #include "tables/exports/log_sheet.hpp"
+#include "tables/table_service.hpp"
 #include "test_node/test_node.hpp"
 
 namespace tables {
@@ -52,7 +53,8 @@ ServedExport request_export(const client::Node& node, std::string body) {
         if (const auto* piece = line.find("bytes"))
             served.file += base::base64url_decode(*piece->string()).value();
     };
-    served.last_line = serve_export({node, {}, {}, std::move(body), receive});
+    served.last_line =
+        report_refusals([&] { return serve_export({node, {}, {}, std::move(body), receive}); });
     if (served.file.starts_with(csv::kByteOrderMark))
         served.file.erase(0, csv::kByteOrderMark.size());
     return served;

@@ -7,7 +7,6 @@
 #include <map>
 
 #include "api/access/role_advice.hpp"
-#include "base/loose_json.hpp"
 #include "client/errors.hpp"
 #include "contract/formats.hpp"
 #include "read_model/tally.hpp"
@@ -25,29 +24,13 @@ using registers::Missing;
 
 namespace {
 
-/// No column has this name.
-constexpr const char* kKeyOfRow = "(key)";
-/// A row has a member with this prefix for each column that is erased or not converted.
-constexpr const char* kMissingPrefix = "(missing)";
 constexpr std::size_t kExportPieceBytes = 192 << 10;
 
-/// Returns the declared members that are one column even if no record has a value.  Files,
-/// sign-offs and other objects are not, and neither is a member that a change of type replaces.
-std::vector<std::string> list_plain_members(const registers::Table& description) {
-    if (!description.is_declared) return {};
-    auto members = description.members;
-    std::erase_if(members, [&](const std::string& member) {
-        const auto& type = description.type_of(member);
-        return type.is(registers::kObjectType) || type.is(registers::kAnyType) ||
-               description.find_column(member) != member;
-    });
-    return members;
-}
-
-/// Returns null if the cell is empty, or if its value is missing.
-const Json* find_known_value(const Json& row, const std::string& column) {
-    const Json* value = row.find(column);
-    return value == nullptr || Missing::from_marker(*value) ? nullptr : value;
+/// Whether a declared column is exported even if no record has a value.  Files, sign-offs and other
+/// objects are not, and neither is a column that a change of type replaces.
+bool is_plain_column(const registers::Table& description, const registers::Column& column) {
+    return !column.type.is(registers::kObjectType) && !column.type.is(registers::kAnyType) &&
+           description.lineage.find_column(column.name) == column.name;
 }
 
 std::vector<std::string> write_export_cells(const Json& row) {
@@ -61,14 +44,16 @@ std::vector<std::string> write_export_cells(const Json& row) {
 
 std::ptrdiff_t rank_column(const registers::Table& description, const std::string& name) {
     if (name == "key") return 0;
-    if (const auto& members = description.members; description.is_declared)
-        return 1 + (std::ranges::find(members, name.substr(0, name.find('.'))) - members.begin());
+    if (const auto& columns = description.columns; description.is_declared)
+        return 1 + (std::ranges::find(columns, name.substr(0, name.find('.')),
+                                      &registers::Column::name) -
+                    columns.begin());
     if (name == "id") return 0;
     if (name == "name") return 1;
     return name == "by" || name.ends_with("_by") ? 3 : 2;
 }
 
-sheets::NumberColumn make_number_column(const registers::MemberType& type) {
+sheets::NumberColumn make_number_column(const registers::ColumnType& type) {
     if (type.kind->make_cell_format == nullptr) return {};
     auto format = type.kind->make_cell_format(type);
     return {std::move(format.code), std::move(format.write_number)};
@@ -138,35 +123,34 @@ std::vector<std::string> ExportSheet::find_columns(bool (*matches)(std::string_v
 
 void ExportTable::add(const ListedRecord& record) {
     const auto& cells = record.cells;
-    auto row = Json::object({{kKeyOfRow, record.key}, {"key", record.key}});
+    ExportRow row{record.key, {{"key", Json{record.key}}}};
     if (description_.key.size() != 1 && cells.value("id") != Json{record.key})
         columns_.insert("key");
     for (const auto& [name, cell, is_private, is_erased_in_part] : cells.stored_columns()) {
-        if (cell)
-            add_value(row, name, *cell);
-        else if (const auto& old = cells.column(description_.find_replaced(name)).cell;
-                 cell.error().cause == Cause::not_converted && old)
-            add_value(row, name, *old);
-        else
-            add_missing(row, name, cell.error());
-        if (is_erased_in_part) row.set(kMissingPrefix + name, true);
+        const bool waits = !cell && cell.error().cause == Cause::not_converted;
+        const auto& old =
+            waits ? cells.column(description_.lineage.find_replaced(name)).cell : cell;
+        add_cell(row, name, old ? old : cell);
+        if (is_erased_in_part) row.incomplete.insert(name);
         if (is_private || cells.find_cause(name) == Cause::erased) has_private_values_ = true;
     }
     for (const auto& column : cells.derived_columns()) {
         columns_.insert(column.name);
-        if (column.cell != registers::Cell{})
-            row.set(column.name, registers::write_marked_cell(column.cell));
+        if (column.cell != registers::Cell{}) row.cells[column.name] = column.cell;
         if (column.cell && description_.type_of(column.name).is_private) has_private_values_ = true;
     }
-    rows_.add(row);
+    rows_.add(std::move(row).pack());
 }
 
-void ExportTable::add_value(Json& row, const std::string& column, const Json& value) {
-    if (const auto names = registers::find_files_cell(value)) return add_value(row, column, *names);
-    if (const auto missing = Missing::from_marker(value)) return add_missing(row, column, *missing);
-    if (const auto* members = value.members()) {
-        for (const auto& [name, member] : *members)
-            add_value(row, std::string{column}.append(".").append(name), member);
+void ExportTable::add_cell(ExportRow& row, const std::string& column, const registers::Cell& cell) {
+    if (!cell) return add_missing(row, column, cell.error());
+    const Json& value = *cell;
+    if (auto names = registers::find_files_cell(value))
+        return add_cell(row, column, registers::read_marked_cell(std::move(*names)));
+    if (const auto* parts = value.members()) {
+        for (const auto& [name, part] : *parts)
+            add_cell(row, std::string{column}.append(".").append(name),
+                     registers::read_marked_cell(part));
         return;
     }
     columns_.insert(column);
@@ -174,41 +158,45 @@ void ExportTable::add_value(Json& row, const std::string& column, const Json& va
     if (value.is_null() || registers::is_removed_value(value, type)) return;
     if (type.is_private && readable_columns_.insert(column).second)
         unreadable_columns_.erase(column);
-    row.set(column, description_.is_declared ? registers::read_in_type(value, type).value_or(value)
-                                             : value);
+    row.cells[column] =
+        description_.is_declared ? registers::read_in_type(value, type).value_or(value) : value;
 }
 
-void ExportTable::add_missing(Json& row, const std::string& column, const Missing& missing) {
+void ExportTable::add_missing(ExportRow& row, const std::string& column, const Missing& missing) {
     if (missing.cause != Cause::not_converted) columns_.insert(column);
-    if (missing.cause == Cause::erased || missing.cause == Cause::not_converted)
-        return row.set(kMissingPrefix + column, true);
+    if (missing.cause == Cause::erased || missing.cause == Cause::not_converted) {
+        row.incomplete.insert(column);
+        return;
+    }
     if (missing.cause == Cause::withheld && missing.organisations.empty() &&
         !readable_columns_.contains(column))
         unreadable_columns_.insert(column);
-    row.set(column, missing.to_marker());
+    row.cells[column] = std::unexpected{missing};
 }
 
-std::string ExportTable::key_of(const Json& row) { return write_cell(*row.find(kKeyOfRow)); }
+ExportRow ExportTable::read_row(std::size_t index) const {
+    return ExportRow::unpack(rows_.read(index));
+}
 
 bool ExportTable::is_derived(const std::string& column) const {
-    return std::ranges::count(description_.derived, column) > 0;
+    return description_.column(column).origin == registers::Origin::derived;
 }
 
-bool ExportTable::is_misfit(const Json& row, const std::string& column) const {
-    const Json* value = find_known_value(row, column);
+bool ExportTable::is_misfit(const ExportRow& row, const std::string& column) const {
+    const Json* value = row.find_value(column);
     return description_.is_declared && value != nullptr &&
            !registers::read_in_type(*value, description_.type_of(column));
 }
 
 bool ExportTable::derive_column(const std::string& name,
-                                const std::function<Json(const Json&)>& make) {
+                                const std::function<Json(const ExportRow&)>& make) {
     bool has_cells = false;
     for (std::size_t i = 0; i < rows_.size(); ++i) {
-        auto row = rows_.read(i);
+        auto row = read_row(i);
         auto cell = make(row);
         if (cell.is_null()) continue;
-        row.set(name, std::move(cell));
-        rows_.replace(i, row);
+        row.cells[name] = std::move(cell);
+        rows_.replace(i, std::move(row).pack());
         has_cells = true;
     }
     return has_cells;
@@ -217,9 +205,9 @@ bool ExportTable::derive_column(const std::string& name,
 void ExportTable::check_column(const std::string& name) const {
     if (unreadable_columns_.contains(name))
         throw RefusedError{"The column " + name + " is private. It needs the role reads_" +
-                           collection_.name + ", or one that may read this column. " +
+                           collection_->name + ", or one that may read this column. " +
                            api::kWhoGivesRoles + '.'};
-    if (rows_.size() > 0 && name != "key" && !columns_.contains(name) && !collection_.find(name))
+    if (rows_.size() > 0 && name != "key" && !columns_.contains(name) && !collection_->find(name))
         throw UsageError{"No record has the column " + name +
                          ". Leave out this option to see all columns."};
 }
@@ -232,7 +220,7 @@ void ExportTable::sort(const std::string& order) {
     std::vector<std::string> keys;
     std::vector<std::size_t> sorted;
     for (std::size_t i = 0; i < rows_.size(); ++i) {
-        keys.push_back(read_model::sort_key_of(find_known_value(rows_.read(i), column),
+        keys.push_back(read_model::sort_key_of(read_row(i).find_value(column),
                                                description_.type_of(column).kind));
         sorted.push_back(i);
     }
@@ -250,41 +238,40 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
         if (!unreadable_columns_.contains(member)) check_column(member);
     read_model::Tally tally{query, description_};
     std::string sort_key;
-    const auto read = [&](const Json& row, const std::string& column) {
-        const Json* value = is_misfit(row, column) ? nullptr : row.find(column);
+    const auto read = [&](const ExportRow& row, const std::string& column) {
+        const Json* value = is_misfit(row, column) ? nullptr : row.find_value(column);
         sort_key = read_model::sort_key_of(value, description_.type_of(column).kind);
-        return value && Missing::from_marker(*value) ? std::nullopt
-                                                     : read_model::Tally::SortKey{sort_key};
+        return row.find_cause(column) ? std::nullopt : read_model::Tally::SortKey{sort_key};
     };
-    const auto is_missing = [&](const Json& row, const std::string& column) {
-        if (row.find(column) != nullptr) return is_misfit(row, column);
-        return row.find(kMissingPrefix + column.substr(0, column.find('.'))) != nullptr;
+    const auto is_missing = [&](const ExportRow& row, const std::string& column) {
+        if (row.cells.contains(column)) return is_misfit(row, column);
+        return row.incomplete.contains(column.substr(0, column.find('.')));
     };
-    const auto find_mark = [&](const Json& row, const std::string& column) {
-        return is_derived(column) ? Missing::from_marker(base::loose::member_or_null(row, column))
-                                  : std::nullopt;
+    const auto find_mark = [&](const ExportRow& row, const std::string& column) {
+        return is_derived(column) ? row.find_cause(column) : std::nullopt;
     };
     std::map<std::string, std::vector<std::size_t>> groups;
     for (std::size_t index = 0; index < rows_.size(); ++index) {
-        const auto row = rows_.read(index);
+        const auto row = read_row(index);
         const auto example = static_cast<std::int64_t>(index);
         const auto group_mark = find_mark(row, grouped);
-        const auto group = group_mark ? tally.add_marked_record(group_mark->cause, example)
+        const auto group = group_mark ? tally.add_marked_record(*group_mark, example)
                                       : tally.add_records(read(row, grouped), example);
         if (query.group && is_missing(row, grouped)) tally.add_ungrouped(1);
         for (std::size_t i = 0; i < query.of.size(); ++i) {
             if (const auto mark = find_mark(row, query.of[i]))
-                tally.add_mark(group, i, mark->cause);
+                tally.add_mark(group, i, *mark);
             else
                 tally.add_value(group, i, read(row, query.of[i]));
             if (is_missing(row, query.of[i]) ||
-                (description_.computed.contains(query.of[i]) && outdated.contains(key_of(row))))
+                (description_.column(query.of[i]).origin == registers::Origin::computed &&
+                 outdated.contains(row.key)))
                 tally.add_missing(group, i);
         }
         groups[tally.order_of(group)].push_back(index);
     }
     auto totals = tally.finish([&](std::int64_t index, api::GroupTotals& group) {
-        group.value = *rows_.read(static_cast<std::size_t>(index)).find(grouped);
+        group.value = read_row(static_cast<std::size_t>(index)).cells.at(grouped).value();
     });
     std::vector<std::size_t> ordered;
     while (!groups.empty())
@@ -323,11 +310,11 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
     if (!wanted.empty()) return wanted;
     std::ranges::set_difference(columns_, unreadable_columns_, std::back_inserter(wanted));
     if (rows_.size() == 0)
-        for (const auto& member : collection_.members) wanted.push_back(member.name);
-    else
-        std::ranges::copy_if(
-            list_plain_members(description_), std::back_inserter(wanted),
-            [this](const std::string& member) { return !columns_.contains(member); });
+        wanted = collection_->list_names();
+    else if (description_.is_declared)
+        for (const auto& column : description_.columns)
+            if (is_plain_column(description_, column) && !columns_.contains(column.name))
+                wanted.push_back(column.name);
     if (wanted.empty()) wanted.emplace_back("key");
     std::ranges::sort(wanted, {}, [this](const std::string& name) {
         return std::pair{rank_column(description_, name), name};
@@ -336,15 +323,15 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
 }
 
 ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const {
-    ExportSheet sheet{collection_.name, {}};
+    ExportSheet sheet{collection_->name, {}};
     sheet.rows.add(Json::Array(columns.begin(), columns.end()));
     for (std::size_t i = 0; i < rows_.size(); ++i) {
-        const auto row = rows_.read(i);
+        auto row = read_row(i);
         Json::Array cells;
         cells.reserve(columns.size());
         for (const auto& column : columns)
             cells.push_back(registers::write_cell(
-                registers::read_marked_cell(base::loose::member_or_null(row, column)),
+                row.cells[column],
                 is_derived(column) ? registers::CellStyle::marked : registers::CellStyle::blank));
         sheet.rows.add(std::move(cells));
     }

@@ -15,13 +15,14 @@
 #include "csv/table.hpp"
 #include "registers/table.hpp"
 #include "sheets/xlsx_writer.hpp"
+#include "tables/exports/export_row.hpp"
 #include "tables/exports/scratch_rows.hpp"
 #include "tables/private_file.hpp"
 
 namespace tables {
 
 /// Dates and decimals become cells of these types where a spreadsheet program has them exactly.
-sheets::NumberColumn make_number_column(const registers::MemberType& type);
+sheets::NumberColumn make_number_column(const registers::ColumnType& type);
 
 /// Columns have the order of the source.  Without a declaration, those that identify a record come
 /// first, and those with ids of wallets last.
@@ -51,11 +52,10 @@ struct ExportSheet {
 /// without a result has its cause, such as `#withheld`.
 class ExportTable {
   public:
-    /// `entry` is what the contract says about the collection.
-    explicit ExportTable(client::ListedCollection collection, base::Json entry = {})
-        : collection_{std::move(collection)},
-          entry_{std::move(entry)},
-          description_{registers::Table::parse_listed(entry_)} {}
+    /// `collection` is from client::request_collection, and `described` from its contract.
+    explicit ExportTable(registers::SharedTable collection, const registers::Table& described = {})
+        : collection_{std::move(collection)}, description_{described.with_derived()} {}
+
     void add(const client::ListedRecord& record);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
@@ -65,10 +65,10 @@ class ExportTable {
     /// `outdated` has the keys of the records that lack the result of a formula.
     api::Totals add_up(const api::TotalsQuery& query, bool is_descending,
                        const std::set<std::string>& outdated = {});
-    /// Adds a column that no record has.  `make` gets the cells of a row, and may return null.
+    /// Adds a column that no record has.  `make` may return null.
     /// Returns whether any row has got a cell.
     bool derive_column(const std::string& name,
-                       const std::function<base::Json(const base::Json&)>& make);
+                       const std::function<base::Json(const ExportRow&)>& make);
 
     /// Returns the columns of these members, without those that the user may not read.
     [[nodiscard]] std::vector<std::string> list_columns_of(
@@ -78,29 +78,24 @@ class ExportTable {
     [[nodiscard]] std::vector<std::string> choose_columns(std::vector<std::string> wanted) const;
     [[nodiscard]] ExportSheet to_sheet(const std::vector<std::string>& columns) const;
     [[nodiscard]] const registers::Table& description() const { return description_; }
-    [[nodiscard]] const base::Json& entry() const { return entry_; }
-    [[nodiscard]] const client::ListedCollection& collection() const { return collection_; }
+    [[nodiscard]] const registers::SharedTable& collection() const { return collection_; }
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
     [[nodiscard]] std::size_t count_cells() const { return rows_.size() * columns_.size(); }
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }
 
-    /// Returns the key of the record of a row, which can also have a member `key`.
-    static std::string key_of(const base::Json& row);
-
   private:
+    [[nodiscard]] ExportRow read_row(std::size_t index) const;
     [[nodiscard]] bool is_derived(const std::string& column) const;
     /// Whether the value is from before a change of type, and the present type cannot read it.
-    [[nodiscard]] bool is_misfit(const base::Json& row, const std::string& column) const;
+    [[nodiscard]] bool is_misfit(const ExportRow& row, const std::string& column) const;
     void check_column(const std::string& name) const;
     /// Each part of an object becomes a column.
-    void add_value(base::Json& row, const std::string& column, const base::Json& value);
-    void add_missing(base::Json& row, const std::string& column, const registers::Missing& missing);
+    void add_cell(ExportRow& row, const std::string& column, const registers::Cell& cell);
+    void add_missing(ExportRow& row, const std::string& column, const registers::Missing& missing);
 
-    client::ListedCollection collection_;
-    base::Json entry_;
+    registers::SharedTable collection_;
     registers::Table description_;
-    /// Objects whose members are the columns.  A value that is not known is a marker.
-    ScratchRows rows_;
+    ScratchRows rows_;  // each is a packed ExportRow
     std::set<std::string> columns_;
     // A `read` right can open a column in some rows only.  One such row makes it readable.
     std::set<std::string> readable_columns_;

@@ -71,7 +71,7 @@ Json read_logged_side(const Json& change, const char* side, const registers::Tab
     if (!has_own_members(*record)) return Json::object({{"value", *record}});
     auto renamed = Json::object();
     for (const auto& [name, value] : *record->members())
-        renamed.set(description.current_name(name), value);
+        renamed.set(description.lineage.current_name(name), value);
     return renamed;
 }
 
@@ -85,7 +85,7 @@ std::vector<std::string> list_logged_members(const Json& change,
     std::set<std::string> present;
     for (const auto& name :
          loose::list_texts(change, change.find("erased") != nullptr ? "erased" : "changed"))
-        present.insert(name.empty() ? "value" : description.current_name(name));
+        present.insert(name.empty() ? "value" : description.lineage.current_name(name));
     if (const Json& last = find_last_version(change); !last.is_null() && !has_own_members(last))
         present.insert("value");
     std::vector<std::string> names{present.begin(), present.end()};
@@ -99,9 +99,9 @@ std::vector<std::string> list_logged_members(const Json& change,
 bool is_changed_by_contract(const LogEntry::Member& member, const registers::Table& description) {
     const auto& [name, before, after] = member;
     if (before == after) return !registers::has_missing_part(after);
-    if (std::ranges::count(description.removed, name) > 0) return after.is_null();
-    return before.is_null() && description.defaults.contains(name) &&
-           description.defaults.at(name) == after;
+    if (description.lineage.is_removed(name)) return after.is_null();
+    return before.is_null() && description.lineage.defaults.contains(name) &&
+           description.lineage.defaults.at(name) == after;
 }
 
 class LabelledWording final : public LogWording {
@@ -133,7 +133,7 @@ class LabelledWording final : public LogWording {
             versions[collection].push_back(
                 {loose::text_or_empty(change, "id"),
                  {},
-                 registers::Row{description.current_form(find_last_version(change))}});
+                 registers::Row{description.lineage.current_form(find_last_version(change))}});
             for (const char* side : {"before", "after"}) {
                 const auto record = read_logged_side(change, side, description);
                 for (const auto& [name, value] : *record.members())
@@ -189,11 +189,11 @@ class LabelledWording final : public LogWording {
         return found == labels_.end() ? label(member) : found->second;
     }
 
-    registers::MemberType type_of(const std::string& collection, const std::string& member) {
+    registers::ColumnType type_of(const std::string& collection, const std::string& member) {
         const auto found = formats_.find(collection + '.' + member);
         if (found == formats_.end())
             return reader_.describe(collection).description().type_of(member);
-        return registers::read_member_type(
+        return registers::read_column_type(
             Json::object({{"format", found->second}, {"type", "string"}}));
     }
 
@@ -291,7 +291,7 @@ class LabelledWording final : public LogWording {
     }
 
     /// Writes a text, a number or a truth value.  An old version may lack the present type.
-    std::string spell(const registers::MemberType& type, const Json& value,
+    std::string spell(const registers::ColumnType& type, const Json& value,
                       const std::string& time_zone) {
         auto stored = write_cell(value);
         if (value.boolean() != nullptr) return word("value", stored);

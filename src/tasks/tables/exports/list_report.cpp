@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tables/exports/list_report.hpp"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <cstddef>
 #include <string>
@@ -51,6 +53,16 @@ void check_list_request(const Json& request) {
                    {"where", is_object}});
 }
 
+/// It also takes `where`, as the parameters of a list do.
+registers::Operator parse_list_operator(const std::string& name) {
+    const auto op = name == "where" ? registers::Operator::eq : registers::parse_operator(name);
+    if (op == registers::Operator::invalid)
+        throw client::RefusedError{fmt::format(
+            "There is no operator `{:.64}`. Use eq, ne, lt, le, gt, ge, in, empty or refers.",
+            name)};
+    return op;
+}
+
 client::RecordSelection parse_list_selection(const Json& request) {
     client::RecordSelection selection{
         .keys = loose::list_texts(request, "key"),
@@ -65,7 +77,7 @@ client::RecordSelection parse_list_selection(const Json& request) {
     for (const auto& [member, filter] : loose::members_or_none(request, "where")) {
         if (filter.members() == nullptr) selection.where.emplace_back(member, write_cell(filter));
         for (const auto& [op, value] : loose::members_or_none(filter))
-            selection.conditions.push_back({op == "eq" ? "where" : op, member, write_cell(value)});
+            selection.conditions.push_back({member, parse_list_operator(op), write_cell(value)});
     }
     return selection;
 }
@@ -86,7 +98,7 @@ ExportTable read_sorted_list(const client::Node& node, const std::string& name,
     bool is_sorted = !selection.at && selection.keys.empty();
     if (is_sorted && !is_of_view) selection.sort = sort;
     client::RecordReader reader{node, client::request_collection(node, name)};
-    ExportTable table{reader.collection(), client::request_collection_entry(node, name)};
+    ExportTable table{reader.collection(), *client::request_table(node, name)};
     std::size_t bytes = 0;
     reader.read(selection, [&](const client::ListedRecord& record) {
         table.add(record);
@@ -103,8 +115,8 @@ std::vector<std::string> choose_list_columns(const ExportTable& table, const Jso
     auto members = loose::list_texts(request, "columns");
     // The screen also has the columns in which no row has a value.
     if (const auto& description = table.description(); members.empty() && description.is_declared) {
-        members = description.members;
-        if (description.key.size() != 1 && !description.types.contains("key"))
+        members = description.list_names();
+        if (description.key.size() != 1 && description.find("key") == nullptr)
             members.insert(members.begin(), "key");
     }
     auto columns = table.choose_columns(table.list_columns_of(members));
@@ -138,8 +150,7 @@ Report read_list_report(const client::Node& node, const Json& request, const Exp
     std::optional<lang::UtcOffset> offset;
     if (request.find("utc_offset"))
         offset = lang::UtcOffset{loose::number_or(request, "utc_offset", 0)};
-    layout.totals.choose_zone(offset, client::list_of(node.get("/v1/contracts"), "contracts"),
-                              name);
+    layout.totals.choose_zone(offset, client::request_registers(node), name);
     auto table = read_sorted_list(node, name, selection, layout.sort, is_of_view, limit);
     layout.columns = choose_list_columns(table, request);
     limit.check(table.size() * layout.columns.size(), 0);

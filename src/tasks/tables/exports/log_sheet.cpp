@@ -91,9 +91,8 @@ void add_log_rows(const Json& change, lang::UtcOffset zone, LogWording& wording,
 Json ColumnJoiner::join(Json change) {
     const auto name = client::text_of(change, "collection");
     if (contract::is_protocol_collection(name)) return change;
-    if (!tables_.contains(name))
-        tables_[name] = registers::Table::parse(client::request_collection_entry(node_, name));
-    return tables_.at(name).join_change(std::move(change));
+    if (!tables_.contains(name)) tables_[name] = client::request_table(node_, name);
+    return tables_.at(name)->lineage.join_change(std::move(change));
 }
 
 bool has_own_members(const Json& value) {

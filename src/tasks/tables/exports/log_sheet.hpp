@@ -10,13 +10,13 @@
 #include "base/json.hpp"
 #include "client/changes/change_log.hpp"
 #include "client/node.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 #include "tables/exports/export_limit.hpp"
 #include "tables/exports/export_table.hpp"
 
 namespace tables {
 
-/// Gives each column one name in the items of the change log, as registers::Table does.
+/// Gives each column one name in the items of the change log, as registers::Lineage does.
 class ColumnJoiner {
   public:
     explicit ColumnJoiner(client::Node node) : node_{std::move(node)} {}
@@ -24,7 +24,7 @@ class ColumnJoiner {
 
   private:
     client::Node node_;
-    std::map<std::string, registers::Table> tables_;  // by collection
+    std::map<std::string, registers::SharedTable> tables_;  // by collection
 };
 
 /// Whether the value is an object, and not the marker of a private value that cannot be shown.

@@ -44,7 +44,7 @@ std::vector<std::string> complete_columns(std::vector<std::string> columns,
     for (const auto& name : description.key)
         if (lacks(name)) columns.push_back(name);
     if (const std::string revision{registers::kRevisionArgument};
-        description.types.contains(revision) && lacks(revision))
+        description.find(revision) != nullptr && lacks(revision))
         columns.push_back(revision);
     return columns;
 }
@@ -54,7 +54,7 @@ std::set<std::string> read_outdated_keys(const ExportTable& table, const ReportL
                                          const client::Node& node) {
     std::set<std::string> keys;
     if (std::ranges::none_of(layout.totals.of, [&](const std::string& member) {
-            return table.description().computed.contains(member);
+            return table.description().column(member).origin == registers::Origin::computed;
         }))
         return keys;
     client::RecordReader reader{node, table.collection()};
@@ -78,7 +78,7 @@ class TotalsSheet {
         const auto& group = layout.totals.group;
         const bool has_values = group && group->period == api::Grouping::Period::none;
         add_column(group ? group->member : "", "",
-                   has_values ? description.type_of(group->member) : registers::MemberType{},
+                   has_values ? description.type_of(group->member) : registers::ColumnType{},
                    [](const api::GroupTotals& one) { return one.value; });
         if (group && !has_values)
             notes_[0] = group->period == api::Grouping::Period::month ? words_.month : words_.year;
@@ -116,7 +116,7 @@ class TotalsSheet {
   private:
     /// `note` will follow the label of the member.
     void add_column(const std::string& member, const std::string& note,
-                    const registers::MemberType& type, const auto& read) {
+                    const registers::ColumnType& type, const auto& read) {
         rows_[0].array()->emplace_back(member);
         for (std::size_t i = 0; i < groups_.size(); ++i)
             rows_[i + 1].array()->emplace_back(read(*groups_[i]));
@@ -124,9 +124,9 @@ class TotalsSheet {
         notes_.push_back(note);
     }
 
-    void add_member(std::size_t index, const registers::MemberType& type) {
+    void add_member(std::size_t index, const registers::ColumnType& type) {
         using api::MemberTotals;
-        const auto add = [&](const std::string& note, const registers::MemberType& cell_type,
+        const auto add = [&](const std::string& note, const registers::ColumnType& cell_type,
                              auto part) {
             add_column(layout_.totals.of[index], note, cell_type,
                        [&](const api::GroupTotals& one) { return one.members[index].*part; });

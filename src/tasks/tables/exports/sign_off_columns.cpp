@@ -25,11 +25,14 @@ TextMap read_unsigned_members(const ExportTable& table, const std::string& sign_
                               std::vector<std::string> keys, const ReportLayout& layout,
                               const client::Node& node) {
     // The node reads the history of each record, and only these members can be uncovered.
-    if (table.description().defaults.empty() && table.entry().find("initial") == nullptr) return {};
+    if (table.description().lineage.defaults.empty() &&
+        !table.description().has_column_of(registers::Origin::initial))
+        return {};
     TextMap labels;
     if (layout.language)
-        labels =
-            TitleReader{node, {*layout.language}}.describe(table.collection().name).label_members();
+        labels = TitleReader{node, {*layout.language}}
+                     .describe(table.collection()->name)
+                     .label_members();
     client::RecordReader reader{node, table.collection()};
     reader.skip_private_values();
     TextMap members;
@@ -49,23 +52,23 @@ TextMap read_unsigned_members(const ExportTable& table, const std::string& sign_
 void add_sign_off_columns(ExportTable& table, std::vector<std::string>& columns,
                           const ReportLayout& layout, const client::Node& node) {
     client::PartyNames people{node};
-    for (const Json& sign_off :
-         loose::items_or_none(loose::member_or_null(table.entry(), "signs"))) {
-        const auto name = loose::text_or_empty(sign_off, "name");
+    for (const auto& sign_off : table.description().sign_offs) {
+        const auto& name = sign_off.name;
         if (std::ranges::count(columns, name + ".by") == 0) continue;
         std::vector<std::string> signed_keys;
-        const auto name_signer = [&](const Json& row) {
-            const auto wallet = loose::text_or_empty(row, name + ".by");
+        const auto name_signer = [&](const ExportRow& row) {
+            const Json* by = row.find_value(name + ".by");
+            const auto wallet = by != nullptr && by->string() != nullptr ? *by->string() : "";
             if (wallet.empty()) return Json{};
-            signed_keys.push_back(ExportTable::key_of(row));
+            signed_keys.push_back(row.key);
             return Json{people.show(contract::Format::Kind::wallet, wallet)};
         };
         if (!table.derive_column(name + ".name", name_signer)) continue;
         columns.push_back(name + ".name");
         const auto members =
             read_unsigned_members(table, name, std::move(signed_keys), layout, node);
-        const auto list_unsigned = [&members](const Json& row) {
-            const auto found = members.find(ExportTable::key_of(row));
+        const auto list_unsigned = [&members](const ExportRow& row) {
+            const auto found = members.find(row.key);
             return found == members.end() ? Json{} : Json{found->second};
         };
         if (table.derive_column(name + ".unsigned", list_unsigned))

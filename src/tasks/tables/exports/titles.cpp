@@ -10,20 +10,16 @@
 #include <string_view>
 #include <utility>
 
-#include "base/loose_json.hpp"
-#include "client/client.hpp"
 #include "contract/formats.hpp"
 #include "registers/action_description.hpp"
 #include "registers/labels.hpp"
 #include "registers/table.hpp"
-#include "registers/time_zone.hpp"
 #include "tables/column_names.hpp"
 #include "tables/record_comparison.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
 
-namespace loose = base::loose;
 using base::Json;
 
 namespace {
@@ -41,6 +37,16 @@ TextMap select_distinct_labels(TextMap labels) {
                meanings[text::fold_name(entry.second)].size() > 1;
     });
     return labels;
+}
+
+/// Also adds those of their parts.
+void add_column_labels(const std::vector<registers::Column>& columns, const std::string& language,
+                       TextMap& labels) {
+    for (const auto& column : columns) {
+        labels[column.path] =
+            column.labels.choose(language, registers::write_in_words(column.path));
+        add_column_labels(column.parts, language, labels);
+    }
 }
 
 /// Returns an empty text if `values` has nothing for any member in the pattern.
@@ -68,36 +74,29 @@ std::string find_or_keep(const TextMap& texts, const std::string& key) {
     return found == texts.end() ? key : found->second;
 }
 
-LabelledCollection::LabelledCollection(const Json& contracts, const std::string& name,
-                                       const std::string& language) {
-    for (const Json& contract : loose::items_or_none(contracts)) {
-        const Json* entry = loose::member_or_null(contract, "collections").find(name);
-        if (entry == nullptr || (contract.find("retired") && !entry_.is_null())) continue;
-        entry_ = *entry;
-        labels_ = registers::choose_labels(contract, name + '.', language);
-        time_zone_ = registers::read_time_zone(contract);
-    }
-    description_ = registers::Table::parse_listed(entry_);
-}
+LabelledCollection::LabelledCollection(const registers::Register& contract, const std::string& name,
+                                       std::string language)
+    : description_{contract.table(name).with_derived()},
+      language_{std::move(language)},
+      time_zone_{contract.time_zone} {}
 
 std::string LabelledCollection::label(const std::string& path) const {
-    return labels_.contains(path) ? labels_.at(path) : registers::write_in_words(path);
+    return description_.column(path).labels.choose(language_, registers::write_in_words(path));
 }
 
 std::string LabelledCollection::label_choice(const std::string& path,
                                              const std::string& choice) const {
-    const auto found = labels_.find(fmt::format("{}={}", path, choice));
-    return found == labels_.end() ? choice : found->second;
+    return registers::label_choice(description_.column(path).choices, choice, language_);
 }
 
 TextMap LabelledCollection::label_members() const {
     TextMap labels;
-    for (const auto& path : description_.types | std::views::keys)
-        if (path != registers::kRevisionArgument) labels[path] = label(path);
+    add_column_labels(description_.columns, language_, labels);
+    labels.erase(registers::kRevisionArgument);
     // The name of a replaced member must not take the label from its successor.
     TextMap replaced;
-    for (const auto& member : loose::members_or_none(entry_, "replaced"))
-        replaced.insert(labels.extract(member.name));
+    for (const auto& old : description_.lineage.replaced | std::views::values)
+        replaced.insert(labels.extract(old));
     labels = select_distinct_labels(std::move(labels));
     for (const auto& [name, text] : replaced)
         if (std::ranges::count(labels | std::views::values, text) == 0) labels[name] = text;
@@ -106,22 +105,22 @@ TextMap LabelledCollection::label_members() const {
 
 TextMap LabelledCollection::label_choices(const std::string& path) const {
     TextMap labels;
-    for (const auto& choice : description_.type_of(path).choices)
-        labels[choice] = label_choice(path, choice);
+    const auto& column = description_.column(path);
+    for (const auto& value : column.type.choices) labels[value] = label_choice(path, value);
     // The type of a lookup has no choices.
-    if (std::ranges::count(description_.derived, path) > 0)
-        for (const auto& [subject, label] : labels_)
-            if (subject.starts_with(path + '=')) labels[subject.substr(path.size() + 1)] = label;
+    if (column.origin == registers::Origin::derived)
+        for (const auto& choice : column.choices)
+            if (auto text = choice.labels.choose(language_); !text.empty())
+                labels[choice.value] = std::move(text);
     return select_distinct_labels(std::move(labels));
 }
 
 std::vector<std::string> LabelledCollection::list_title_patterns() const {
-    return {loose::text_or_empty(entry_, "title"),
-            fmt::format("{{{}}}", fmt::join(description_.key, "} · {"))};
+    return {description_.title, fmt::format("{{{}}}", fmt::join(description_.key, "} · {"))};
 }
 
 std::vector<std::string> LabelledCollection::list_members_in(const std::string& pattern) const {
-    auto members = description_.members;
+    auto members = description_.list_names();
     std::erase_if(members, [&](const auto& name) { return !pattern.contains('{' + name + '}'); });
     return members;
 }
@@ -129,19 +128,24 @@ std::vector<std::string> LabelledCollection::list_members_in(const std::string& 
 TitleReader::TitleReader(client::Node node, Settings settings)
     : node_{std::move(node)},
       settings_{std::move(settings)},
-      contracts_{client::member_of(node_.get("/v1/contracts"), "contracts")},
-      listed_{client::request_collections(node_)} {}
+      contracts_{client::request_registers(node_)},
+      listed_{client::request_collections(node_)} {
+    // Of several retired contracts with one table, the first one has its labels.
+    std::ranges::reverse(contracts_);
+}
 
 const LabelledCollection& TitleReader::describe(const std::string& collection) {
-    return described_.try_emplace(collection, contracts_, collection, settings_.language)
-        .first->second;
+    if (!described_.contains(collection))
+        described_.try_emplace(collection, *registers::find_describing(contracts_, collection),
+                               collection, settings_.language);
+    return described_.at(collection);
 }
 
 TextMap TitleReader::read(const std::string& collection, const std::set<std::string>& keys,
                           int depth) {
     client::RecordSelection selection{.at = settings_.at};
     std::ranges::copy_if(keys, std::back_inserter(selection.keys), contract::is_record_key);
-    const auto listed = std::ranges::find(listed_, collection, &client::ListedCollection::name);
+    const auto listed = std::ranges::find(listed_, collection, &registers::Table::name);
     if (selection.keys.empty() || listed == listed_.end()) return {};
     client::RecordReader reader{node_, *listed};
     // The node logs each read of private values.

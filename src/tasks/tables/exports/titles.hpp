@@ -12,7 +12,7 @@
 #include "base/json.hpp"
 #include "client/node.hpp"
 #include "client/records.hpp"
-#include "registers/table.hpp"
+#include "registers/register.hpp"
 
 namespace tables {
 
@@ -24,8 +24,8 @@ std::string find_or_keep(const TextMap& texts, const std::string& key);
 /// What the contract of a collection says about it in one language.
 class LabelledCollection {
   public:
-    LabelledCollection(const base::Json& contracts, const std::string& name,
-                       const std::string& language);
+    LabelledCollection(const registers::Register& contract, const std::string& name,
+                       std::string language);
 
     [[nodiscard]] const registers::Table& description() const { return description_; }
     /// It is empty unless the contract names one.
@@ -42,9 +42,8 @@ class LabelledCollection {
     [[nodiscard]] std::vector<std::string> list_members_in(const std::string& pattern) const;
 
   private:
-    base::Json entry_;
-    registers::Table description_;
-    TextMap labels_;  // by the path of a member, and by PATH=CHOICE
+    registers::Table description_;  // with its derived columns
+    std::string language_;
     std::string time_zone_;
 };
 
@@ -57,7 +56,7 @@ class TitleReader {
         /// For a collection that is not declared.  The default is `name` or `title`.
         TextMap title_members = {};
         /// Without it, dates and decimals keep their stored form.
-        std::function<std::string(const registers::MemberType&, const base::Json&,
+        std::function<std::string(const registers::ColumnType&, const base::Json&,
                                   const std::string& time_zone)>
             spell = {};
     };
@@ -77,8 +76,8 @@ class TitleReader {
 
     client::Node node_;
     Settings settings_;
-    base::Json contracts_;
-    std::vector<client::ListedCollection> listed_;
+    registers::Registers contracts_;
+    std::vector<registers::SharedTable> listed_;
     std::map<std::string, LabelledCollection> described_;
     bool has_private_values_ = false;
 };

@@ -2,12 +2,10 @@
 #include "tables/registers/computed_columns.hpp"
 
 #include <algorithm>
-#include <ranges>
 #include <string>
 #include <utility>
 
 #include "base/loose_json.hpp"
-#include "registers/schema.hpp"
 #include "registers/table.hpp"
 #include "text/spellings.hpp"
 
@@ -18,18 +16,17 @@ using base::Json;
 std::vector<ComputedColumn> find_computed_columns(const ImportColumns& columns) {
     const auto& action = columns.fields().description();
     if (!action.takes_record()) return {};
-    const Json& entry = action.collection_entry();
-    const auto collection = registers::Table::parse(entry);
     std::vector<ComputedColumn> found;
-    for (const auto& member : collection.computed | std::views::keys) {
-        const Json& schema =
-            registers::find_member_schema(base::loose::member_or_null(entry, "schema"), member);
-        if (!contract::Schema::parse(schema)) continue;
-        const auto path = registers::kRecordArgument + ('.' + member);
-        client::ArgumentField field{path, {registers::kRecordArgument, member}, schema};
+    for (const auto& computed : action.table().columns) {
+        if (computed.origin != registers::Origin::computed ||
+            !contract::Schema::parse(computed.schema))
+            continue;
+        const auto path = registers::kRecordArgument + ('.' + computed.name);
+        client::ArgumentField field{
+            path, {registers::kRecordArgument, computed.name}, computed.schema};
         field.about = action.describe_field(path);
         auto names = field.about.labels;
-        names.push_back(member);
+        names.push_back(computed.name);
         for (const auto column : columns.columns_of("")) {
             const auto header = text::fold_name(columns.header()[column]);
             if (header.empty() || std::ranges::count(names, header, text::fold_name) == 0) continue;
@@ -37,6 +34,7 @@ std::vector<ComputedColumn> find_computed_columns(const ImportColumns& columns) 
             break;
         }
     }
+    std::ranges::sort(found, {}, [](const ComputedColumn& one) { return one.field.path; });
     return found;
 }
 

@@ -2,6 +2,7 @@
 #include "tables/registers/correction.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <span>
 
 #include "base/loose_json.hpp"
@@ -11,7 +12,6 @@
 #include "client/submitting/repeated_values.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/formats.hpp"
-#include "registers/rights.hpp"
 #include "registers/schema.hpp"
 
 namespace tables {
@@ -39,8 +39,7 @@ const Json& find_record_schema(const ArgumentFields& fields) {
 
 /// No step leads to an empty cell.
 bool has_state_steps(const ArgumentFields& update, const ArgumentField& field) {
-    return registers::Rights::parse(update.description().collection_entry())
-        .states.contains(field.short_path());
+    return update.description().table().rights.states.contains(field.short_path());
 }
 
 bool is_unknown_or_erased(const Json& value) {
@@ -109,10 +108,9 @@ void remove_blank_files(const ArgumentField& field, Json& action) {
 /// erases nothing, so the history keeps the value.  One that the user cannot read stays.
 void clear_replaced_values(const ArgumentFields& update, const Json& current,
                            const std::set<std::string>& blank, Json& action) {
-    for (const auto& member :
-         loose::members_or_none(update.description().collection_entry(), "replaced")) {
-        const auto* field = update.find(member.name);
-        const Json* stored = current.find(member.name);
+    for (const auto& old : update.description().table().lineage.replaced | std::views::values) {
+        const auto* field = update.find(old);
+        const Json* stored = current.find(old);
         if (field != nullptr && field->is_private && blank.contains(field->path) &&
             field->find_in(action) == nullptr && stored != nullptr &&
             !is_unknown_or_erased(*stored))
@@ -142,11 +140,11 @@ const Json* find_given_value(const ArgumentField& field, const Json& given) {
 
 ArgumentFields require_only_key(const ArgumentFields& fields) {
     const auto& description = fields.description();
-    if (description.verb() != "update") return fields;
+    if (description.verb() != registers::Verb::update) return fields;
     std::set<std::string> paths{kRecordArgument};
     if (registers::requires_member(fields.schema().document(), kReasonArgument))
         paths.insert(kReasonArgument);
-    for (const auto& name : description.key()) paths.insert(kRecordArgument + ('.' + name));
+    for (const auto& name : description.table().key) paths.insert(kRecordArgument + ('.' + name));
     return {fields.action(), require_only(fields.schema().document(), paths), description};
 }
 

@@ -9,6 +9,7 @@
 #include "client/submitting/repeated_values.hpp"
 #include "lang/compiler.hpp"
 #include "registers/examples.hpp"
+#include "registers/parser/parser.hpp"
 #include "tables/import_file.hpp"
 
 namespace tables {
@@ -42,7 +43,7 @@ labels "de" { part: "Teil"; parts.shelf: "Regal"; parts.price: "Preis (€)";
 client::ArgumentFields shop_fields(const std::string& action) {
     static const auto kContract = lang::compile(kShop).value();
     const auto found = std::ranges::find(kContract.actions, action, &lang::CompiledAction::name);
-    return {action, found->params, {lang::contract_payload(kContract, kShop, {}), action}};
+    return {action, found->params, {registers::parse_register(kContract), action}};
 }
 
 /// Returns the open questions, or else the member or the fault of each row.
@@ -101,7 +102,7 @@ TEST(RegisterFiles, stay_in_an_imported_edit_and_leave_with_a_blank_field) {
     const auto contract = lang::compile(source).value();
     const auto fields_of = [&](const std::string& action) -> client::ArgumentFields {
         const auto found = std::ranges::find(contract.actions, action, &lang::CompiledAction::name);
-        return {action, found->params, {lang::contract_payload(contract, source, {}), action}};
+        return {action, found->params, {registers::parse_register(contract), action}};
     };
     const ImportFile file{
         "id,note,scan,photo,report\nA,new,a.pdf,,r.pdf", fields_of("create_doc"), {}};
@@ -127,7 +128,8 @@ TEST(RegisterFields, survive_any_description) {
          {"1", R"({"description":{"actions":[],"labels":{"de":7}}})",
           R"({"collections":{"c":{"key":[1,"x"],"order":3,"was":[],"singular":{}}},"description":
               {"actions":{"a":{"collection":"c","verb":"create"}},"labels":{"":{"c.slot":1}}}})"}) {
-        const client::ArgumentFields fields{"a", params, {*base::parse_json(text), "a"}};
+        const client::ArgumentFields fields{
+            "a", params, {registers::parse_register(*base::parse_json(text)), "a"}};
         EXPECT_THAT(read_member({"shelf,slot\nA,1", fields, {}}, "slot"), ElementsAre("1"));
     }
 }

@@ -105,11 +105,10 @@ void warn_of_equal_records(const client::Node& node, client::RecordReader& reade
         else
             named.insert(row->record);
     }
-    if (reader.collection().count == 0 || std::ranges::none_of(unnumbered, may_double_record))
-        return;
+    if (std::ranges::none_of(unnumbered, may_double_record) || reader.count_records() == 0) return;
 
     // The node logs each read of private values, so the public ones select the records first.
-    const auto prefix = columns.fields().description().collection() + '/';
+    const auto prefix = columns.fields().description().table().name + '/';
     const RowsByValues by_public{columns, unnumbered, false};
     client::RecordReader public_reader{node, reader.collection()};
     public_reader.skip_private_values();

@@ -41,27 +41,25 @@ void remove_stored_keys(const client::Node& node, const std::string& target, Nam
 void resolve_names_of_field(const client::Node& node, DryRunner& runner,
                             const ImportColumns& columns, std::size_t column, const RowList& rows) {
     const auto& field = *columns.fields().find(columns.paths()[column]);
-    const auto target = registers::read_member_type(field.schema).target;
+    const auto target = registers::read_column_type(field.schema).target;
     if (target.empty()) return;
     const auto& described = runner.describe(target);
     const bool has_plain_numbers =
-        described.is_numbered && !described.is_owned && described.number_pattern.empty();
+        described.is_numbered() && !described.is_owned && described.number_pattern == "";
     // Another row of the file can bring the key.
-    if (!has_plain_numbers && target == columns.fields().description().collection()) return;
+    if (!has_plain_numbers && target == columns.fields().description().table().name) return;
     NameUses uses;
     for (auto* row : rows)
         if (const auto* value = field.find_in(row->action);
             value != nullptr && value->string() != nullptr && !has_only_digits(*value->string()))
             uses[*value->string()].rows.push_back(row);
     if (uses.empty()) return;
-    const auto members = list_naming_members(
-        described,
-        base::loose::text_or_empty(client::request_collection_entry(node, target), "title"));
+    const auto members = list_naming_members(described);
     if (members.empty()) return;
     if (!has_plain_numbers) remove_stored_keys(node, target, uses);
     if (uses.empty()) return;
     runner.reader(target).read({}, [&](const client::ListedRecord& record) {
-        const auto value = described.current_form(record.cells.to_record());
+        const auto value = described.lineage.current_form(record.cells.to_record());
         for (const auto& member : members)
             if (const auto use = uses.find(base::loose::text_or_empty(value, member));
                 use != uses.end())
@@ -82,14 +80,14 @@ void resolve_names_of_field(const client::Node& node, DryRunner& runner,
 
 }  // namespace
 
-std::vector<std::string> list_naming_members(const registers::Table& described,
-                                             const std::string& title) {
-    auto members = described.members;
-    std::erase_if(members, [&](const std::string& member) {
-        return described.key == std::vector{member} || !described.type_of(member).target.empty() ||
-               (member != described.current_name("name") && !title.contains('{' + member + '}'));
-    });
-    return members;
+std::vector<std::string> list_naming_members(const registers::Table& described) {
+    std::vector<std::string> names;
+    for (const auto& column : described.columns)
+        if (described.key != std::vector{column.name} && column.type.target.empty() &&
+            (column.name == described.lineage.current_name("name") ||
+             described.title.contains('{' + column.name + '}')))
+            names.push_back(column.name);
+    return names;
 }
 
 void resolve_named_references(const client::Node& node, DryRunner& runner,

@@ -13,9 +13,8 @@
 
 namespace tables {
 
-/// Returns the members by whose values a cell can mean a record.
-std::vector<std::string> list_naming_members(const registers::Table& described,
-                                             const std::string& title);
+/// Returns the columns by whose values a cell can mean a record.
+std::vector<std::string> list_naming_members(const registers::Table& described);
 
 /// Replaces a reference that is no key by the key of the only record that has it as its `name`, or
 /// as a member of its title.  If several have it, the row becomes faulty.  It reads the whole

@@ -20,7 +20,7 @@ bool takes_free_text(const client::ArgumentField& field) {
     const auto kind = registers::read_kind(field.schema);
     return (kind == Kind::string || kind == Kind::list || kind == Kind::any) &&
            field.schema.find("enum") == nullptr &&
-           registers::read_member_type(field.schema).target.empty();
+           registers::read_column_type(field.schema).target.empty();
 }
 
 std::string write_sample(const base::Json& value) {

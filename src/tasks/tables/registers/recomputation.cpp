@@ -29,12 +29,10 @@ struct OutdatedRecord {
 };
 
 ArgumentFields request_recompute_fields(const Node& node, const std::string& collection) {
-    const auto answer = node.get("/v1/contracts");
-    for (const Json& contract : list_of(answer, "contracts"))
-        if (const auto name =
-                registers::ActionDescription{contract, {}}.find_action(collection, "recompute");
-            !name.empty() && !contract.find("retired"))
-            return ArgumentFields::request(node, name);
+    for (const auto& contract : request_registers(node))
+        if (const auto* action = contract->find_action(collection, registers::Verb::recompute);
+            action != nullptr && !contract->is_retired)
+            return ArgumentFields::request(node, action->name);
     throw RefusedError{"The collection " + collection +
                        " has no action that recomputes its records. It has no formulas, or only "
                        "actions that are written by hand can change it."};
@@ -75,7 +73,7 @@ std::vector<ImportRow> try_recomputing(DryRunner& runner, std::span<const Outdat
 Recomputation recompute_records(const Node& node, const RecomputeSettings& settings,
                                 jose::Signer& signer, const RowProgress& progress) {
     const auto listed = request_collection(node, settings.collection);
-    const auto fields = request_recompute_fields(node, listed.name);
+    const auto fields = request_recompute_fields(node, listed->name);
     const auto wallet = request_own_wallet(node, signer);
     RowSealer sealer{node, false};
     sealer.add_function(fields);
@@ -83,7 +81,7 @@ Recomputation recompute_records(const Node& node, const RecomputeSettings& setti
     // The list does not show what an interrupted run has left in the pool.
     const auto seq = wait_for_pending(node, text_of(wallet, "id"), settings.wait_seconds);
     const auto records =
-        read_outdated_records(runner.reader(listed.name), runner.describe(listed.name),
+        read_outdated_records(runner.reader(listed->name), runner.describe(listed->name),
                               fields.action(), organisation_of(wallet));
     ImportJournal no_journal;
     RowSender sender{{node, fields.action(), fields.schema(), seq, settings.wait_seconds},

@@ -22,8 +22,7 @@ using base::Json;
 namespace {
 
 ArgumentFields request_update_fields(const Node& node, const ArgumentFields& fields) {
-    const auto& description = fields.description();
-    const auto name = description.find_action(description.collection(), "update");
+    const auto name = fields.find_update();
     return name.empty() ? fields : make_reason_optional(ArgumentFields::request(node, name));
 }
 
@@ -36,9 +35,9 @@ RegisterChecker::RegisterChecker(DryRunner& runner, const ImportColumns& columns
       update_{request_update_fields(node, columns.fields())},
       readers_{std::move(readers)},
       paths_{columns.paths().begin(), columns.paths().end()},
-      description_{runner.describe(columns.fields().description().collection())},
+      description_{runner.describe(columns.fields().description().table().name)},
       reads_ahead_{node.transport().is_thread_safe()},
-      reader_{runner.reader(columns.fields().description().collection())} {}
+      reader_{runner.reader(columns.fields().description().table().name)} {}
 
 std::vector<std::string> RegisterChecker::list_keys(const RowList& rows) const {
     std::vector<std::string> keys;
@@ -56,7 +55,7 @@ RegisterChecker::Records RegisterChecker::read_records(const std::vector<std::st
 }
 
 void RegisterChecker::check(const RowList& rows, const RowList& next) {
-    const auto& collection = columns_.fields().description().collection();
+    const auto& collection = columns_.fields().description().table().name;
     const auto keys = list_keys(rows);
     const auto records = next_records_.valid() ? next_records_.get() : read_records(keys);
     if (reads_ahead_ && !records.empty() && !next.empty())
@@ -97,7 +96,7 @@ void RegisterChecker::try_rows(const RowList& rows, const Records& records) {
         rows[i]->gas = effects[i].gas;
         if (const auto& why = effects[i].refusal) refuse(*rows[i], *why);
         for (const auto& change : effects[i].changes) {
-            if (change.collection != columns_.fields().description().collection()) continue;
+            if (change.collection != columns_.fields().description().table().name) continue;
             warn_of_computed_cells(*rows[i], change.after);
             if (const auto found = records.find(change.key); found != records.end())
                 warn_of_lost_sign_offs(*rows[i], found->second.stored, change.after);
@@ -107,12 +106,9 @@ void RegisterChecker::try_rows(const RowList& rows, const Records& records) {
 
 void RegisterChecker::warn_of_lost_sign_offs(ImportRow& row, const Json& before,
                                              const Json& after) const {
-    const auto& entry = update_.description().collection_entry();
-    for (const Json& sign_off :
-         base::loose::items_or_none(base::loose::member_or_null(entry, "signs"))) {
-        const auto name = base::loose::text_or_empty(sign_off, "name");
-        if (before.find(name) == nullptr || after.find(name) != nullptr) continue;
-        const auto meaning = base::loose::text_or_empty(sign_off, "meaning");
+    for (const auto& sign_off : update_.description().table().sign_offs) {
+        if (before.find(sign_off.name) == nullptr || after.find(sign_off.name) != nullptr) continue;
+        const auto& meaning = sign_off.meaning;
         row.warnings.push_back({"ends_sign_off",
                                 "The correction removes the sign-off \"" + meaning + "\".",
                                 Json::object({{"meaning", meaning}, {"record", row.record}})});
@@ -120,7 +116,7 @@ void RegisterChecker::warn_of_lost_sign_offs(ImportRow& row, const Json& before,
 }
 
 void RegisterChecker::check_new(ImportRow& row) const {
-    if (columns_.fields().description().verb() == "update")
+    if (columns_.fields().description().verb() == registers::Verb::update)
         return refuse(row, "There is no record " + row.record + " to correct.");
     if (const auto mistake = columns_.fields().find_mistake(row.action))
         return refuse(row, *mistake);
@@ -148,7 +144,7 @@ void RegisterChecker::compare(ImportRow& row, const ListedRecord& record) const 
         warn_of_computed_cells(row, current);
         return row.set_status(RowStatus::unchanged, {});
     }
-    if (update_.description().verb() != "update")
+    if (update_.description().verb() != registers::Verb::update)
         return refuse(row, row.record + " exists with other values, and its contract allows no " +
                                "corrections. The row changes " + difference.members + '.');
     row.set_status(RowStatus::corrected, "changes " + difference.members);

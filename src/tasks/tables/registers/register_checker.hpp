@@ -42,8 +42,8 @@ class RegisterChecker {
     const ImportColumns& columns_;
     client::ArgumentFields update_;  // those of `create` if the collection has no `update`
     std::set<std::string> readers_;
-    std::set<std::string> paths_;  // of the fields that have a column
-    registers::Table description_;
+    std::set<std::string> paths_;          // of the fields that have a column
+    const registers::Table& description_;  // the runner keeps it
     bool reads_ahead_;
 
     // Only `read_records` uses these two, in one thread at a time.

@@ -23,7 +23,7 @@ std::vector<std::string> list_own_references(const client::ArgumentFields& field
                                              const Json& action) {
     std::vector<std::string> keys;
     client::visit_texts(fields, action, [&](const auto& field, const std::string& text) {
-        if (registers::read_member_type(field.schema).target == fields.description().collection())
+        if (registers::read_column_type(field.schema).target == fields.description().table().name)
             keys.push_back(text);
         return text;
     });
@@ -33,7 +33,7 @@ std::vector<std::string> list_own_references(const client::ArgumentFields& field
 }  // namespace
 
 void order_by_references(const client::ArgumentFields& fields, RowList& rows) {
-    const auto format = base::quote_json("ref:" + fields.description().collection());
+    const auto format = base::quote_json("ref:" + fields.description().table().name);
     if (!base::write_json(fields.schema().document()).contains(format)) return;
     std::map<std::string, ImportRow*> by_key;
     for (auto* row : rows) by_key.emplace(find_record_key(fields, row->action), row);

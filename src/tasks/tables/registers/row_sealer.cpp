@@ -24,8 +24,8 @@ using base::Json;
 namespace {
 
 bool has_right_with_reason(const registers::ActionDescription& action) {
-    return action.verb() == "update" &&
-           std::ranges::any_of(registers::Rights::parse(action.collection_entry()).updates,
+    return action.verb() == registers::Verb::update &&
+           std::ranges::any_of(action.table().rights.updates,
                                &registers::ColumnRight::needs_reason);
 }
 
@@ -51,7 +51,7 @@ ArgumentFields make_reason_optional(const ArgumentFields& fields) {
 }
 
 void RowSealer::add_function(const ArgumentFields& fields) {
-    if (fields.description().verb() == "sign")
+    if (fields.description().verb() == registers::Verb::sign)
         throw RefusedError{"A sign-off cannot be imported, because its signer must see the record. "
                            "Sign on the page of the record, or with `jotchain submit " +
                            fields.action() + "`."};

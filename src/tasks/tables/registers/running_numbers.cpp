@@ -17,7 +17,8 @@ RunningNumbers::RunningNumbers(const client::ArgumentFields& fields) {
     if (field_ == nullptr) return;
     const auto& collection = fields.description().table();
     has_ranges_ = collection.is_owned;
-    prefix_ = collection.number_pattern.substr(0, collection.number_pattern.find('{'));
+    const auto pattern = collection.number_pattern.value_or("");
+    prefix_ = pattern.substr(0, pattern.find('{'));
 }
 
 bool RunningNumbers::is_unnumbered(const ImportRow& row) const {

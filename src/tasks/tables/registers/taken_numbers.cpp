@@ -9,9 +9,7 @@
 #include <string>
 
 #include "base/hash.hpp"
-#include "base/percent.hpp"
 #include "client/client.hpp"
-#include "ledger/contracts/ownership.hpp"
 #include "registers/table.hpp"
 #include "statements/running_number.hpp"
 
@@ -26,17 +24,17 @@ bool may_mean_other_record(const ImportRow* row) {
 }
 
 /// Groups the rows by the names of their ranges, which lang/registers/numbers.hpp describes.
-std::map<std::string, NumberedRows> group_by_range(const std::string& name,
-                                                   const registers::Table& collection,
+std::map<std::string, NumberedRows> group_by_range(const registers::Table& collection,
                                                    const RowList& rows) {
-    const auto pattern = collection.number_pattern.empty() ? "{0}" : collection.number_pattern;
+    auto pattern = collection.number_pattern.value_or("");
+    if (pattern.empty()) pattern = "{0}";
     std::map<std::string, NumberedRows> ranges;
     for (auto* row : rows) {
         const auto key = row->record.substr(row->record.find('/') + 1);
         const auto start = collection.is_owned ? key.find('-') + 1 : 0;
         if (const auto read = statements::read_running_number(pattern, key.substr(start)))
-            ranges[fmt::format("{}+{}{}", name, key.substr(0, start), read->year)].emplace(
-                read->number, row);
+            ranges[fmt::format("{}+{}{}", collection.name, key.substr(0, start), read->year)]
+                .emplace(read->number, row);
     }
     return ranges;
 }
@@ -76,16 +74,12 @@ void refuse_taken_numbers(const client::Node& node, const ImportColumns& columns
                           const RowList& rows) {
     const auto& action = columns.fields().description();
     const auto& collection = action.table();
-    if (action.verb() != "create" || !collection.is_numbered ||
+    if (action.verb() != registers::Verb::create || !collection.is_numbered() ||
         std::ranges::none_of(rows, may_mean_other_record))
         return;
-    const auto owner = ledger::collection_owner_key(action.collection());
-    const auto contract = client::text_of(
-        node.get("/v1/state/" + owner.collection + '/' + base::percent_encode(owner.key)),
-        "contract");
-    for (const auto& [range, numbered] : group_by_range(action.collection(), collection, rows)) {
-        const auto counter = node.find(
-            fmt::format("/v1/state/{}_index/{}", contract, base::hex(base::sha256(range))));
+    for (const auto& [range, numbered] : group_by_range(collection, rows)) {
+        const auto counter = node.find(fmt::format(
+            "/v1/state/{}/{}", action.contract().name_index(), base::hex(base::sha256(range))));
         const auto first = counter ? client::number_of(*counter, "first") : 0;
         if (!counter || first == 0) continue;
         const bool has_own_numbers = first > 1 || columns.is_export() ||

@@ -36,7 +36,7 @@ std::set<std::string> list_blank_fields(const PartialUpdate& update, const Json&
         return find_given_value(field, given) != nullptr;
     };
     auto blank = update.blank;
-    for (const auto& [column, member] : update.fields.description().table().replaced) {
+    for (const auto& [column, member] : update.fields.description().table().lineage.replaced) {
         const auto* next = update.fields.find(column);
         const auto* old = update.fields.find(member);
         if (next == nullptr || old == nullptr) continue;
@@ -86,7 +86,7 @@ Json read_named_action(const Node& node, const std::string& name,
         texts.emplace_back(field.substr(0, equals), field.substr(equals + 1));
     }
     const auto fields = ArgumentFields::request(node, name);
-    if (fields.description().verb() == "update") update = PartialUpdate{fields};
+    if (fields.description().verb() == registers::Verb::update) update = PartialUpdate{fields};
     ArgumentFields::Texts values;
     PartyNames parties{node};
     for (auto& [path, text] : files.replace_paths(fields, texts)) {
@@ -113,7 +113,7 @@ Json complete_update(const Node& node, jose::Signer& signer, const PartialUpdate
     if (has_idempotency_key && given.find(registers::kRevisionArgument) == nullptr)
         throw UsageError{"With --idempotency-key, pass revision=NUMBER too. Otherwise a second "
                          "attempt would be another action."};
-    const auto& collection = update.fields.description().collection();
+    const auto& collection = update.fields.description().table().name;
     RecordReader reader{node, request_collection(node, collection), &signer};
     const auto key = find_record_key(update.fields, given);
     const auto records = read_records_by_key(reader, {.keys = {key}});

@@ -141,8 +141,7 @@ class StateCheck {
         const auto name = [](std::optional<registers::Cause> cause) {
             return cause ? std::string{registers::name_cause(*cause)} : "";
         };
-        const auto table =
-            registers::Table::parse(client::request_collection_entry(node_, "items"));
+        const auto table = client::request_table(node_, "items");
         client::RecordReader reader{node_, client::request_collection(node_, "items")};
         reader.read({.keys = list_keys()}, [&](const client::ListedRecord& record) {
             compare("a row of a command", record.key, name(record.cells.find_cause(column_.name)));
@@ -150,7 +149,8 @@ class StateCheck {
         for (const auto& key : states_ | std::views::keys) {
             std::optional<registers::Row> newest;
             reader.read_history(key, [&](const Json& version) {
-                if (!newest) newest.emplace(table.join(client::member_of(version, "value")));
+                if (!newest)
+                    newest.emplace(table->lineage.join(client::member_of(version, "value")));
             });
             compare("the history of a command", key, name(newest.value().find_cause(column_.name)));
         }

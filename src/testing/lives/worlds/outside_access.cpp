@@ -15,29 +15,26 @@ namespace {
 
 void declare_published_views(const World& world) {
     const auto name = [&](const char* id) { return world.model.declared.column(id).name; };
-    const design::Edit shown{
-        .verb = design::Edit::Verb::add_view,
-        .value = "shown",
-        .conditions = {{name("district"), "eq", {"passed"}}},
-        .view = {.sort = name("price"),
-                 .published = {"id", name("tool"), name("person"), name("visit")}}};
+    using registers::Operator;
+    const design::AddView shown{.name = "shown",
+                                .where = {{name("district"), Operator::eq, "passed"}},
+                                .sort = name("price"),
+                                .published = {"id", name("tool"), name("person"), name("visit")}};
     auto declared = shown;
-    declared.value = "declared";
-    declared.conditions.front().relation = "ne";
+    declared.name = "declared";
+    declared.where.front().op = Operator::ne;
     // T1 refers to T2, whose private values differ between the worlds.
     auto linked = shown;
-    linked.value = "linked";
-    linked.conditions = {{name("tool"), "eq", {"T1"}}};
-    linked.view.published = {"id", name("tool") + ".maker", name("tool") + ".kit.serial"};
+    linked.name = "linked";
+    linked.where = {{name("tool"), Operator::eq, "T1"}};
+    linked.published = {"id", name("tool") + ".maker", name("tool") + ".kit.serial"};
     world.product.edit_together({shown, declared, linked});
 }
 
 void offer_form(const World& world) {
     const auto& declared = world.model.declared;
-    design::Edit form{.verb = design::Edit::Verb::add_form,
-                      .value = "apply",
-                      .view = {.columns = {declared.column("person").name}}};
-    if (!declared.is_numbered) form.view.columns.emplace_back("id");
+    design::SetForm form{"apply", {declared.column("person").name}};
+    if (!declared.is_numbered) form.columns.emplace_back("id");
     world.product.edit(form);
     world.product.publish_views("forms");
 }

@@ -301,6 +301,11 @@ Questions ask_designer(const Subject& subject, const Endpoint& endpoint) {
          base::write_json(Json::object({{"edits", Json::Array(1, edit)}, {"source", source}}))});
 }
 
+Questions post_contract(const Subject& subject, const Endpoint& endpoint) {
+    const auto contract = subject.world.product.admin().node.get("/v1/state/epochs/contract.life");
+    return post_each(subject, endpoint, {base::write_json(Json::object({{"contract", contract}}))});
+}
+
 /// The proposal compares each cell with the names of records.
 Questions ask_second_workbook(const Subject& subject, const Endpoint& endpoint) {
     std::string header = "Id";
@@ -468,6 +473,8 @@ std::vector<Topic> list_topics() {
         {success, ask_mentions, {"/v1/mentions/{collection}"}},
         {success, ask_plainly, {"/v1/unerased/{collection}"}},
         {success, ask_designer, {"/v1/design/compile"}},
+        {success, ask_plainly, {"GET /v1/registers", "/v1/registers/{contract}"}},
+        {success, post_contract, {"POST /v1/registers"}},
         {success, ask_second_workbook, {"/v1/design/proposal"}},
         {success, ask_proofs, {"/v1/proofs"}},
         {success, ask_applied, {"/v1/applied"}},

@@ -6,13 +6,11 @@
 #include "base/json.hpp"
 #include "client/clock.hpp"
 #include "design/proposal.hpp"
-#include "design/source_edits.hpp"
 
 namespace design {
 
 /// These throw client::RefusedError if a member is unknown or has the wrong type.
 Choices parse_choices(const base::Json& json, bool has_protocol_3);
-Edit parse_edit(const base::Json& json);
 /// Answers a DesignCells.
 base::Json check_requested_cells(const base::Json& json, const client::Clock& clock);
 

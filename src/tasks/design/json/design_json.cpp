@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/design_json.hpp"
+#include "design/json/design_json.hpp"
 
 #include <algorithm>
 
 #include "client/client.hpp"
 #include "contract/formats.hpp"
 #include "design/conversion.hpp"
+#include "design/json/edit_json.hpp"
+#include "design/json/optional_members.hpp"
 #include "design/names.hpp"
 #include "lang/registers/parse_register.hpp"
-#include "registers/types/kind.hpp"
 #include "tables/preview_json.hpp"
 
 namespace design {
@@ -18,35 +19,6 @@ using base::Json;
 namespace {
 
 constexpr std::int64_t kSheetRowNumberMax = 1'048'576;
-
-/// An object whose members are all optional.
-class OptionalMembers {
-  public:
-    OptionalMembers(const Json& json, std::initializer_list<std::string_view> known) : json_{json} {
-        if (!base::has_members(json, {}, known)) throw client::RefusedError{"A member is unknown."};
-    }
-    [[nodiscard]] std::string text(const char* name) const {
-        return has(name) ? client::text_of(json_, name) : "";
-    }
-    [[nodiscard]] std::optional<bool> flag(const char* name) const {
-        return has(name) ? std::optional{client::flag_of(json_, name)} : std::nullopt;
-    }
-    [[nodiscard]] std::size_t number(const char* name, std::int64_t max) const {
-        const auto value = has(name) ? client::number_of(json_, name) : 0;
-        if (value < 0 || value > max) throw client::RefusedError{"A number is out of range."};
-        return static_cast<std::size_t>(value);
-    }
-    [[nodiscard]] std::vector<std::string> texts(const char* name) const {
-        return has(name) ? client::texts_of(json_, name) : std::vector<std::string>{};
-    }
-    [[nodiscard]] std::span<const Json> list(const char* name) const {
-        return has(name) ? std::span{client::list_of(json_, name)} : std::span<const Json>{};
-    }
-    [[nodiscard]] bool has(const char* name) const { return json_.find(name) != nullptr; }
-
-  private:
-    const Json& json_;
-};
 
 Json to_json_count(std::size_t count) { return static_cast<std::int64_t>(count); }
 
@@ -166,43 +138,6 @@ std::set<int> parse_row_numbers(std::span<const Json> list) {
     return rows;
 }
 
-SignOffChoices parse_sign_off_choices(const Json& json) {
-    const OptionalMembers given{json, {"locks", "meaning", "not_author", "role"}};
-    SignOffChoices choices{.meaning = given.text("meaning"),
-                           .excludes_authors = given.flag("not_author") == true,
-                           .locks = given.flag("locks") == true};
-    if (json.find("role") != nullptr) choices.role = given.text("role");
-    return choices;
-}
-
-Comparison parse_comparison(const Json& json) {
-    const OptionalMembers given{json, {"days", "member", "op", "other", "values", "variable"}};
-    return {given.text("member"),
-            given.text("op"),
-            given.texts("values"),
-            given.text("variable"),
-            json.find("days") != nullptr ? client::number_of(json, "days") : 0,
-            given.text("other")};
-}
-
-Member parse_edited_member(const Json& json, const OptionalMembers& given) {
-    const auto kind =
-        registers::parse_kind(json.find("type") != nullptr ? given.text("type") : "string");
-    if (!kind) throw client::RefusedError{"A type is unknown."};
-    Member member{.name = given.text("member"),
-                  .label = given.text("label"),
-                  .kind = *kind,
-                  .target = given.text("target"),
-                  .is_private = *kind != Kind::ref && given.flag("public") != true};
-    if (const auto decimals = given.number("decimals", contract::kDeclaredDecimalsMax))
-        member.decimals = decimals;
-    for (const auto& written : given.texts("choices"))
-        if (auto choice = make_label(written);
-            !choice.empty() && std::ranges::count(member.choices, choice) == 0)
-            member.choices.push_back(std::move(choice));
-    return member;
-}
-
 }  // namespace
 
 Choices parse_choices(const Json& json, bool has_protocol_3) {
@@ -261,38 +196,6 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
         }
     }
     return choices;
-}
-
-Edit parse_edit(const Json& json) {
-    const OptionalMembers given{
-        json,
-        {"attention", "characters", "choices", "collection", "columns", "decimals",     "formula",
-         "from",      "group",      "label",   "language",   "member",  "number_label", "public",
-         "published", "reason",     "right",   "roles",      "sign",    "sort",         "target",
-         "to",        "type",       "value",   "verb",       "where",   "introduction"}};
-    const auto* verb = std::ranges::find(kEditVerbNames, given.text("verb"));
-    if (verb == kEditVerbNames.end()) throw client::RefusedError{"A verb is unknown."};
-    Edit edit{static_cast<Edit::Verb>(verb - kEditVerbNames.begin()), given.text("collection"),
-              parse_edited_member(json, given), given.text("value"), given.text("language")};
-    for (const Json& item : given.list("where")) edit.conditions.push_back(parse_comparison(item));
-    edit.view = {given.flag("attention") == true, given.text("sort"), given.text("group"),
-                 given.texts("columns"), given.texts("published")};
-    edit.introduction = given.text("introduction");
-    edit.right = {given.text("right"), given.texts("roles"), given.texts("columns"),
-                  given.text("from"),  given.text("to"),     given.flag("reason") == true};
-    if (const Json* formula = json.find("formula");
-        formula != nullptr && formula->string() != nullptr) {
-        edit.calculation.text = *formula->string();
-        if (json.find("decimals") != nullptr)
-            edit.calculation.decimals = given.number("decimals", contract::kDeclaredDecimalsMax);
-    } else if (formula != nullptr) {
-        const OptionalMembers parts{*formula, {"left", "op", "right"}};
-        edit.calculation = {parts.text("left"), parts.text("op"), parts.text("right")};
-    }
-    if (const Json* sign = json.find("sign")) edit.sign_off = parse_sign_off_choices(*sign);
-    if (json.find("number_label") != nullptr) edit.number_label = given.text("number_label");
-    if (json.find("characters") != nullptr) edit.characters = client::number_of(json, "characters");
-    return edit;
 }
 
 Json check_requested_cells(const Json& json, const client::Clock& clock) {

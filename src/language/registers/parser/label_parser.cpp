@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+// Gives each label to what it names.  So a contract can label only what belongs to it.
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "base/percent.hpp"
+#include "contract/contract.hpp"
+#include "lang/derived/derived_columns.hpp"
+#include "registers/parser/parser.hpp"
+#include "registers/parser/parts.hpp"
+#include "registers/time_zone.hpp"
+
+namespace registers {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+constexpr std::string_view kCommentPrefix = "comment:";
+
+/// Returns the stored column whose value a formula only repeats, such as `meter.tariff`, or null.
+const Column* find_looked_up(const Register& parsed, const Table* table, std::string formula,
+                             int depth = 0) {
+    for (auto dot = formula.find('.'); dot != std::string::npos; dot = formula.find('.')) {
+        table = &parsed.table(table->type_of(formula.substr(0, dot)).target);
+        formula.erase(0, dot + 1);
+    }
+    const auto derived = std::ranges::find(table->derived, formula, &Column::name);
+    if (derived == table->derived.end()) return table->find(formula);
+    if (depth == lang::kDerivedChainMax) return nullptr;
+    return find_looked_up(parsed, table, derived->formula, depth + 1);
+}
+
+class LabelReader {
+  public:
+    explicit LabelReader(const Json& contract) : labels_{parse_labels(contract)} {
+        for (const auto& [subject, colour] : loose::members_or_none(
+                 loose::part_or_null(contract, {"description", "labels", kColourLanguage}))) {
+            if (colour.string() == nullptr) continue;
+            const auto plain = base::percent_decode(subject).value_or("");
+            colours_[plain] = *colour.string();
+            labels_.try_emplace(plain);
+        }
+    }
+
+    [[nodiscard]] Labels find(const std::string& subject) const {
+        return labels_.contains(subject) ? labels_.at(subject) : Labels{};
+    }
+
+    [[nodiscard]] Labels find_comments(const std::string& subject) const {
+        return find(std::string{kCommentPrefix} + subject);
+    }
+
+    /// Calls `visit` with the rest of each subject that has this prefix.
+    void for_each(const std::string& prefix,
+                  const std::function<void(const std::string& rest, const Labels&)>& visit) const {
+        for (auto one = labels_.lower_bound(prefix);
+             one != labels_.end() && one->first.starts_with(prefix); ++one)
+            visit(one->first.substr(prefix.size()), one->second);
+    }
+
+    /// Returns what follows the prefix in the subjects of labels and comments, up to one of `ends`.
+    [[nodiscard]] std::set<std::string> list_names(const std::string& prefix,
+                                                   const char* ends) const {
+        std::set<std::string> names;
+        for (const auto& start : {prefix, std::string{kCommentPrefix} + prefix})
+            for_each(start, [&](const std::string& rest, const Labels&) {
+                names.insert(rest.substr(0, rest.find_first_of(ends)));
+            });
+        return names;
+    }
+
+    /// Takes a column or an argument.
+    template <class Labelled>
+    void add_to_path(const std::string& owner, Labelled& target) const {
+        const auto subject = owner + '.' + target.path;
+        target.labels = find(subject);
+        target.comments = find_comments(subject);
+        auto& choices = target.choices;
+        for_each(subject + '=', [&](const std::string& value, const Labels& labels) {
+            auto choice = std::ranges::find(choices, value, &Choice::value);
+            if (choice == choices.end()) choice = choices.insert(choice, {value});
+            for (const auto& [language, text] : labels.by_language)
+                choice->labels.by_language[language] = text;
+            if (const auto colour = colours_.find(subject + '=' + value); colour != colours_.end())
+                choice->colour = colour->second;
+        });
+    }
+
+    void add_to_columns(const std::string& table, std::vector<Column>& columns) const {
+        for (auto& column : columns) {
+            add_to_path(table, column);
+            add_to_columns(table, column.parts);
+        }
+    }
+
+  private:
+    std::map<std::string, Labels> labels_;
+    std::map<std::string, std::string> colours_;
+};
+
+void label_tables(const LabelReader& reader, Register& parsed) {
+    for (auto& table : parsed.tables) {
+        table.labels = reader.find(table.name);
+        table.singular_labels = reader.find("singular:" + table.name);
+        table.comments = reader.find_comments(table.name);
+        reader.add_to_columns(table.name, table.columns);
+        for (auto& step : table.rights.steps) step.labels = reader.find("step:" + step.name);
+    }
+    for (auto& table : parsed.tables) {
+        for (auto& column : table.derived)
+            if (const auto* source = find_looked_up(parsed, &table, column.formula))
+                column.choices = source->choices;
+        reader.add_to_columns(table.name, table.derived);
+    }
+}
+
+/// The description leaves out a written action about which it has nothing to say but labels.
+void label_actions(const LabelReader& reader, Register& parsed) {
+    for (const auto& name : reader.list_names("", "."))
+        if (contract::is_name(name) && parsed.action(name).name.empty() &&
+            (parsed.find_table(name) == nullptr || std::ranges::count(parsed.functions, name) > 0))
+            parsed.actions.push_back({name});
+    std::ranges::sort(parsed.actions, {}, &Action::name);
+    for (auto& action : parsed.actions) {
+        action.labels = reader.find(action.name);
+        action.comments = reader.find_comments(action.name);
+        for (const auto& path : reader.list_names(action.name + '.', "="))
+            reader.add_to_path(action.name, action.arguments.emplace_back(Argument{path}));
+    }
+}
+
+void add_time_zone(const Json& contract, Register& parsed) {
+    auto labels = loose::part_or_null(contract, {"description", "labels"});
+    if (labels.find(kZoneLanguage) != nullptr) {
+        const auto& zones = loose::members_or_none(labels, kZoneLanguage);
+        const auto* name = zones.empty() ? nullptr : zones.front().value.string();
+        if (name != nullptr && is_zone_name(*name)) parsed.time_zone = *name;
+        labels.erase(kZoneLanguage);
+        if (labels.members()->empty()) return;
+    }
+    parsed.label_spelling = std::move(labels);
+}
+
+}  // namespace
+
+std::map<std::string, Labels> parse_labels(const Json& contract) {
+    std::map<std::string, Labels> labels;
+    for (const auto& [language, texts] :
+         loose::members_or_none(loose::part_or_null(contract, {"description", "labels"}))) {
+        if (language == kColourLanguage || language == kZoneLanguage) continue;
+        for (const auto& [subject, text] : loose::members_or_none(texts))
+            if (text.string() != nullptr && !text.string()->empty())
+                labels[base::percent_decode(subject).value_or("")].by_language[language] =
+                    *text.string();
+    }
+    return labels;
+}
+
+void add_labels(const Json& contract, Register& parsed) {
+    const LabelReader reader{contract};
+    label_tables(reader, parsed);
+    label_actions(reader, parsed);
+    for (auto& view : parsed.views) view.labels = reader.find("view:" + view.name);
+    for (auto& form : parsed.forms) {
+        form.labels = reader.find("view:" + form.name);
+        form.introductions = reader.find_comments("view:" + form.name);
+    }
+    reader.for_each("message:", [&](const std::string& text, const Labels& labels) {
+        parsed.messages[text] = labels;
+    });
+    add_time_zone(contract, parsed);
+}
+
+}  // namespace registers

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the published views and the forms.  One that the compiler would refuse is left out.
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <utility>
+
+#include "base/loose_json.hpp"
+#include "lang/rights/forms.hpp"
+#include "lang/rights/paths.hpp"
+#include "lang/rights/published_columns.hpp"
+#include "registers/parser/parser.hpp"
+#include "registers/parser/parts.hpp"
+
+namespace registers {
+
+namespace loose = base::loose;
+using base::Json;
+
+namespace {
+
+bool is_publishable(const ColumnType& type) {
+    return !type.is(kAnyType) && !type.is(kListType) && !type.is(kObjectType) &&
+           !type.is(kWalletType);
+}
+
+class PublishedViewParser {
+  public:
+    PublishedViewParser(const Register& parsed, std::string collection, std::string name)
+        : register_{parsed},
+          view_{std::move(collection), std::move(name)},
+          table_{parsed.table(view_.collection)} {}
+
+    std::optional<PublishedView> parse(std::vector<std::string> columns,
+                                       const Conditions& where) && {
+        view_.columns = std::move(columns);
+        view_.where = where;
+        std::map<std::string, std::vector<std::string>> rests;  // of the paths, by their reference
+        for (const auto& column : view_.columns) {
+            if (const auto dot = column.find('.'); dot != std::string::npos)
+                rests[column.substr(0, dot)].push_back(column.substr(dot + 1));
+            else if (!add_column(column))
+                return std::nullopt;
+        }
+        // The links have the order of the columns, so that a rename does not change it.
+        for (const auto& column : view_.columns)
+            if (const auto link = rests.extract(column.substr(0, column.find('.')));
+                link && !add_link(link.key(), link.mapped()))
+                return std::nullopt;
+        for (const auto& condition : where)
+            if (!add_condition(condition)) return std::nullopt;
+        return std::move(view_);
+    }
+
+  private:
+    /// Returns null if a published view cannot use the column.
+    const ColumnType* use(const std::string& name, std::set<std::string>& inputs) {
+        if (table_.is_declared && table_.find(name) != nullptr) {
+            inputs.insert(name);
+            return &table_.type_of(name);
+        }
+        const auto& formulas = register_.formulas;
+        const auto* column = formulas.find(view_.collection, name);
+        if (column == nullptr || column->is_linked) return nullptr;
+        view_.derived.insert(name);
+        for (const auto index : column->inputs) inputs.insert(formulas.inputs()[index].member);
+        return &column->type;
+    }
+
+    bool add_column(const std::string& column) {
+        const auto* type = use(column, view_.shown_inputs);
+        if (type == nullptr || !is_publishable(*type)) return false;
+        if (type->is_private) view_.private_columns.push_back(column);
+        return true;
+    }
+
+    bool add_link(const std::string& reference, const std::vector<std::string>& paths) {
+        const auto* type = use(reference, view_.tested_inputs);
+        if (type == nullptr || type->is_private || !is_publishable(*type) ||
+            view_.derived.contains(reference))
+            return false;
+        auto linked = PublishedViewParser{register_, type->target, reference}.parse(paths, {});
+        if (!linked || !linked->derived.empty()) return false;
+        for (const auto& column : linked->private_columns)
+            view_.private_columns.push_back(fmt::format("{}.{}", reference, column));
+        view_.linked.push_back(std::move(*linked));
+        return true;
+    }
+
+    bool add_condition(const Condition& condition) {
+        const auto* type = use(condition.column, view_.tested_inputs);
+        const auto variable = condition.variable;
+        if (type == nullptr || (variable != Variable::none && variable != Variable::today))
+            return false;
+        view_.has_private_condition |= type->is_private;
+        return true;
+    }
+
+    const Register& register_;
+    PublishedView view_;
+    const Table& table_;
+};
+
+std::optional<PublishedView> parse_published_view(const Json& item, const Register& parsed) {
+    const auto columns = loose::list_texts(item, "published");
+    const Json& where = loose::member_or_null(item, "where");
+    const auto is_too_long = [](const std::string& path) {
+        return std::cmp_greater(std::ranges::count(path, '.'), lang::kPathReferencesMax);
+    };
+    if (columns.empty() || columns.size() > lang::kPublishedColumnsMax ||
+        std::ranges::any_of(columns, is_too_long) || where.array() == nullptr ||
+        where.array()->size() > lang::kPublishedConditionsMax)
+        return std::nullopt;
+    PublishedViewParser parser{parsed, loose::text_or_empty(item, "collection"),
+                               loose::text_or_empty(item, "name")};
+    auto view = std::move(parser).parse(columns, parse_conditions(where));
+    if (!view) return std::nullopt;
+    view->sort = loose::text_or_empty(item, "sort");
+    // The order of an unpublished column would tell something about its values.
+    if (std::ranges::count(columns, view->sort.substr(view->sort.starts_with('-') ? 1 : 0)) == 0)
+        view->sort = columns.front();
+    return view;
+}
+
+bool is_valid_form(const Form& form, const Register& parsed) {
+    const auto& table = parsed.table(form.collection);
+    return !lang::find_form_mistake(form.name, form.columns.size(), form.introduction) &&
+           std::ranges::count(parsed.views, form.name, &View::name) == 0 &&
+           std::ranges::count(parsed.forms, form.name, &Form::name) == 0 &&
+           std::ranges::all_of(form.columns, [&](const std::string& column) {
+               return std::ranges::count(form.columns, column) == 1 &&
+                      table.column(column).is_askable;
+           });
+}
+
+}  // namespace
+
+void add_offers(const Json& contract, Register& parsed) {
+    const Json& description = loose::member_or_null(contract, "description");
+    auto& views = parsed.published_views;
+    for (const Json& item : loose::items_or_none(loose::member_or_null(description, "views")))
+        if (auto view = parse_published_view(item, parsed);
+            view && std::ranges::count(views, view->name, &PublishedView::name) == 0)
+            views.push_back(std::move(*view));
+    for (const Json& item : loose::items_or_none(loose::member_or_null(description, "forms"))) {
+        Form form{loose::text_or_empty(item, "collection"), loose::text_or_empty(item, "name"),
+                  loose::list_texts(item, "columns"), loose::text_or_empty(item, "introduction")};
+        if (is_valid_form(form, parsed)) parsed.forms.push_back(std::move(form));
+    }
+}
+
+}  // namespace registers
