@@ -50,7 +50,18 @@ class LabelReader {
     }
 
     [[nodiscard]] Labels find(const std::string& subject) const {
-        return labels_.contains(subject) ? labels_.at(subject) : Labels{};
+        const auto found = labels_.find(subject);
+        return found != labels_.end() && take_room(found->second) ? found->second : Labels{};
+    }
+
+    /// Returns a copy, or as much of it as has room.
+    [[nodiscard]] std::vector<Choice> copy(const std::vector<Choice>& choices) const {
+        std::vector<Choice> copied;
+        for (const auto& choice : choices) {
+            if (!take_room(choice.labels, choice.value.size() + choice.colour.size())) break;
+            copied.push_back(choice);
+        }
+        return copied;
     }
 
     [[nodiscard]] Labels find_comments(const std::string& subject) const {
@@ -84,12 +95,14 @@ class LabelReader {
         target.comments = find_comments(subject);
         auto& choices = target.choices;
         for_each(subject + '=', [&](const std::string& value, const Labels& labels) {
+            const auto colour = colours_.find(subject + '=' + value);
+            const bool has_colour = colour != colours_.end();
+            if (!take_room(labels, value.size() + (has_colour ? colour->second.size() : 0))) return;
             auto choice = std::ranges::find(choices, value, &Choice::value);
             if (choice == choices.end()) choice = choices.insert(choice, {value});
             for (const auto& [language, text] : labels.by_language)
                 choice->labels.by_language[language] = text;
-            if (const auto colour = colours_.find(subject + '=' + value); colour != colours_.end())
-                choice->colour = colour->second;
+            if (has_colour) choice->colour = colour->second;
         });
     }
 
@@ -101,8 +114,20 @@ class LabelReader {
     }
 
   private:
+    /// A small description can name one label thousands of times, so its copies have a limit.
+    [[nodiscard]] bool take_room(const Labels& labels, std::size_t further_bytes = 0) const {
+        constexpr std::size_t kBytesPerItem = 64;
+        if (copied_bytes_ > kCopiedBytesMax) return false;
+        copied_bytes_ += further_bytes + kBytesPerItem;
+        for (const auto& [language, text] : labels.by_language)
+            copied_bytes_ += language.size() + text.size() + kBytesPerItem;
+        return true;
+    }
+
+    static constexpr std::size_t kCopiedBytesMax = 4 << 20;
     std::map<std::string, Labels> labels_;
     std::map<std::string, std::string> colours_;
+    mutable std::size_t copied_bytes_ = 0;
 };
 
 void label_tables(const LabelReader& reader, Register& parsed) {
@@ -116,7 +141,7 @@ void label_tables(const LabelReader& reader, Register& parsed) {
     for (auto& table : parsed.tables) {
         for (auto& column : table.derived)
             if (const auto* source = find_looked_up(parsed, &table, column.formula))
-                column.choices = source->choices;
+                column.choices = reader.copy(source->choices);
         reader.add_to_columns(table.name, table.derived);
     }
 }

@@ -121,6 +121,24 @@ TEST(ParsedRegister, hides_only_the_index_of_its_contract) {
     EXPECT_FALSE(parse_register(base::Json{})->table("_index").is_hidden);
 }
 
+TEST(ParsedRegister, stays_small_if_a_description_repeats_a_long_text) {
+    const std::string text(30'000, 'x');
+    std::string views;
+    std::string parts;
+    for (int count = 0; count < 2000; ++count) {
+        views += R"({"name":"v"},)";
+        parts += '"' + std::to_string(count) + R"(":{},)";
+    }
+    const auto parsed =
+        parse_register(base::parse_json(R"({"collections":{"t":{"schema":{"properties":{")" + text +
+                                        R"(":{"properties":{)" + parts + R"("last":{}}}}}}},)" +
+                                        R"("description":{"views":[)" + views +
+                                        R"({}],"labels":{"":{"view:v":")" + text + R"("}}}})")
+                           .value());
+    EXPECT_EQ(parsed->views.front().labels.choose(""), text);
+    EXPECT_LT(base::write_json(write_register(*parsed, "")).size(), 5U << 20U);
+}
+
 TEST(ParsedRegister, is_shared_by_all_readers_of_one_version) {
     const std::string record = R"({"name":"shared","version":1})";
     EXPECT_EQ(share_register(record), share_register(std::string{record}));

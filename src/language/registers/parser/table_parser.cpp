@@ -29,16 +29,20 @@ void sort_as_listed(std::vector<Column>& columns, const std::vector<std::string>
 Column parse_stored_column(const std::string& name, const Json& schema) {
     std::vector<Column> whole;
     walk_schema({schema, {name}}, [&](const SchemaPart& part) {
+        // Each part repeats the path of its object, so one with a very long path has no parts.
+        constexpr std::size_t kPathBytesMax = 512;
+        const bool has_parts = part.path().size() <= kPathBytesMax;
         auto* siblings = &whole;
         for (const auto& step : part.steps) {
             auto found = std::ranges::find(*siblings, step, &Column::name);
             if (found == siblings->end()) {
                 found = siblings->insert(found, {step, part.path(), read_column_type(part.schema)});
-                found->type.is_private = part.is_private;
+                found->type.is_private =
+                    part.is_private || (!has_parts && has_private_part(part.schema));
             }
             siblings = &found->parts;
         }
-        return true;
+        return has_parts;
     });
     whole.front().schema = schema;
     return std::move(whole.front());
