@@ -15,6 +15,24 @@ export const textsIn = (list) =>
   Array.isArray(list) ? list.filter((item) => typeof item === "string") : [];
 
 /**
+ * Returns the names of the collections and the actions that a certificate generates.
+ * @param {string} collection @param {string} one the name of one of its records
+ */
+export const nameCertificateParts = (collection, one) => ({
+  issued: `${collection}_certificates`,
+  sites: `${collection}_sites`,
+  logos: `${collection}_logos`,
+  actions: {
+    issue: `certify_${one}`,
+    withdraw: `withdraw_${one}_certificate`,
+    setSite: `set_${one}_site`,
+    setLogo: `set_${one}_logo`,
+    setPins: `set_${one}_pins`,
+    publish: `record_${one}_publication`,
+  },
+});
+
+/**
  * Returns undefined if the collection has no certificate.
  * @param {unknown} contract @param {string} collection @returns {T.CertificateKind | undefined}
  */
@@ -41,16 +59,6 @@ export function readCertificateKind(contract, collection) {
       },
     }),
     isOwned: !!entry.owned,
-    issued: `${collection}_certificates`,
-    sites: `${collection}_sites`,
-    logos: `${collection}_logos`,
-    actions: {
-      issue: `certify_${one}`,
-      withdraw: `withdraw_${one}_certificate`,
-      setSite: `set_${one}_site`,
-      setLogo: `set_${one}_logo`,
-      setPins: `set_${one}_pins`,
-      publish: `record_${one}_publication`,
-    },
+    ...nameCertificateParts(collection, one),
   };
 }

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
-// The documents of the API (docs/HTTP.md), and the options of this library.
+// The options of this library, and its names for the documents of the API (docs/HTTP.md).
+import type * as Api from "../types/api.js";
 import type {Client} from "./client.js";
 
-export type Json = null | boolean | number | string | Json[] | {[member: string]: Json};
+/** Makes optional members of a document certain. */
+export type With<T, Names extends keyof T> = T & Required<Pick<T, Names>>;
+
+export type Json = Api.Json;
 export type Action = {action: string; [argument: string]: unknown};
 export type PublicKey = {e: string; kty: string; n: string};
 /** A private value as it is on the ledger. */
 export type Sealed = [{"...": string}];
-export type RecordName = {collection: string; key: string};
+export type RecordName = Api.RecordKey;
 
 // ---- requests ----
 
@@ -39,31 +43,14 @@ export interface RequestOptions extends Abortable {
   timeoutSeconds?: number;
   retrySeconds?: number;
 }
-export interface Failure {
-  action: number; function: string; version: number; message: string;
-  line?: number; source?: string;
-  /** For a message in a form that generated code uses (docs/HTTP.md, "Reason of a failure"). */
-  code?: string; values?: Record<string, string>;
-}
-export interface Problem {
-  status: number; title?: string; type?: string; detail?: string; code?: string; rule?: string;
-  name?: string; failure?: Failure;
-  /** Why single sign-on has refused, or `future_block` with `token_expired`. */
-  reason?: string;
-}
+export type Failure = With<Api.Failure, "version">;
+export type Problem = With<Partial<Api.Problem>, "status"> & {failure?: Failure};
 
-export interface Welcome {
-  network: string; name: string; closed: boolean; sign_on?: {label: string};
-  /** The size for a new key.  Nodes up to release 0.5.0 leave it out. */
-  key_bits_max?: number;
-}
+export type Welcome = Api.Welcome;
 
 // ---- signing ----
 
-export interface Login {
-  access_token: string; expires_in: number; jti: string; name: string; scope: string;
-  wallet: string;
-}
+export type Login = Omit<Api.AccessToken, "token_type">;
 /** Acts for a user.  `Wallet` has the key itself, and the other signers ask a command or a node. */
 export interface Signer {
   /** Is false if the signer cannot submit actions of the protocol. */
@@ -158,16 +145,11 @@ export interface DownloadOptions extends Abortable {
 
 // ---- transactions ----
 
-export interface Receipt {
-  id: string; status: 0 | 1 | 2 | 3; gas: number; action?: number; message?: string;
-  events: {action: number; data: Json; text: string}[];
-}
-export interface Transaction {
-  id: string; token: string; status: "pending" | "in_block" | "lost"; final: boolean;
-  block?: string; height?: number; shared?: boolean; receipt?: Receipt; failure?: Failure;
-  reason?: string; sent_again?: string; private?: "saved" | "only_here";
-  files?: "saved" | "only_here"; held?: true;
-}
+export type Receipt = Omit<Api.Receipt, "status" | "events"> &
+  {status: 0 | 1 | 2 | 3; events: (Api.ContractEvent & {data: Json})[]};
+export type Transaction = Pick<Api.Transaction, "id" | "status" | "final"> &
+  Partial<Omit<Api.MinedTransaction, "status"> & Omit<Api.LostTransaction, "status">> &
+  {token: string; receipt?: Receipt; failure?: Failure};
 export interface FollowOptions extends Abortable {
   /** The default is "final".  "block" waits for a block that is not only on this node. */
   until?: "block" | "final";
@@ -175,21 +157,10 @@ export interface FollowOptions extends Abortable {
   timeoutSeconds?: number;
   onChange?: (transaction: Transaction) => void;
 }
-export interface TransactionSummary {
-  id: string; height: number; iat: number; wallet: string; name: string; action: string;
-  actions: number; refusal?: string; event?: string; changes: number; records: RecordName[];
-  organisation?: string; held?: true;
-}
-export interface Outcome {
-  status: "applied" | "refused"; gas: number; message?: string;
-  /** As in a `Failure`.  Only a broken rule has a `name`. */
-  code?: string; values?: Record<string, string>; name?: string;
-  changes: (RecordName & {before?: Json; after?: Json})[];
-}
-export interface DryRun extends Outcome {
-  height: number; events: Receipt["events"]; failure?: Partial<Failure>; results?: Outcome[];
-  needs_approval?: boolean;
-}
+export type TransactionSummary = Api.TransactionSummary;
+export type Outcome = Api.ActionResult;
+export type DryRun = Outcome & Pick<Api.DryRun, "height" | "results"> &
+  {events: Receipt["events"]; failure?: Partial<Failure>; needs_approval?: boolean};
 
 // ---- records and functions ----
 
@@ -242,104 +213,44 @@ export interface TotalsOptions extends ListOptions {
   of?: string[];
 }
 /** `sum`, `min` and `max` have the form of the member.  Dates and times have no sum and no mean. */
-export interface MemberTotals {
-  count: number; sum?: number | string; min?: number | string; max?: number | string;
-  /** A decimal with the digits of the member, but at least 2. */
-  mean?: string;
-  /** How many private values are left out, because the caller cannot read them. */
-  lacking: number;
-  /** How many cells are erased, outdated or not converted, if there are any. */
-  missing?: number;
-}
-export interface GroupTotals {
-  /** It is null for the records whose member is empty.  A month is like 2027-03. */
-  value: FilterValue | null;
-  count: number; members: Record<string, MemberTotals>;
-  /** How many records are in this group because the caller cannot read their value. */
-  lacking?: number;
-  /** How many are in it because their cell is erased or not converted. */
-  missing?: number;
-}
-export interface Totals {
-  height: number; final: number; count: number; members: Record<string, MemberTotals>;
-  groups?: GroupTotals[]; utc_offset?: number;
-  /** How many records a filter has left out, because their derived column has no result. */
-  undecided?: number;
-}
-export interface PrivateItem {
-  disclosure?: string; missing?: "not_delivered" | "deleted" | "not_for_you"; by?: string;
-  /** The value is only for these. */
-  organisations?: string[];
-}
-export interface Page {
-  height: number; final: number; next?: string;
-  /** If `at` is a day or a time: the last second that the list includes, and its time zone. */
-  as_of?: {time: number; utc_offset: number};
-  /** If the collection has formulas: how many of all its records are outdated. */
-  outdated?: number;
-  /** How many records a filter has left out, because their derived column has no result. */
-  undecided?: number;
-  /** The day for which the derived columns are computed, if there are any. */
-  today?: string;
+export type MemberTotals = Api.TotalsOfMember;
+export type GroupTotals = Api.TotalsOfGroup;
+export type Totals = Api.Totals;
+export type PrivateItem = Partial<Api.PrivateValue & Api.MissingValue>;
+export type Page =
+  Pick<Api.RecordList, "height" | "final" | "next" | "as_of" | "outdated" | "undecided" | "today"> & {
   /** By digest, the organisations that a private value is for. */
   readers?: Record<string, string[]>;
   /** Says for the digest of each value that is still sealed why it is missing. */
   private?: Record<string, PrivateItem>;
-}
+};
 /** A sign-off that holds.  The values of the `uncovered` members were not signed. */
-export interface Signature extends Author { height: number; iat: number; uncovered: string[] }
+export type Signature = Api.SignOffs[string];
 /** What has become of a private value.  A reason has no `member`. */
-export interface Fate {
-  digest: string; member?: string; fate: "kept" | "erased" | "expired"; cleared?: true;
-}
+export type Fate = Api.Fate;
 /** Why a derived column has no result. */
-export interface DerivedMark {
-  missing: "withheld" | "erased" | "not_delivered" | "outdated" | "invalid" | "division_by_zero" |
-    "not_converted" | "too_large" | "too_many";
-}
+export type DerivedMark = Extract<Api.DerivedCell, object>;
 /** With the option `emptied`, the node tells the erased cells of a record from the empty ones. */
-export interface CellStates {
-  /** These members are `[]`, and are merely empty. */
-  emptied?: string[];
-  missing?: Record<string, "erased" | "not_converted">;
-}
-export interface Row<T> extends CellStates {
-  key: string; value: T; height: number; sign_offs?: Record<string, Signature>;
+export type CellStates = Api.CellStates;
+export type Row<T> = Omit<Api.ListedRecord, "value" | "derived"> & {
+  value: T;
   /** The node computes these for each reader, and no proof covers them.  An empty one is null. */
   derived?: Record<string, FilterValue | null | DerivedMark>;
-}
-export interface Version<T> extends CellStates {
-  height: number; iat: number; value?: T; transaction?: string; action?: string; wallet?: string;
-  name?: string; organisation?: string; changed: string[]; from_snapshot?: boolean;
-  sign_offs?: Record<string, Signature>; fates?: Fate[];
-  actions?: WritingAction[]; proposer?: Author; approvals?: Author[]; held?: true;
-}
+};
+export type Version<T> = Omit<Api.RecordVersion, "value"> & {value?: T};
 /** With `held`, the organisation's node has signed for the person. */
-export interface Author { wallet: string; name: string; organisation?: string; held?: true }
+export type Author = Api.Author;
 /** A private reason that the caller cannot read is sealed. */
-export interface WritingAction { name: string; reason?: Json }
+export type WritingAction = Api.WritingActions[number];
 export interface HistoryOptions extends ReadOptions, PageOptions { emptied?: boolean }
 export interface ChangeLogOptions extends HistoryOptions {
   /** Days such as 2027-03-31, or times such as 2027-03-31T12:00:00Z.  Both are included. */
   from?: string; until?: string; utc_offset?: number;
   collection?: string[]; wallet?: string; organisation?: string; action?: string;
 }
-export interface LoggedChange extends Author {
-  id: string; collection: string; key: string; height: number; iat: number; transaction: string;
-  before?: Json; after?: Json; changed: string[];
-  /** Only an erasure has this, and it has neither `before` nor `after`. */
-  erased?: string[];
-  actions: WritingAction[]; proposer?: Author; approvals?: Author[];
-}
-export interface ChangeLogPage extends Page {
-  changes: LoggedChange[]; utc_offset: number; begins_at?: number;
-  /** Says by collection why its private values are missing. */
-  unreadable?: Record<string, string>;
-}
-export interface Collection {
-  name: string; count: number; protocol: boolean; members: {name: string; private: boolean}[];
-  derived?: {name: string; private: boolean}[];
-}
+export type LoggedChange = Api.LoggedChange;
+export type ChangeLogPage = Page & Omit<Api.ChangeLog, "private" | "disclosures">;
+export type Collection = Api.Collection;
 export interface Schema {
   type?: "array" | "boolean" | "integer" | "object" | "string";
   properties?: Record<string, Schema>; required?: string[]; items?: Schema;
@@ -349,21 +260,10 @@ export interface Schema {
   /** `date`, `decimal:N`, `text`, `key` or `ref:COLLECTION` */
   format?: string;
 }
-export interface LedgerFunction {
-  name: string; version: number; params: Schema; roles: string[]; collections: string[];
-  contract?: {id: string; name?: string; description?: string}; description?: string;
-  examples: Record<string, Json>[];
-  /** Private arguments of an earlier version that now have more readers. */
-  opened?: {version: number; arguments: string[]; restricted: boolean};
-}
-export interface Member {
-  id: string; jwk: PublicKey; kid: string; name: string; roles: string[]; next_seq: number;
-  lost: string[]; revoked?: number;
-  /** Only staff have these.  `reads` lists the collections whose values the wallet may read. */
-  organisation?: string; manager?: boolean; confirmed?: boolean; reads?: string[];
-  /** A node of the organisation holds the key, and signs for the person. */
-  held?: true;
-}
+export type LedgerFunction =
+  Omit<Api.FunctionSummary, "params" | "examples" | "id" | "height" | "gas_max"> &
+  {params: Schema; examples: Record<string, Json>[]};
+export type Member = Omit<Api.Wallet, "jwk"> & {jwk: PublicKey};
 
 // ---- contracts and organisations ----
 
@@ -372,81 +272,44 @@ export interface CollectionDescription {
   owned?: true; shared?: true; private?: "readers" | "owner"; schema?: Schema; members?: string[];
   description?: string;
 }
-export interface Contract {
-  name: string; version: number; functions: string[]; source_id: string; height: number;
-  collections: Record<string, CollectionDescription>; retired?: number;
-  description?: {compiler?: number};
-}
-export interface Appointment {
-  number: number; manager: string; confirmed: boolean; nodes: string[];
-  /** These two are present until the appointee takes office, or the appointment is cancelled. */
-  key?: string; not_before?: number;
-  cancelled?: boolean;
-}
-export interface Organisation {
-  id: string; name: string; roles: string[]; managers: string[]; staff_count: number;
-  appointments: Appointment[]; suspended?: number; left?: boolean;
-}
+export type Contract = Omit<Api.RegisteredContract, "collections" | "description"> &
+  {collections: Record<string, CollectionDescription>; description?: {compiler?: number}};
+export type Appointment = Api.Appointment;
+export type Organisation = Api.Organisation;
 /** The posts are for `staff.add`, `organisation.create` and `organisation.appoint`. */
 export interface Invitation { organisation: string; post: "staff" | "first_manager" | "manager" }
-export interface Staff {
-  id: string; name: string; roles: string[]; manager: boolean; confirmed: boolean; revoked?: number;
-  held?: true;
-}
+export type Staff = Api.StaffMember;
 
 // ---- what needs attention ----
 
 export interface Person { wallet: string; name: string }
-export interface JoinRequest extends Person, Partial<Invitation> {
-  code: string; token: string; held?: true;
-  /** A new organisation asks together with its node. */
-  node?: Person & {token: string}; organisation_name?: string;
-  /** The node states that the key is that of this member. */
-  registered?: {id: string; name: string; roles: string[]};
-}
-export interface OpenTransaction extends Person {
-  id: string; status: Transaction["status"]; seq: number; action: string; actions: number;
-}
-export interface OpenChange {
-  id: string; actions: Action[]; height: number; iat: number; expires: number; needed: number;
-  missing: number; proposer: Person; approvals: Person[]; waiting_for: Person[];
-  can_approve?: boolean; would_apply?: boolean; reason?: string; warnings?: ChangeWarning[];
-  contracts?: ContractChange[];
-}
+export type JoinRequest = Omit<Api.JoinRequest, "received" | "expires">;
+export type OpenTransaction = Person & Pick<Api.Attention["waiting" | "refused"][number],
+  "id" | "status" | "seq" | "action" | "actions">;
+export type OpenChange = Api.OpenChange & {proposer: Person; approvals: Person[]; waiting_for: Person[]};
 /** What the action with the index `action` changes.  `verified`: the source gives its functions. */
-export interface ContractChange {
-  action: number; name: string; sentences: string[]; version?: number; source_id?: string;
-  source_key?: string; verified?: boolean; coded_sentences?: CodedText[];
-}
+export type ContractChange = Api.ContractReview;
 /** A sentence of the node.  `text` is English; `code` and `values` are for a translation. */
-export interface CodedText {
-  code: string; text: string; values: (string | CodedText)[]; wording?: string;
-}
-export interface ChangeWarning {
-  code: string; message: string; forbids_approval: boolean; wallet?: string; from?: number;
-  wallets?: string[]; coded_message?: CodedText;
-}
+export type CodedText = Api.CodedText;
+export type ChangeWarning = Api.ChangeWarning;
 /** A view that calls for attention, and the number of its records. */
-export interface WaitingView {collection: string; name: string; count: number; partial?: true}
-export interface Attention {
-  height: number; truncated?: boolean; changes: OpenChange[];
-  waiting: (OpenTransaction & {expires: number})[];
-  refused: (OpenTransaction & {reason: string; since: number; height?: number})[];
+export type WaitingView = Api.WaitingView;
+export type Attention = Pick<Api.Attention, "height"> & {
+  truncated?: boolean; changes: OpenChange[];
+  waiting: (OpenTransaction & Pick<Api.WaitingTransaction, "expires">)[];
+  refused: (OpenTransaction & Pick<Api.RefusedTransaction, "reason" | "since" | "height">)[];
   /** These are statements of the node.  Show an admin the result of `readJoinRequest`. */
   join_requests: JoinRequest[];
-}
+};
 
 // ---- events ----
 
 export type LedgerEvent = {position: string} & (
-  | {type: "block"; height: number; id: string; iat: number; transactions: number;
-     collections: string[]}
-  | {type: "final"; height: number; id: string}
-  | {type: "record"; collection: string; key: string; height: number; transaction?: string;
-     value?: Json}
-  | {type: "transaction"; id: string; wallet: string; status: Transaction["status"];
-     final: boolean; height?: number; refusal?: string}
-  | {type: "reorg"; height: number}
+  | {type: "block"} & Api.BlockEvent
+  | {type: "final"} & Api.BlockReference
+  | {type: "record"} & Api.RecordEvent
+  | {type: "transaction"} & Api.TransactionEvent
+  | {type: "reorg"} & Api.ReorgEvent
   | {type: "reset" | "attention"});
 export type ConnectionState = "connecting" | "open" | "reconnecting" | "closed";
 export interface EventOptions extends Abortable {
@@ -458,12 +321,7 @@ export interface EventOptions extends Abortable {
 }
 
 /** A change of a record in a final block.  A deleted record has no `value`. */
-export interface FinalChange {
-  /** It is also the position behind this change. */
-  id: string;
-  height: number; time: number; collection: string; key: string; value?: Json;
-  actions: string[]; transaction?: string; wallet?: string;
-}
+export type FinalChange = Api.FinalChange;
 export interface ChangeOptions extends Abortable {
   /** The `id` of a change, a height, or "now".  By default, all changes are read. */
   after?: string | number;
@@ -474,7 +332,7 @@ export interface ChangeOptions extends Abortable {
 
 // ---- proofs ----
 
-export interface BlockName { height: number; id: string }
+export type BlockName = Api.BlockReference;
 /** What a verifier knows.  `network.json` has this form. */
 export type Trust = {network: string; pin?: BlockName} | {network?: string; pin: BlockName};
 export interface ProofOptions {

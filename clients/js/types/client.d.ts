@@ -54,14 +54,14 @@ export class Client {
      * @param {string} collection @param {string} key @param {T.RecordOptions} options
      * @returns {Promise<V | undefined>}
      */
-    record<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, current }?: T.RecordOptions): Promise<V | undefined>;
+    record<V = import("../types/api.js").Json>(collection: string, key: string, { private: isPrivate, signal, current }?: T.RecordOptions): Promise<V | undefined>;
     /**
      * Returns one page.  It can be short or empty although `next` leads to more records.
      * @template [V=T.Json]
      * @param {string} collection @param {T.ListOptions} options
      * @returns {Promise<T.Page & {records: T.Row<V>[], total?: number}>}
      */
-    list<V = T.Json>(collection: string, { private: isPrivate, signal, where, ...rest }?: T.ListOptions): Promise<T.Page & {
+    list<V = import("../types/api.js").Json>(collection: string, { private: isPrivate, signal, where, ...rest }?: T.ListOptions): Promise<T.Page & {
         records: T.Row<V>[];
         total?: number;
     }>;
@@ -72,7 +72,7 @@ export class Client {
      * @param {string} collection @param {T.ListOptions} options
      * @returns {AsyncGenerator<T.Row<V>>}
      */
-    records<V = T.Json>(collection: string, options?: T.ListOptions): AsyncGenerator<T.Row<V>>;
+    records<V = import("../types/api.js").Json>(collection: string, options?: T.ListOptions): AsyncGenerator<T.Row<V>>;
     /**
      * Returns the keys of all matches, in the order of their bytes.  It ignores the options that
      * choose an order or a page.
@@ -91,7 +91,7 @@ export class Client {
      * @param {string} collection @param {string} key @param {T.HistoryOptions} options
      * @returns {Promise<T.Page & {versions: T.Version<V>[]}>}
      */
-    history<V = T.Json>(collection: string, key: string, { private: isPrivate, signal, ...query }?: T.HistoryOptions): Promise<T.Page & {
+    history<V = import("../types/api.js").Json>(collection: string, key: string, { private: isPrivate, signal, ...query }?: T.HistoryOptions): Promise<T.Page & {
         versions: T.Version<V>[];
     }>;
     /**

@@ -3,7 +3,7 @@ export function openDisclosure(text: string): Json;
 /** Returns the token, and the disclosed values by their digests. @param {string} text */
 export function splitSdJwt(text: string): Promise<{
     token: string;
-    values: Map<string, Json>;
+    values: Map<string, import("../types/api.js").Json>;
 }>;
 /** @param {any} value @param {Map<string, Json>} values by their digests @returns {any} */
 export function reveal(value: any, values: Map<string, Json>): any;

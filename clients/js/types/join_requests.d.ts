@@ -19,21 +19,19 @@ export function requestToJoin(client: Client, wallet: Wallet, name: string, invi
 /** @param {Client} client */
 export function listJoinRequests(client: Client): Promise<{
     code: string;
-    token: string;
-    held?: true;
-    node?: import("./types.js").Person & {
-        token: string;
-    };
-    organisation_name?: string;
-    registered?: {
-        id: string;
-        name: string;
-        roles: string[];
-    };
-    wallet: string;
     name: string;
-    organisation?: string | undefined;
-    post?: "manager" | "staff" | "first_manager" | undefined;
+    token: import("../types/api.js").components["schemas"]["Token"];
+    organisation?: string;
+    held?: import("../types/api.js").components["schemas"]["Held"];
+    wallet: import("../types/api.js").components["schemas"]["Thumbprint"];
+    post?: "staff" | "first_manager" | "manager";
+    registered?: import("../types/api.js").components["schemas"]["RegisteredWallet"];
+    organisation_name?: string;
+    node?: {
+        name: string;
+        wallet: import("../types/api.js").components["schemas"]["Thumbprint"];
+        token: import("../types/api.js").components["schemas"]["Token"];
+    };
     received: number;
     expires: number;
 }[]>;

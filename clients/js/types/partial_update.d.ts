@@ -14,7 +14,78 @@ export function prepareUpdate(client: Client, collection: string, key: string, c
  */
 export function updateRecord(client: Client, collection: string, key: string, changes: Members, options?: {
     reason?: string;
-} & Omit<SubmitOptions, "idempotencyKey"> & FollowOptions): Promise<import("./types.js").Transaction & {
+} & Omit<SubmitOptions, "idempotencyKey"> & FollowOptions): Promise<Pick<{
+    status: "pending";
+    id: import("../types/api.js").components["schemas"]["Hash"];
+    final: boolean;
+    token: import("../types/api.js").components["schemas"]["Token"];
+    files?: import("../types/api.js").components["schemas"]["FileCopies"];
+    private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
+} | {
+    status: "in_block";
+    organisation?: string;
+    held?: import("../types/api.js").components["schemas"]["SignedByNode"];
+    id: import("../types/api.js").components["schemas"]["Hash"];
+    final: boolean;
+    token: import("../types/api.js").components["schemas"]["Token"];
+    block: import("../types/api.js").components["schemas"]["Hash"];
+    height: import("../types/api.js").components["schemas"]["Height"];
+    index: number;
+    receipt: import("../types/api.js").components["schemas"]["Receipt"];
+    shared: boolean;
+    failure?: import("../types/api.js").components["schemas"]["Failure"];
+    files?: import("../types/api.js").components["schemas"]["FileCopies"];
+    private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
+} | {
+    status: "lost";
+    id: import("../types/api.js").components["schemas"]["Hash"];
+    final: boolean;
+    token?: import("../types/api.js").components["schemas"]["Token"];
+    wallet: import("../types/api.js").components["schemas"]["Thumbprint"];
+    seq: number;
+    since: import("../types/api.js").components["schemas"]["Time"];
+    reason: string;
+    rule?: string;
+    name?: import("../types/api.js").components["schemas"]["ErrorCode"];
+    was_in_block?: import("../types/api.js").components["schemas"]["Height"];
+    sent_again?: import("../types/api.js").components["schemas"]["Hash"];
+    files?: import("../types/api.js").components["schemas"]["FileCopies"];
+    private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
+}, "status" | "id" | "final"> & Partial<Omit<{
+    status: "in_block";
+    organisation?: string;
+    held?: import("../types/api.js").components["schemas"]["SignedByNode"];
+    id: import("../types/api.js").components["schemas"]["Hash"];
+    final: boolean;
+    token: import("../types/api.js").components["schemas"]["Token"];
+    block: import("../types/api.js").components["schemas"]["Hash"];
+    height: import("../types/api.js").components["schemas"]["Height"];
+    index: number;
+    receipt: import("../types/api.js").components["schemas"]["Receipt"];
+    shared: boolean;
+    failure?: import("../types/api.js").components["schemas"]["Failure"];
+    files?: import("../types/api.js").components["schemas"]["FileCopies"];
+    private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
+}, "status"> & Omit<{
+    status: "lost";
+    id: import("../types/api.js").components["schemas"]["Hash"];
+    final: boolean;
+    token?: import("../types/api.js").components["schemas"]["Token"];
+    wallet: import("../types/api.js").components["schemas"]["Thumbprint"];
+    seq: number;
+    since: import("../types/api.js").components["schemas"]["Time"];
+    reason: string;
+    rule?: string;
+    name?: import("../types/api.js").components["schemas"]["ErrorCode"];
+    was_in_block?: import("../types/api.js").components["schemas"]["Height"];
+    sent_again?: import("../types/api.js").components["schemas"]["Hash"];
+    files?: import("../types/api.js").components["schemas"]["FileCopies"];
+    private?: import("../types/api.js").components["schemas"]["PrivateCopies"];
+}, "status">> & {
+    token: string;
+    receipt?: import("./types.js").Receipt;
+    failure?: import("./types.js").Failure;
+} & {
     proposed?: true;
 }>;
 import type { Client } from "./client.js";

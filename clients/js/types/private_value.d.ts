@@ -31,7 +31,7 @@ export class PrivateValue {
         "...": string;
         disclosed?: undefined;
     } | {
-        disclosed: Json | undefined;
+        disclosed: import("../types/api.js").Json | undefined;
         "..."?: undefined;
     })[];
     /** For `isObject`, which must not take it for an object of the record. */

@@ -36,7 +36,7 @@ export function createRecordCertificate(client: Client, collection: string, reco
         link: string;
         shows: string;
     };
-    values: Record<string, T.Json>;
+    values: Record<string, import("../types/api.js").Json>;
     link: string;
 }>;
 export function hasPrivateValues({ contract }: T.CertificateKind, collection: string): boolean;
