@@ -6,7 +6,7 @@ import json
 from browser.devtools import Browser
 from browser.explorer import IS_LOADED, Explorer
 from browser.office import ANNA, INES, IVO, create_office
-from harness import FOLDER, TESTS, wait_for
+from harness import FOLDER, TESTS, fetch, wait_for
 from laboratories import ROLES, register_contract, sign_in, wait_for_reader
 
 SOURCE = (TESTS / "browser/workshop.jot").read_text()
@@ -22,9 +22,9 @@ HOLD = """{
     return original(url, options);
   };
 }"""
-ANSWER_CONTRACTS = """(body) => {
+ANSWER_REGISTERS = """(body) => {
   const original = fetch;
-  window.fetch = async (url, options) => (String(url).endsWith("/v1/contracts") && (window.wasAsked = true))
+  window.fetch = async (url, options) => (String(url).includes("/v1/registers?") && (window.wasAsked = true))
     ? new Response(body, {headers: {"Content-Type": "application/json"}}) : original(url, options);
 }"""
 
@@ -353,8 +353,12 @@ def check_damaged_descriptions() -> None:
         for collection in contract["collections"].values():
             for name in collection.keys() - {"singular", "owned", "hidden"}:
                 collection[name] = damage(collection[name], depth)
-        body = json.dumps(json.dumps({"contracts": [contract]}))
-        script = page.call("Page.addScriptToEvaluateOnNewDocument", source=f"({ANSWER_CONTRACTS})({body})")
+        request = json.dumps({"contract": contract, "language": "de"}).encode()
+        status, parsed = fetch(f"{node.api}/v1/registers", request,
+                               {"Authorization": f"Bearer {node.api_key()}", "Content-Type": "application/json"})
+        assert status == 200, parsed
+        body = json.dumps(json.dumps({"registers": [json.loads(parsed)]}))
+        script = page.call("Page.addScriptToEvaluateOnNewDocument", source=f"({ANSWER_REGISTERS})({body})")
         page.reload()
         for address, text in ("#records/calibrations", "1–4 von 4"), ("#records/instruments/A1", "Hall 3"):
             page.visit(address)

@@ -4,16 +4,34 @@ import {test} from "node:test";
 import {PlainSentences, listGainingRoles} from "../src/members/plain_sentences";
 import {ContractWords} from "../src/registers/contract_words";
 
-const makeContract = (labels = {}) => ({
-  collections: {
-    licences: {schema: {properties: {status_2: {enum: ["ok"]}, fee: {}}}},
-    payments: {schema: {properties: {licence: {format: "ref:licences"}, fee: {}}}},
-  },
-  description: {
-    actions: {create_licence: {verb: "create", collection: "licences"}, revoke: {}},
-    labels: {"": {"licences.status_2": "Status", "payments.fee": "Paid", ...labels}},
-  },
-});
+/** Returns as much of the node's `Register` as these rules use. */
+function makeContract(changed = {}) {
+  const labels = {"licences.status_2": "Status", "payments.fee": "Paid", ...changed};
+  const makeTable = (table, schemas) => ({
+    name: table,
+    label: "",
+    columns: Object.entries(schemas).map(([name, schema]) => ({
+      name,
+      path: name,
+      schema,
+      label: labels[`${table}.${name}`] ?? "",
+      choices: (schema.enum ?? []).map((value) => ({
+        value,
+        label: labels[`${table}.${name}=${value}`] ?? "",
+      })),
+    })),
+  });
+  return {
+    tables: [
+      makeTable("licences", {status_2: {enum: ["ok"]}, fee: {}}),
+      makeTable("payments", {licence: {format: "ref:licences"}, fee: {}}),
+    ],
+    actions: [
+      {name: "create_licence", label: "", verb: "create", table: "licences"},
+      {name: "revoke", label: "", verb: "written", table: ""},
+    ],
+  };
+}
 const say = (code, wording, ...values) => ({code, wording, values, text: "With names."});
 const STATUS = say("subject.member", "The column {} of {}", "status_2", "licences");
 const summarise = (labels, ...sentences) =>

@@ -19,10 +19,8 @@ for (const zone of ["America/St_Johns", "Europe/Berlin", "Australia/Lord_Howe", 
   });
 }
 
-const read = (labels) => readTimeZone({description: {labels: {"x-zone": labels}}});
-
 test("a contract names a zone only if the browser knows it", () => {
-  assert.equal(read({visits: "Europe/Berlin"}), "Europe/Berlin");
-  for (const labels of [{visits: "Europe/Nowhere"}, {visits: "CET"}, {visits: 1}, null, "UTC"])
-    assert.equal(read(labels), undefined);
+  assert.equal(readTimeZone("Europe/Berlin"), "Europe/Berlin");
+  for (const name of ["Europe/Nowhere", "CET", "", undefined])
+    assert.equal(readTimeZone(name), undefined);
 });

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The section of the settings in which a person asks the node for the daily mail.
+import type {MailSubscription} from "jotchain/api";
 import {ApiError} from "jotchain/errors";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
@@ -14,14 +15,6 @@ import {Button, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {CardForm, Input} from "./card";
 import {FieldError} from "./failures";
-
-type Subscription = {
-  service: "on" | "failing" | "other_organisation" | "off";
-  address?: string;
-  language?: string;
-  unconfirmed?: string;
-  refused?: boolean;
-};
 
 /** The node sends the code after it has answered, and may learn only then that it cannot. */
 const SENDING_MS = 5000;
@@ -86,7 +79,7 @@ const CodeForm = ({address}: {address: string}): VNode => (
   </CardForm>
 );
 
-function Details({own}: {own: Subscription}): VNode {
+function Details({own}: {own: MailSubscription}): VNode {
   const [failure, setFailure] = useState("");
   const run = (work: Promise<void>): Promise<void> =>
     work.then(
@@ -138,7 +131,9 @@ function Details({own}: {own: Subscription}): VNode {
 }
 
 export function DailyMail(): VNode {
-  const query = useQuery<Subscription>([":mail"], (signal) => client.request("/v1/mail", {signal}));
+  const query = useQuery<MailSubscription>([":mail"], (signal) =>
+    client.request("/v1/mail", {signal}),
+  );
   return (
     <section>
       <h2>{t.mail.title}</h2>

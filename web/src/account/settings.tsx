@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import {describeDuties, describeReading} from "../members/roles";
-import {me} from "../state/network";
+import {waitUntil} from "../state/changes";
+import {notify, offlineSince} from "../state/events";
+import {isOutside, labelLanguage, me} from "../state/network";
 import {LANGUAGES, chooseLanguage, language, t} from "../texts";
 import "../texts/en_account";
 import {Button, Facts, Heading, downloadFile} from "../ui/basics";
@@ -14,6 +16,15 @@ import {SignOnPart} from "./sign_on_parts";
 type ChoiceProps = {
   title: string; value: string; options: string[][]; onChoose: (value: string) => unknown;
 };
+
+/** The labels of the contracts come first, because a form keeps those with which it was opened. */
+async function switchLanguage(code: string): Promise<void> {
+  labelLanguage.wanted = code;
+  notify([":language"]);
+  await waitUntil(() => labelLanguage.loaded.value === labelLanguage.wanted ||
+    offlineSince.value || isOutside.value);
+  await chooseLanguage(labelLanguage.wanted);
+}
 
 const Choice = ({title, value, options, onChoose}: ChoiceProps) => <section>
   <h2>{title}</h2>
@@ -57,7 +68,7 @@ export const SettingsPage = () => <>
     <Choice title={t.account.appearance} options={Object.entries(t.account.themes)}
       value={theme.value} onChoose={(chosen) => theme.value = chosen}/>
     <Choice title={t.account.language} options={LANGUAGES.map(({code, name}) => [code, name])}
-      value={language.value} onChoose={chooseLanguage}/>
+      value={language.value} onChoose={switchLanguage}/>
     <Choice title={t.account.idle} options={Object.entries(t.account.idleTimes)}
       value={idleMinutes.value} onChoose={(chosen) => idleMinutes.value = chosen}/>
   </div>

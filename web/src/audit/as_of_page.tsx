@@ -55,7 +55,7 @@ function Head({found, title}: {found: Found; title: string}): VNode {
       {members.some(({isPrivate}) => isPrivate) && (
         <HiddenNote
           collection={collection}
-          isForOwners={describeCollection(collection).isForOwners}
+          isForOwners={describeCollection(collection).privacy === "owner"}
         />
       )}
     </>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Signs, sends and finds the many transactions of bulk work with few requests.
 import {UnconfirmedError} from "jotchain";
+import type {AppliedTransactions} from "jotchain/api";
 import {joinSdJwt} from "jotchain/disclosures";
 import {SignedOutError, hasStatus} from "jotchain/errors";
 import {type SealedAction, sendTransaction} from "jotchain/submit";
@@ -12,7 +13,7 @@ const BATCH_BYTES_MAX = 524_288;
 export const APPLIED_IDS_MAX = 64;
 
 export type Signed = SignedTransaction & {disclosures: string[]};
-export type Applied = {id: string; height: number; shared: boolean; final: boolean};
+export type Applied = AppliedTransactions["transactions"][number];
 
 /** Returns the wallet's next number, unless it has pending transactions.  Dry runs ignore those. */
 export async function readSeqUnlessPending(): Promise<number | undefined> {

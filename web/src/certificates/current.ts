@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The QR codes of the certificates that records have now, for documents.  Nothing here issues one.
 import type {CertificateSite, Row} from "jotchain/types";
-import {findCertificateKind} from "../state/descriptions";
 import {t} from "../texts";
+import {requestKind} from "./declared";
 import {readSiteAt} from "./site";
 import {type Certificate, findLink, mayReadIssued, placeOf, readIssuedFor} from "./status";
 import {loadCertifiedTexts} from "./texts";
@@ -35,7 +35,7 @@ export async function readCurrentCodes(
   signal?: AbortSignal,
 ): Promise<Map<string, CurrentCode>> {
   await loadCertifiedTexts();
-  const kind = findCertificateKind(collection);
+  const kind = await requestKind(collection, signal);
   if (!kind || !mayReadIssued(kind))
     return new Map(keys.map((key) => [key, describeLack(kind ? "hidden" : "undeclared")]));
   const [issued, site] = await Promise.all([

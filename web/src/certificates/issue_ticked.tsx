@@ -8,7 +8,8 @@ import {BulkProgress, Monitor} from "../bulk/progress";
 import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {findPathEnd} from "../registers/paths";
 import {labelChoice} from "../registers/scope";
-import {memberOf, textOf, titleOfKind} from "../state/descriptions";
+import {titleOfKind} from "../state/certificates";
+import {memberOf, textOf} from "../state/descriptions";
 import {mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
@@ -18,6 +19,7 @@ import {Facts, Note} from "../ui/basics";
 import {HiddenNote} from "../widgets/hidden_note";
 import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
+import {requestKind} from "./declared";
 import {NoSiteNote, readSiteAt} from "./site";
 import {
   type KindProps,
@@ -198,8 +200,9 @@ function IssueSheet({kind, keys}: KindProps & {keys: string[]}): VNode {
   );
 }
 
-export async function showIssueSheet(kind: CertificateKind, keys: string[]): Promise<void> {
-  await loadCertifiedTexts();
+export async function showIssueSheet(table: string, keys: string[]): Promise<void> {
+  const [kind] = await Promise.all([requestKind(table), loadCertifiedTexts()]);
+  if (!kind) throw new Error(t.certified.lacks.undeclared);
   if (keys.length > RECORDS_MAX) throw new Error(t.batches.tooMany(formatNumber(RECORDS_MAX)));
   if (mayReadIssued(kind)) return showDialog(<IssueSheet kind={kind} keys={keys} />);
   const hidden = listPrivateTopics(kind).find((one) => !mayRead(one));

@@ -6,8 +6,10 @@ import {isPublished} from "jotchain/certificate_status";
 import {certifyContent, draftCertified} from "jotchain/record_certificates";
 import type {CertificateKind, CertifiedContent, IssuedRecord} from "jotchain/types";
 import type {ComponentType, VNode} from "preact";
+import {titleOfKind} from "../state/certificates";
 import {save} from "../state/changes";
-import {findCertificateKind, singularOf, titleOfKind} from "../state/descriptions";
+import {describeCollection, findContract} from "../state/descriptions";
+import {singularOf} from "../state/labels";
 import {mayCall, nameOf} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecords} from "../state/records";
@@ -18,6 +20,7 @@ import "../texts/en_organisations";
 import {labelOf} from "../texts/format";
 import {Button, CopyButton, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
+import {requestKind} from "./declared";
 import {type Accepted, DraftPage, IssueButton} from "./issue";
 import type {Kind, Opened} from "./kind";
 import {CertificatePages, Locked, findHidden} from "./list";
@@ -200,9 +203,7 @@ const describeKind = (kind: CertificateKind): Kind<IssuedRecord> => ({
   open: (ids) => open(kind, ids),
 });
 
-function CertifiedPage({args: [collection, ...args]}: PageProps): VNode {
-  const declared = findCertificateKind(collection);
-  if (!declared) return <NotFound />;
+function KindPages({declared, args}: {declared: CertificateKind; args: string[]}): VNode {
   const kind = describeKind(declared);
   if (kind.isOwned && !kind.owner)
     return (
@@ -213,6 +214,18 @@ function CertifiedPage({args: [collection, ...args]}: PageProps): VNode {
   if (args[0] === "new" && args.length > 1 && !findHidden(kind))
     return <IssuePage kind={declared} record={args.slice(1).join("/")} />;
   return <CertificatePages key={declared.members.join()} kind={kind} args={args} />;
+}
+
+function CertifiedPage({args: [collection, ...args]}: PageProps): VNode {
+  const version = findContract(describeCollection(collection).contract)?.height;
+  const query = useQuery([], (signal) => requestKind(collection, signal), [collection, version]);
+  // The query keeps its last data, which can be those of another table.
+  const isOther = !!query.data && query.data.collection !== collection;
+  return (
+    <Loaded query={isOther ? {isLoading: true} : query}>
+      {(declared) => (declared ? <KindPages declared={declared} args={args} /> : <NotFound />)}
+    </Loaded>
+  );
 }
 
 export async function loadCertifiedPage(): Promise<ComponentType<PageProps>> {

@@ -5,7 +5,7 @@ import {setRoles} from "jotchain/actions";
 import type {Action} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {nameMember, showOrganisation, sortedMembers} from "../members/common";
-import {describeCollection} from "../state/descriptions";
+import {hasPrivate, listTableNames} from "../state/descriptions";
 import {isManager, me, members, organisations, status} from "../state/network";
 import {listParts} from "../state/registers";
 import {t} from "../texts";
@@ -121,8 +121,8 @@ export const nameHolders = (kind: keyof Roles, roles: Roles, ticks: Ticks): stri
  */
 export function followRegister(contract: string, roles: Roles): Ticks {
   const reading = listParts(contract)
-    .flatMap(({collections}) => Object.keys(collections))
-    .filter((name) => describeCollection(name).hasPrivate)
+    .flatMap(listTableNames)
+    .filter(hasPrivate)
     .map((name) => `reads_${name}`);
   const needed = reading.length > 0 ? reading : roles.write;
   const ticks: Ticks = {};
@@ -148,9 +148,9 @@ export const listGivenRole = (role?: string): string[] => (role && role !== "adm
 
 /** A collection that gets its first private member has no readers yet. */
 export const listNewReadingRoles = (compiled?: Compiled): string[] =>
-  Object.entries(compiled?.draft?.contract.collections ?? {})
-    .filter(([name, one]) => one.private && !describeCollection(name).hasPrivate)
-    .map(([name]) => `reads_${name}`);
+  (compiled?.parsed?.tables ?? [])
+    .filter(({name, privacy}) => privacy !== "none" && !hasPrivate(name))
+    .map(({name}) => `reads_${name}`);
 
 /** A manager takes the roles, and lets this node of theirs read. */
 function listStaffGrants({write, read}: Roles, granted: string[]): Grant[] {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Contract} from "jotchain/types";
+import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {readEndedChange} from "../members/ended_changes";
@@ -19,7 +19,7 @@ import {type Roles, listOwnGrants} from "./access";
 export function useOpenChange({
   name,
   version,
-}: Contract): [string | undefined, (id: string) => void] {
+}: Register): [string | undefined, (id: string) => void] {
   const [sent, setSent] = useState<{id: string; version: number}>();
   const open = attention.value.changes.find(({contracts}) =>
     contracts?.some((one) => one.name === name && (one.version ?? 0) > version),

@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page #design/CONTRACT.  The node edits the registered source, so a developer's text stays.
+import type {Register, RegisteredContract} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
-import type {Contract} from "jotchain/types";
 import type {JSX} from "preact";
 import {useEffect, useRef, useState} from "preact/hooks";
 import {
-  contracts,
   describeCollection,
+  findContract,
   isDeclared,
+  isNumbered,
+  listTableNames,
   nameSkipAction,
-  namesCompiler,
 } from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {listParts, sortTables} from "../state/registers";
@@ -28,15 +29,13 @@ import {RetireButton} from "./retiring/buttons";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
 import {TimeZoneField} from "./time_zone_field";
 
-type Props = {contract: Contract; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
+type Props = {contract: Register; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
 
-const cannotSkipNumbers = ({collections, functions}: Contract): boolean =>
-  Object.keys(collections).some(
-    (name) => describeCollection(name).number && !functions.includes(nameSkipAction(name)),
-  );
+const cannotSkipNumbers = ({tables, functions}: Register): boolean =>
+  tables.some(({name}) => isNumbered(name) && !functions.includes(nameSkipAction(name)));
 
-const listTables = (parts: Contract[]): string[] =>
-  sortTables(parts.flatMap(({collections}) => Object.keys(collections)).filter(isDeclared));
+const listTables = (parts: Register[]): string[] =>
+  sortTables(parts.flatMap(listTableNames).filter(isDeclared));
 
 /** One version changes one contract, so the tables of the others have their own pages. */
 function OtherTables({contract}: {contract: string}): JSX.Element | null {
@@ -60,8 +59,8 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const [entered, setEntered] = useState<Edits>(new Map());
   const edits = [...entered.values()];
   useLeaveWarning(edits.length > 0 && t.designer.leave);
-  // The first generation of the compiler is not named.  A new version corrects its faults.
-  const isOld = hasFaults || !namesCompiler(contract) || cannotSkipNumbers(contract);
+  // A new version corrects the faults of the first generation of the compiler.
+  const isOld = hasFaults || contract.generation <= 1 || cannotSkipNumbers(contract);
   const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
   const next = useNextVersion(source, edits.every(isCompleteEdit) ? sent : []);
   const names = listTables([contract]);
@@ -94,13 +93,13 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   );
 }
 
-function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
+function ChangeRegister({contract}: {contract: Register}): JSX.Element {
   const [sent, setSent] = useState<Sent>();
   const [open] = useOpenChange(contract);
   const status = useRef<HTMLDivElement>(null);
   const query = useQuery(
     [],
-    (): Promise<Contract & {source: string; needs_correction?: boolean}> =>
+    (): Promise<RegisteredContract & {source: string}> =>
       client.request(apiPath("contracts", contract.name)),
     [contract.source_id],
   );
@@ -143,7 +142,7 @@ function ChangeRegister({contract}: {contract: Contract}): JSX.Element {
 }
 
 export function ChangeRegisterPage({args: [name]}: PageProps): JSX.Element {
-  const contract = contracts.value.find((one) => one.name === name);
+  const contract = findContract(name);
   if (!contract) return <NotFound />;
   if (contract.retired)
     return <Heading title={labelOf(name)} under={t.retiring.isRetiredRegister} />;

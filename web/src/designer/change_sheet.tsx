@@ -3,8 +3,8 @@
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {neededApprovals} from "../members/common";
-import {findContract} from "../registers/contract_words";
-import {describeCollection} from "../state/descriptions";
+import {listFormulas} from "../registers/columns";
+import {describeCollection, findContract} from "../state/descriptions";
 import {t} from "../texts";
 import {Sheet, closeDialog} from "../widgets/sheet";
 import type {Ticks} from "./access";
@@ -42,10 +42,9 @@ export function ChangeSheet({
   const [isSending, setSending] = useState(false);
   const [sent, setSent] = useState<Sent>();
   const {compiled, error, isLoading, summary, send} = useNextVersion(source, edits, ticks);
-  const [formulas] = useState([...description.computed].join());
+  const [formulas] = useState(listFormulas(collection).join());
   const isApplied = sent?.sourceId === contract.source_id;
-  const recalculates =
-    edits[0]?.verb === "compute" && [...description.computed].join() !== formulas;
+  const recalculates = edits[0]?.verb === "compute" && listFormulas(collection).join() !== formulas;
   const isDone = isApplied && sent.roles.read.length === 0 && !recalculates;
   useEffect(() => (isDone ? onDone() : undefined), [isDone]);
   async function submit(): Promise<boolean> {

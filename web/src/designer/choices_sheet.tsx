@@ -3,9 +3,10 @@
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {COLOURS} from "../registers/choice_colours";
+import {isRetiredChoice} from "../registers/columns";
 import {hasSteps} from "../registers/rights";
 import {colourChoice, labelChoice} from "../registers/scope";
-import {describeCollection, textsOf} from "../state/descriptions";
+import {textsOf} from "../state/descriptions";
 import {language, t} from "../texts";
 import {Note} from "../ui/basics";
 import {ChangeSheet, type ColumnProps} from "./change_sheet";
@@ -16,12 +17,11 @@ import type {Edit} from "./requests";
 type Choice = {value: string; label: string; colour: string; isOffered: boolean};
 
 function listChoices({name, path, scope, schema}: TypedColumn): Choice[] {
-  const retired = describeCollection(scope.name).retired.get(name) ?? [];
   return textsOf(schema.enum).map((value) => ({
     value,
     label: labelChoice(scope, path, value),
     colour: colourChoice(scope, path, value) ?? "",
-    isOffered: !retired.includes(value),
+    isOffered: !isRetiredChoice(scope.name, name, value),
   }));
 }
 

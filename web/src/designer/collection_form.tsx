@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The checks, views and sign-offs of a registered collection, and the user's edits of them.
 import type {ComponentChildren as Children, JSX} from "preact";
+import {isReplaced} from "../registers/columns";
 import {labelExpression} from "../registers/contract_words";
 import {isSignOff} from "../registers/members";
-import {type Description, memberOf, savedViews, textsOf} from "../state/descriptions";
+import {type Description, savedViews} from "../state/descriptions";
 import {linkToList} from "../state/router";
 import {t} from "../texts";
 import {labelOf, labelOfView} from "../texts/format";
@@ -14,7 +15,6 @@ import {startConditions} from "./conditions";
 import {EditForm, hasForm} from "./edit_forms";
 import type {Edit} from "./requests";
 import {RetireButton} from "./retiring/buttons";
-import {CLOSING_CHECK} from "./retiring/tables";
 import {startSignOff} from "./trail_form";
 
 /** The edits of all collections, by a text that identifies their controls. */
@@ -29,7 +29,7 @@ export function withEdit(edits: Edits, id: string, edit?: Edit): Edits {
   return changed;
 }
 
-function Rules({collection: {name, entry}, edits, onChange}: Props): JSX.Element | null {
+function Rules({collection: {name, checks}, edits, onChange}: Props): JSX.Element | null {
   const {designer} = t;
   const item = (verb: Edit["verb"], value: string, text: Children): JSX.Element => {
     const id = `${verb} ${name} ${value}`;
@@ -44,7 +44,7 @@ function Rules({collection: {name, entry}, edits, onChange}: Props): JSX.Element
   };
   const items = [
     ...savedViews.value
-      .filter(({collection}) => collection === name)
+      .filter(({table}) => table === name)
       .map((view) =>
         item(
           "remove_view",
@@ -54,9 +54,9 @@ function Rules({collection: {name, entry}, edits, onChange}: Props): JSX.Element
           </>,
         ),
       ),
-    ...textsOf(memberOf(entry, "checks"))
-      .filter((check) => check !== CLOSING_CHECK)
-      .map((check) =>
+    ...checks
+      .filter(({purpose}) => purpose !== "closes")
+      .map(({source: check}) =>
         item(
           "remove_check",
           check,
@@ -82,7 +82,7 @@ export function CollectionForm(props: Props): JSX.Element {
   const columns = listColumns(collection.name);
   const shown = columns.filter(
     (one) =>
-      !one.isOwner && !one.isDerived && !isSignOff(one) && !collection.replaced.has(one.name),
+      !one.isOwner && !one.isDerived && !isSignOff(one) && !isReplaced(collection.name, one.name),
   );
   const offer = (title: string, edit: Omit<Edit, "collection">): JSX.Element => (
     <Button

@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a registered collection, with their types as the node's edits name them.
+import {findColumn, isComputed} from "../registers/columns";
 import {withDerived} from "../registers/derived";
 import {findKind} from "../registers/kinds";
 import {type Member, isRevision, listMembers} from "../registers/members";
-import {
-  type Description,
-  describeCollection,
-  listDescriptions,
-  memberOf,
-  textsOf,
-} from "../state/descriptions";
+import {type Description, describeCollection, listDescriptions} from "../state/descriptions";
 import {network} from "../state/network";
 
 export {nameType} from "../registers/kinds";
@@ -39,8 +34,9 @@ export const isNumeric = ({kind}: TypedColumn): boolean => kind === "int" || kin
 export const typeOfColumn = ({kind, target}: TypedColumn): string =>
   kind === "ref" ? `ref:${target}` : kind;
 
-export const hasRule = ({entry}: Description, rule: "initial" | "unique", name: string): boolean =>
-  textsOf(memberOf(entry, rule)).includes(name);
+/** Whether the contract gives the column its first value, which no generated action changes. */
+export const isInitial = (table: string, column: string): boolean =>
+  findColumn(table, column)?.origin === "initial";
 
 export const listReferenceTypes = (collection: string): string[] =>
   listDescriptions()
@@ -52,10 +48,10 @@ export function listNextTypes(collection: Description, column: TypedColumn): str
   const {name, kind, isPrivate} = column;
   if (
     collection.key.includes(name) ||
-    collection.computed.has(name) ||
+    isComputed(collection.name, name) ||
     column.isDerived ||
     column.isOwner ||
-    hasRule(collection, "initial", name) ||
+    isInitial(collection.name, name) ||
     kind === "" ||
     kind === "ref"
   )

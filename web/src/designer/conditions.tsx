@@ -26,7 +26,7 @@ type RowProps = Pick<Props, "columns" | "isCheck" | "dateRelation"> & {
   onChange: (condition: Condition) => void;
 };
 
-const VARIABLES: Record<string, string> = {
+const VARIABLES: Record<string, Condition["variable"]> = {
   date: "today",
   wallet: "caller",
   organisation: "organisation",
@@ -153,7 +153,9 @@ function ConditionFields(props: RowProps): JSX.Element {
             onChange({
               member,
               op,
-              ...(chosen.startsWith(".") ? {other: chosen.slice(1)} : chosen && {variable: chosen}),
+              ...(chosen.startsWith(".")
+                ? {other: chosen.slice(1)}
+                : chosen && {variable: chosen as Condition["variable"]}),
             })
           }
         />

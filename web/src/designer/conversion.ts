@@ -10,6 +10,7 @@ import {revisionOf} from "../forms/revisions";
 import {Job} from "../import/job";
 import {isChange} from "../import/row";
 import {Source} from "../import/source";
+import {findColumn} from "../registers/columns";
 import {plainSchema} from "../registers/plain_schema";
 import {propertiesOf, propertyOf} from "../registers/properties";
 import {waitUntil} from "../state/changes";
@@ -115,11 +116,12 @@ export class Conversion {
 
   /** A blank cell clears the old member.  The history keeps its value. */
   #makeSource(update: LedgerFunction, cells: Cell[], keys?: Map<string, string>): Source {
-    const {key, replaced} = describeCollection(this.collection);
+    const {key} = describeCollection(this.collection);
     const {name} = this.column;
+    const successor = findColumn(this.collection, name)?.successor;
     const fields = new Map<string, (cell: Cell) => unknown>([
       ["revision", ({value}) => revisionOf(value)],
-      [`record.${replaced.get(name)}`, (cell) => keys?.get(this.textOf(cell)) ?? this.textOf(cell)],
+      [`record.${successor}`, (cell) => keys?.get(this.textOf(cell)) ?? this.textOf(cell)],
     ]);
     for (const part of key) fields.set(`record.${part}`, ({value}) => memberOf(value, part));
     if (propertiesOf(propertyOf(update.params, "record")).has(name))

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {JSX} from "preact";
+import {listReplaced} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
-import {describeCollection} from "../state/descriptions";
 import {me} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_designer";
@@ -10,11 +10,10 @@ import {openColumnTask} from "./column_tasks";
 
 /** Says that a type is changing, and leads to what is left to do. */
 export function ConversionNote({collection}: {collection: string}): JSX.Element {
-  const description = describeCollection(collection);
   const words = t.designer.conversion;
   return (
     <>
-      {[...description.replaced].map(([member, successor]) => (
+      {listReplaced(collection).map(({name: member, successor}) => (
         <Note
           key={member}
           kind="warn"

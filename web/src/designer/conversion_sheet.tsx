@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialog that changes the type of a column.  An admin begins and ends the change.  In between,
 // each writer can convert the records that are theirs.
-import type {Contract} from "jotchain/types";
+import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {WaitNote} from "../bulk/progress";
@@ -9,10 +9,9 @@ import {Steps} from "../import/progress";
 import {describeFailure} from "../import/remarks";
 import {isChange, isUnsaved} from "../import/row";
 import {mayAdminister, showOrganisation} from "../members/common";
-import {isRequiredByCheck} from "../registers/columns";
-import {findContract} from "../registers/contract_words";
+import {findColumn, isReplaced, isRequiredByCheck, listReplaced} from "../registers/columns";
 import {propertyOf} from "../registers/properties";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, findContract} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {useLeaveWarning} from "../state/router";
 import {t} from "../texts";
@@ -75,8 +74,8 @@ type WorkProps = {
 };
 
 function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
-  const {schema, replaced} = describeCollection(conversion.collection);
-  const successor = replaced.get(conversion.column.name)!;
+  const {schema} = describeCollection(conversion.collection);
+  const successor = findColumn(conversion.collection, conversion.column.name)?.successor ?? "";
   const check = useCheck(
     conversion,
     survey,
@@ -120,12 +119,11 @@ function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
   );
 }
 
-type ChangeProps = {contract: Contract; conversion: Conversion; preset?: Preset};
+type ChangeProps = {contract: Register; conversion: Conversion; preset?: Preset};
 
 function Change({contract, conversion, preset}: ChangeProps): JSX.Element {
   const {collection: name, column} = conversion;
-  const collection = describeCollection(name);
-  const hasBegun = collection.replaced.has(column.name);
+  const hasBegun = isReplaced(name, column.name);
   const [waiting, setSent] = useOpenChange(contract);
   const [roles, setRoles] = useState<Roles>();
   const [isRunning, setRunning] = useState(false);
@@ -201,9 +199,11 @@ function Change({contract, conversion, preset}: ChangeProps): JSX.Element {
 type Props = {column: TypedColumn; preset?: Preset; onDone?: () => unknown};
 
 export function ConversionSheet({column, preset, onDone}: Props): JSX.Element {
-  const {name, contract, removed, replaced} = describeCollection(column.scope.name);
+  const {name, contract, removed} = describeCollection(column.scope.name);
   const [conversion] = useState(() => {
-    const next = listColumns(name).find((one) => one.name === replaced.get(column.name));
+    const next = listColumns(name).find(
+      (one) => one.name === findColumn(name, column.name)?.successor,
+    );
     return new Conversion(name, {...column, label: (next ?? column).label});
   });
   useEffect(() => () => conversion.stop(), []);
@@ -212,8 +212,8 @@ export function ConversionSheet({column, preset, onDone}: Props): JSX.Element {
   useEffect(() => void (isDone && onDone?.()), [isDone]);
   function showBody(): JSX.Element {
     const change = <Change contract={findContract(contract)!} {...{conversion, preset}} />;
-    if (replaced.has(column.name)) return change;
-    if (replaced.size > 0) return <ConversionNote collection={name} />;
+    if (isReplaced(name, column.name)) return change;
+    if (listReplaced(name).length > 0) return <ConversionNote collection={name} />;
     if (!hasProtocol3()) return <Note kind="lock" title={t.designer.needsVersion3} />;
     return findObstacle() ?? change;
   }

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // The first step of a change of type: the new type, the values that do not fit, and the proposal.
-import type {Contract} from "jotchain/types";
+import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {propertyOf} from "../registers/properties";
-import {type Description, describeCollection, memberOf, textOf} from "../state/descriptions";
+import {type Description, describeCollection, findTable} from "../state/descriptions";
 import {useLeaveWarning} from "../state/router";
-import {isRequiredColumn} from "../registers/columns";
+import {findColumnIn, isRequiredColumn} from "../registers/columns";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import {Access, type Roles, type Ticks, planGrants, listNewReadingRoles} from "./access";
-import {type TypedColumn, hasRule, listNextTypes, nameType} from "./columns";
+import {type TypedColumn, listNextTypes, nameType} from "./columns";
 import {ChoicesField, DecimalsField, type Option, SelectField, Tick} from "./controls";
 import type {Conversion} from "./conversion";
 import {type Survey, excludesAuthors} from "./conversion_survey";
@@ -27,7 +27,7 @@ const PROPOSED_CHOICES_MAX = 20;
 export type Preset = Pick<Edit, "characters" | "public"> & {type: string};
 
 type Props = {
-  contract: Contract;
+  contract: Register;
   conversion: Conversion;
   survey: Survey;
   preset?: Preset;
@@ -72,12 +72,14 @@ function listConsequences(
 ): string[] {
   const words = t.designer.conversion.effects;
   const {name, isPrivate} = column;
+  const stored = findColumnIn(collection, name);
   return [
     isPrivate && edit.public && words.becomesPublic,
     isPrivate && !edit.public && !!edit.choices && words.choicesArePublic,
     !isPrivate && !edit.public && words.staysInBlocks,
-    !edit.public && hasRule(collection, "unique", name) && words.losesUnique,
-    (collection.defaults.has(name) || collection.today.includes(name)) && words.losesDefault,
+    !edit.public && stored?.unique && words.losesUnique,
+    (stored?.stored_default !== undefined || stored?.clock_default === "today") &&
+      words.losesDefault,
     survey.signed > 0 && words.losesSignOffs(formatNumber(survey.signed)),
     excludesAuthors(collection) && words.becomesAuthor,
     words.writesRecords,
@@ -95,9 +97,9 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   const answer = useAnswer([edit, contract.source_id], async (signal) =>
     compile(await requestSource(contract.name, signal), [edit], signal),
   );
-  const entry = answer.data?.draft?.contract.collections[collection.name];
-  const successor = textOf(memberOf(memberOf(entry, "replaced"), column.name));
-  const schema = entry && propertyOf(memberOf(entry, "schema"), successor);
+  const drafted = findTable(answer.data?.parsed, collection.name);
+  const successor = findColumnIn(drafted, column.name)?.successor ?? "";
+  const schema = drafted && propertyOf(drafted.schema, successor);
   const check = useCheck(
     conversion,
     survey,

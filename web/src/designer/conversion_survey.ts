@@ -2,13 +2,8 @@
 // What is left to do for a change of type.  It follows from the ledger alone, so any browser can
 // continue the change.
 import type {Row} from "jotchain/types";
-import {
-  type Description,
-  describeCollection,
-  itemsOf,
-  memberOf,
-  textOf,
-} from "../state/descriptions";
+import {findColumn} from "../registers/columns";
+import {type Description, describeCollection, memberOf, textOf} from "../state/descriptions";
 import {VALUES_ONLY, listAllRecords, readRecords} from "../state/records";
 import {mayChange} from "./record_calls";
 
@@ -61,8 +56,8 @@ export async function surveyRecords(
   member: string,
   signal: AbortSignal,
 ): Promise<Survey> {
-  const {replaced, signs} = describeCollection(collection);
-  const successor = replaced.get(member) ?? "";
+  const signs = describeCollection(collection).sign_offs;
+  const successor = findColumn(collection, member)?.successor ?? "";
   const mayUpdate = mayChange(collection, "update");
   const survey: Survey = {id: ++surveys, cells: [], others: [], texts: [], signed: 0, locked: 0};
   for (const row of await readUnconverted(collection, member, signal)) {
@@ -81,8 +76,8 @@ export async function surveyRecords(
 }
 
 /** Whether a sign-off is refused to those who have converted a record. */
-export const excludesAuthors = ({entry}: Description): boolean =>
-  itemsOf(memberOf(entry, "signs")).some((sign) => memberOf(sign, "not_author"));
+export const excludesAuthors = (table: Description): boolean =>
+  table.sign_offs.some((sign) => sign.excludes_authors);
 
 export const isFinished = (survey: Survey): boolean =>
   survey.cells.length + survey.others.length === 0;

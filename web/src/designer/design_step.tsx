@@ -3,6 +3,7 @@
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import type {ChosenFile} from "../import/file_drop";
+import {valuesOf} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {findOwnZone} from "../registers/time_zone";
 import {contracts} from "../state/descriptions";
@@ -56,9 +57,9 @@ function SizeNote({proposal}: {proposal: Proposal}): JSX.Element | null {
       </Note>
     );
   if (proposal.obstacle) {
-    const {code, params} = proposal.obstacle;
+    const {code} = proposal.obstacle;
     const describe = code === "group_too_large" ? designer.groupTooLarge : designer.sheetTooLarge;
-    return <Note kind="bad" title={describe(params)} />;
+    return <Note kind="bad" title={describe(valuesOf(proposal.obstacle))} />;
   }
   const count = proposal.contracts.length;
   return count > 1 ? <Note kind="lock" title={designer.hasParts(count)} /> : null;

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns that a formula can use, in the notation of src/tasks/design/formula.hpp.
+import {isReplaced} from "../registers/columns";
+import {findGivenLabel} from "../registers/scope";
 import {describeCollection, listDescriptions} from "../state/descriptions";
 import {t} from "../texts";
 import {givenLabels, labelOf} from "../texts/format";
@@ -8,18 +10,16 @@ import {type TypedColumn, isNumeric, listColumns} from "./columns";
 export type TermGroup = {title: string; terms: {label: string; text: string}[]};
 
 /** The node knows the labels of the contract and the names, but no words of the page. */
-function writeName(key: string, name: string, shown: string): string {
-  const isKnown = givenLabels.value.has(key) || shown.toLowerCase() === name.replaceAll("_", " ");
+function writeName(hasLabel: boolean, name: string, shown: string): string {
+  const isKnown = hasLabel || shown.toLowerCase() === name.replaceAll("_", " ");
   return `[${isKnown ? shown.replaceAll("]", "]]") : name}]`;
 }
 
 const writeColumn = ({scope, name, label}: TypedColumn): string =>
-  writeName(`${scope.name}.${name}`, name, label);
+  writeName(!!findGivenLabel(scope, [name]), name, label);
 
 const listInputs = (collection: string): TypedColumn[] =>
-  listColumns(collection).filter(
-    ({kind, name}) => kind && !describeCollection(collection).replaced.has(name),
-  );
+  listColumns(collection).filter(({kind, name}) => kind && !isReplaced(collection, name));
 
 const groupColumns = (title: string, columns: TypedColumn[], prefix = ""): TermGroup => ({
   title,
@@ -30,7 +30,7 @@ function groupReferring(table: string, target: string): TermGroup[] {
   const columns = listInputs(table);
   const references = columns.filter((one) => one.target === target);
   const {key} = describeCollection(table);
-  const name = writeName(table, table, labelOf(table));
+  const name = writeName(givenLabels.value.has(table), table, labelOf(table));
   return references.map((reference) => {
     const by = references.length > 1 ? ` BY ${writeColumn(reference)}` : "";
     const sums = columns

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The way from edits to the next version of a register, for the long form and for each dialog.
-import type {Contract} from "jotchain/types";
+import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {ContractSentences, type ReceiversOf, plainSentencesOf} from "../members/contract_sentences";
 import {listUsedRoles} from "../members/roles";
-import {describeCollection} from "../state/descriptions";
+import {listFormulas} from "../registers/columns";
+import {listTableNames} from "../state/descriptions";
 import {t} from "../texts";
 import {joinTexts} from "../texts/coded_text";
 import "../texts/en_organisations";
@@ -42,7 +43,7 @@ type DifferencesProps = {compiled?: Compiled; receiversOf: ReceiversOf};
 
 /** `Objections` says what the version switches off. */
 function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
-  const {draft, coded_corrections: corrections = []} = compiled ?? {};
+  const {draft, parsed, coded_corrections: corrections = []} = compiled ?? {};
   const readers = joinTexts(draft?.coded_new_readers ?? []);
   return (
     <section>
@@ -51,12 +52,12 @@ function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
         sentences={[...corrections, ...(draft?.coded_sentences ?? [])].filter(
           (one) => !switchesOff(one),
         )}
-        proposed={draft?.contract}
+        proposed={parsed}
         receiversOf={receiversOf}
       />
       {readers.text && (
         <Note kind="warn" title={t.contracts.warnings.contract_readers}>
-          <NodeText text={plainSentencesOf(draft?.contract).rewordWarning(readers)} />
+          <NodeText text={plainSentencesOf(parsed).rewordWarning(readers)} />
         </Note>
       )}
     </section>
@@ -107,12 +108,12 @@ export function useNextVersion(
 }
 
 /** Does what is left once the network has the version: it takes roles, and recalculates. */
-export const Applied = ({contract, sent}: {contract: Contract; sent: Sent}): JSX.Element => (
+export const Applied = ({contract, sent}: {contract: Register; sent: Sent}): JSX.Element => (
   <>
     <Note kind="good" title={t.designer.changed} />
     <OwnGrants roles={sent.roles} />
-    {Object.keys(contract.collections)
-      .filter((name) => describeCollection(name).computed.size)
+    {listTableNames(contract)
+      .filter((name) => listFormulas(name).length > 0)
       .map((name) => (
         <Recomputation key={name} collection={name} />
       ))}

@@ -6,9 +6,9 @@ import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
 import {describeFailure} from "../import/remarks";
 import {contracts} from "../state/descriptions";
-import {attention} from "../state/network";
+import {attention, requestContracts} from "../state/network";
 import {client} from "../state/session";
-import {t} from "../texts";
+import {language, t} from "../texts";
 import {joinTexts} from "../texts/coded_text";
 import {Button, Meter, Note} from "../ui/basics";
 import {Approval} from "./approval";
@@ -29,7 +29,7 @@ export const titleRegistration = (title: string): string => `${t.designer.title}
 async function registerMissing(parts: Part[], title: string): Promise<void> {
   // The signals may not have the last block yet.
   const {changes} = await client.attention();
-  const registered = await client.contracts();
+  const registered = await requestContracts(language.value);
   for (const {source, sourceId, grants} of parts) {
     if (findProposal(sourceId, changes) || isRegistered(sourceId, registered)) continue;
     const compiled = await compile(source, [], new AbortController().signal);

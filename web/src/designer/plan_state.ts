@@ -5,7 +5,8 @@ import {listFields} from "../import/field";
 import type {Options} from "../import/preview";
 import {parseAssignment} from "../import/source";
 import {readEndedChange} from "../members/ended_changes";
-import {contracts, describeCollection} from "../state/descriptions";
+import {findPresentName, isReplaced} from "../registers/columns";
+import {contracts} from "../state/descriptions";
 import {findFunction} from "../state/network";
 import {useQuery} from "../state/query";
 import {isRegistered} from "./parts";
@@ -43,13 +44,11 @@ export function useRegistration(plan: Plan | undefined, onChange: (plan: Plan) =
 
 /** Returns the planned options with the present names of the columns. */
 export function followRenames({collection, options}: PlannedSheet): Options {
-  const renamed = [...describeCollection(collection).was];
   const follow = (texts?: string[]): string[] | undefined =>
     texts?.map((text) =>
       text.replace(
         /record\.(\w+)$/,
-        (_, old: string) =>
-          `record.${renamed.find(([, names]) => names.includes(old))?.[0] ?? old}`,
+        (_, old: string) => `record.${findPresentName(collection, old)}`,
       ),
     );
   const {maps, round, empty_misfits} = options;
@@ -66,12 +65,12 @@ export function findTableChange(sheet: PlannedSheet): "retired" | "changed" | un
   const called = findFunction(sheet.action);
   if (!called || isClosed(sheet.collection)) return "retired";
   const fields = listFields(called);
-  const {replaced} = describeCollection(sheet.collection);
+
   const fits = (followRenames(sheet).maps ?? []).map(parseAssignment).every(([[column], path]) => {
     const field = fields.find((one) => one.path === path);
     if (!field) return !path;
     const wouldPublish = !field.isPrivate && sheet.privateColumns?.includes(column);
-    return !wouldPublish && !replaced.has(field.steps[1]);
+    return !wouldPublish && !isReplaced(sheet.collection, field.steps[1]);
   });
   return fits ? undefined : "changed";
 }

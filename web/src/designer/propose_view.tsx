@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // Proposes the present state of a table as a view of its register.
+import type {RegisterView} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {neededApprovals} from "../members/common";
-import {type SavedView, describeCollection, memberOf, textOf} from "../state/descriptions";
+import {describeCollection} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
 import {t} from "../texts";
 import {Sheet, openDialog, showDialog} from "../widgets/sheet";
 import {hasProtocol3} from "./columns";
+import {convertCondition} from "./convert_condition";
 import {ViewNameFields} from "./edit_forms";
 import type {Condition, Edit} from "./requests";
 import {findObstacle, submitEdit, tryEdit} from "./submit";
@@ -17,7 +19,7 @@ export type ViewProposal = {
   name: string;
   filters: Filter[];
   /** The view that the table shows.  Its conditions hold too. */
-  base?: SavedView;
+  base?: RegisterView;
   sort: string;
   group: string;
   columns: string[];
@@ -33,21 +35,6 @@ function convertFilter({member, from, to, oneOf, refers, isEmpty}: Filter): Cond
       ["le", to],
     ] as const
   ).flatMap(([op, value]) => (value === undefined ? [] : {member, op, values: [String(value)]}));
-}
-
-export function convertCondition(described: unknown): Condition {
-  const [member, op, variable] = ["member", "op", "variable"].map((name) =>
-    textOf(memberOf(described, name)),
-  );
-  const value = memberOf(described, "value");
-  if (op === "empty") return {member, op: value === false ? "not_empty" : "empty"};
-  return {
-    member,
-    op: op as Condition["op"],
-    ...(variable
-      ? {variable, days: Number(memberOf(described, "days")) || 0}
-      : {values: [value].flat().map(String)}),
-  };
 }
 
 export function convertView(view: ViewProposal): Edit {

@@ -5,7 +5,7 @@ import {useEffect, useState} from "preact/hooks";
 import {BulkProgress, Monitor, WaitNote} from "../bulk/progress";
 import {awaitRefusals, saveEach} from "../bulk/save_each";
 import {keyArguments} from "../records/actions";
-import {describeCollection} from "../state/descriptions";
+import {listFormulas} from "../registers/columns";
 import {describeError} from "../state/errors";
 import {useQuery} from "../state/query";
 import {VALUES_ONLY, listAllRecords, listRecords} from "../state/records";
@@ -74,7 +74,7 @@ export function Recomputation({collection}: {collection: string}): JSX.Element {
   const [state, setState] = useState<State>();
   const [controller] = useState(() => new AbortController());
   const [monitor] = useState(() => new Monitor());
-  const formulas = [...describeCollection(collection).computed];
+  const formulas = listFormulas(collection);
   const {data: outdated} = useQuery(
     [collection],
     async (signal) => (await listRecords(collection, {limit: 0, private: false, signal})).outdated,

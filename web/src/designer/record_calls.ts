@@ -3,9 +3,9 @@
 import type {LedgerFunction} from "jotchain/types";
 import {
   type Verb,
-  contracts,
   describeAction,
   describeCollection,
+  findRegisterAction,
   memberOf,
 } from "../state/descriptions";
 import {functions, mayCall, me} from "../state/network";
@@ -18,13 +18,11 @@ export const findAction = (collection: string, verb: Verb): LedgerFunction | und
 
 /** Only its owner writes a record with values for the owner, so that they get the right readers. */
 export function mayChange(collection: string, verb: Verb): (record: unknown) => boolean {
-  const {contract, isOwned, isForOwners} = describeCollection(collection);
+  const {owned, privacy} = describeCollection(collection);
   const name = findAction(collection, verb)?.name ?? "";
-  const description = contracts.value.find((one) => one.name === contract)?.description;
   const isForAny =
-    !!["actions", name, "any_owner"].reduce<unknown>(memberOf, description) &&
-    !(isForOwners && verb === "update");
+    !!findRegisterAction(name)?.for_any_owner && !(privacy === "owner" && verb === "update");
   const isAllowed = mayCall(name);
   return (record) =>
-    isAllowed && (!isOwned || isForAny || memberOf(record, "owner") === me.value?.organisation);
+    isAllowed && (!owned || isForAny || memberOf(record, "owner") === me.value?.organisation);
 }

@@ -3,7 +3,7 @@
 import type {CodedText} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
-import {FileError} from "../import/preview";
+import {FileError, valuesOf} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
 import {DeveloperDetails, plainSentencesOf} from "../members/contract_sentences";
@@ -67,7 +67,7 @@ export function listObstacles({draft, errors = []}: Compiled): CodedText[] {
 export function describeRefusal(error: unknown): string {
   const {code = "", params = {}} = error instanceof FileError ? error.remark : {};
   const texts: Record<string, string> = t.designer.refusals;
-  if (code === "too_many_roles") return t.designer.tooManyRoles(params);
+  if (code === "too_many_roles") return t.designer.tooManyRoles(valuesOf({params}));
   if (code === "table_referred_to") return t.retiring.referredTo(labelOf(String(params.referrer)));
   if (code === "name_taken") return t.designer.columnTaken(String(params.label));
   return Object.hasOwn(texts, code)
@@ -137,7 +137,7 @@ type ObjectionsProps = {versions: Compiled[]; errors: unknown[]; advice: string}
 export function Objections({versions, errors, advice}: ObjectionsProps): JSX.Element {
   const reword = (list: (version: Compiled) => CodedText[]): CodedText[] =>
     versions.flatMap((version) =>
-      list(version).map((one) => plainSentencesOf(version.draft?.contract).reword(one)),
+      list(version).map((one) => plainSentencesOf(version.parsed).reword(one)),
     );
   const obstacles = reword(listObstacles);
   return (

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Warns of the forms and the published views that a version switches off, and of the wordings that
 // it leaves without a column.
-import type {CodedText, Contract} from "jotchain/types";
+import type {Register} from "jotchain/api";
+import type {CodedText} from "jotchain/types";
 import type {JSX} from "preact";
 import {plainSentencesOf} from "../members/contract_sentences";
 import {NodeText} from "../texts/node_text";
@@ -14,10 +15,10 @@ export const switchesOff = ({code}: CodedText): boolean =>
 export const SwitchedOff = ({versions}: {versions: Compiled[]}): JSX.Element => (
   <>
     {versions
-      .flatMap(({draft}) =>
+      .flatMap(({draft, parsed}) =>
         (draft?.coded_sentences ?? [])
           .filter(switchesOff)
-          .map((one) => plainSentencesOf(draft?.contract).reword(one)),
+          .map((one) => plainSentencesOf(parsed).reword(one)),
       )
       .map((one) => (
         <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
@@ -26,7 +27,7 @@ export const SwitchedOff = ({versions}: {versions: Compiled[]}): JSX.Element => 
 );
 
 /** This is for a button that compiles its version only when the user presses it. */
-export function SwitchedOffBy({contract, edits}: {contract: Contract; edits: Edit[]}): JSX.Element {
+export function SwitchedOffBy({contract, edits}: {contract: Register; edits: Edit[]}): JSX.Element {
   const {data} = useAnswer([edits, contract.source_id], async (signal) =>
     compile(await requestSource(contract.name, signal), edits, signal),
   );

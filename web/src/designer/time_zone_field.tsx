@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import type {Contract} from "jotchain/types";
+import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {findOwnZone, readTimeZone} from "../registers/time_zone";
 import {t} from "../texts";
@@ -8,11 +8,11 @@ import {type Option, SelectField} from "./controls";
 
 const VERB = "set_time_zone";
 
-type Props = {contract: Contract; edits: Edits; onChange: (edits: Edits) => void};
+type Props = {contract: Register; edits: Edits; onChange: (edits: Edits) => void};
 
 /** The user's own zone comes first. */
 export function TimeZoneField({contract, edits, onChange}: Props): JSX.Element {
-  const present = readTimeZone(contract) ?? "";
+  const present = readTimeZone(contract.time_zone) ?? "";
   const zones = new Set([findOwnZone(), present, "UTC", ...Intl.supportedValuesOf("timeZone")]);
   const options = [...zones].filter(Boolean).map((zone): Option => [zone, zone]);
   const choose = (value: string): void =>

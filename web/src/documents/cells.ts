@@ -1,21 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // A cell of a record in the language of a document, or the node's cause for its absence.
+import type {RegisterTable} from "jotchain/api";
 import {findDigests} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
-import {withoutNumber} from "../registers/columns";
+import {findChoice, findColumnIn, withoutNumber} from "../registers/columns";
 import {findHolder, findMark} from "../registers/derived_values";
 import type {Member} from "../registers/members";
-import {findLabel, inWords} from "../registers/places";
-import {findLookedUp, zoneOf} from "../registers/scope";
+import {inWords} from "../registers/places";
+import {zoneOf} from "../registers/scope";
 import {showKey, showValue} from "../registers/titles";
-import {contracts, describeCollection, memberOf, textOf} from "../state/descriptions";
+import {contracts, indexTables, memberOf, textOf} from "../state/descriptions";
+import {requestContracts} from "../state/network";
 import {missingValues} from "../state/records";
-import {t} from "../texts";
+import {language, t} from "../texts";
 import "../texts/en_columns";
 import {withoutDirections} from "../texts/format";
 import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
 import {LOCALES} from "./locales";
 
+/** `tables` have the labels of the document's language. */
+export type DocumentLanguage = {locale: string; tables: Map<string, RegisterTable>};
 /** `reason` is in the language of the user. */
 export type Gap = {kind: "gap"; reason: string; isEmpty?: boolean};
 export type Cell = {kind: "text"; text: string} | Gap;
@@ -33,16 +37,19 @@ const withLatinDigits = (locale: string): string => `${locale}-u-nu-latn`;
 export const writeDate = (locale: string, date: string): string =>
   formatDateIn(withLatinDigits(locale), date);
 
-function findLabelIn(locale: string, table: string, key: string): string | undefined {
-  const contract = contracts.value.find(({name}) => name === describeCollection(table).contract);
-  return findLabel(contract, locale.slice(0, 2), key);
+export async function requestLanguage(
+  locale: string,
+  signal: AbortSignal,
+): Promise<DocumentLanguage> {
+  const code = locale.slice(0, 2);
+  const all = code === language.value ? contracts.value : await requestContracts(code, signal);
+  return {locale, tables: indexTables(all)};
 }
 
-export const writeHeading = (locale: string, {scope, name}: Member): string =>
-  findLabelIn(locale, scope.name, `${scope.name}.${name}`) ??
-  inWords(withoutNumber(scope.name, name));
+export const writeHeading = ({tables}: DocumentLanguage, {scope, name}: Member): string =>
+  findColumnIn(tables.get(scope.name), name)?.label || inWords(withoutNumber(scope.name, name));
 
-function writeValue(locale: string, member: Member, value: unknown): string {
+function writeValue({locale, tables}: DocumentLanguage, member: Member, value: unknown): string {
   const {scope, name, schema, target, isOwner} = member;
   if (typeof value === "boolean") return LOCALES.get(locale)![value ? "yes" : "no"];
   if (typeof value !== "string") return showValue(member, value);
@@ -53,7 +60,7 @@ function writeValue(locale: string, member: Member, value: unknown): string {
     return formatInstantIn(withLatinDigits(locale), value, zoneOf(scope.name));
   if (format === "decimal") return formatDecimalIn(withLatinDigits(locale), value);
   if (isOwner || member.type.show) return showValue(member, value);
-  return findLabelIn(locale, scope.name, `${findLookedUp(scope.name, name)}=${value}`) ?? value;
+  return findChoice(findColumnIn(tables.get(scope.name), name), value)?.label || value;
 }
 
 export const valueIn = (row: Row<unknown>, member: Member): unknown =>
@@ -69,10 +76,10 @@ function findCause(row: Row<unknown>, member: Member): string | undefined {
   return causes[missingValues.get(digest)?.missing ?? "not_for_you"];
 }
 
-export function readCell(locale: string, row: Row<unknown>, member: Member): Cell {
+export function readCell(written: DocumentLanguage, row: Row<unknown>, member: Member): Cell {
   const cause = findCause(row, member);
   if (cause) return makeGap(cause);
-  const items = [valueIn(row, member)].flat().map((item) => writeValue(locale, member, item));
+  const items = [valueIn(row, member)].flat().map((item) => writeValue(written, member, item));
   const text = withoutDirections(items.join(", ")).trim();
   return text ? {kind: "text", text} : makeGap("empty");
 }

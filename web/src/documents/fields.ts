@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The columns that a document can show, and what the fields of a wording mean in today's register.
-import {columnOf} from "../registers/columns";
+import {columnOf, isReplaced} from "../registers/columns";
 import {withDerived} from "../registers/derived";
 import {type Member, isRevision, listMembers} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
@@ -17,7 +17,7 @@ const listPrintable = (table: string): Member[] =>
     (one) =>
       ["string", "integer", "boolean"].includes(one.schema.type ?? "") &&
       !isRevision(one) &&
-      !describeCollection(table).replaced.has(one.name),
+      !isReplaced(table, one.name),
   );
 
 /** The name of each one is its path. */

@@ -31,7 +31,7 @@ async function readTable(field: RowsField, job: Job, reading: Reading): Promise<
   if (!(linked instanceof Map)) return () => linked;
   const findCell = await readCells(field.table, [...linked.values()].flat(), paths, reading);
   const columns = paths.map((path, at) => ({
-    heading: writeHeading(reading.locale, path.at(-1)!),
+    heading: writeHeading(reading, path.at(-1)!),
     label: `${labelOf(field.table)}: ${labelPath(field.table, field.paths[at])}`,
     class: path.at(-1)!.schema.format === "date" ? "date" : alignOf(path.at(-1)!),
   }));

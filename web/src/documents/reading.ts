@@ -4,15 +4,16 @@
 // src/testing/lives/worlds/questions.cpp.
 import type {ListOptions, Row} from "jotchain/types";
 import {readMatches} from "../records/matches";
+import {isComputed} from "../registers/columns";
 import type {Member} from "../registers/members";
-import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {memberOf, textOf} from "../state/descriptions";
 import {divideForFilters} from "../state/filter_batches";
 import {readRecords} from "../state/records";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
-import {type Cell, type Gap, makeGap, readCell, valueIn} from "./cells";
+import {type Cell, type DocumentLanguage, type Gap, makeGap, readCell, valueIn} from "./cells";
 
-export type Reading = {locale: string; signal: AbortSignal};
+export type Reading = DocumentLanguage & {signal: AbortSignal};
 /** `path` must be one of those that were read. */
 type FindCell = (key: string, path: Member[]) => Cell;
 
@@ -27,15 +28,14 @@ export async function readCells(
   paths: Member[][],
   reading: Reading,
 ): Promise<FindCell> {
-  const {locale, signal} = reading;
-  const {computed} = describeCollection(table);
+  const {signal} = reading;
   const used = new Map(paths.flatMap((path) => path.slice(0, 1)).map((one) => [one.name, one]));
   const needsPrivate = [...used.values()].some((one) => one.isPrivate || one.isDerived);
   const rows = await readRecords(table, keys, {
     ...(needsPrivate ? ALL_VALUES : PUBLIC_VALUES),
     signal,
   });
-  const outdated = [...used.keys()].some((name) => computed.has(name))
+  const outdated = [...used.keys()].some((name) => isComputed(table, name))
     ? await readRecords(table, keys, {...PUBLIC_VALUES, outdated: true, signal})
     : undefined;
   const referenced = new Map<string, FindCell>();
@@ -50,8 +50,8 @@ export async function readCells(
   return (key, [member, ...rest]) => {
     const row = rows.get(key);
     if (!row || !member) return makeGap(row ? "removed" : "deleted");
-    if (computed.has(member.name) && outdated?.has(key)) return makeGap("outdated");
-    const cell = readCell(locale, row, member);
+    if (isComputed(table, member.name) && outdated?.has(key)) return makeGap("outdated");
+    const cell = readCell(reading, row, member);
     if (cell.kind === "gap" || rest.length === 0) return cell;
     return referenced.get(member.name)!(textOf(valueIn(row, member)), rest);
   };

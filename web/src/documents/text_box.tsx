@@ -2,7 +2,7 @@
 // The box in which a clerk writes one part of a wording, with its buttons.
 import type {VNode} from "preact";
 import {useId, useLayoutEffect, useRef} from "preact/hooks";
-import {findCertificateKind} from "../state/descriptions";
+import {findCertificateKind} from "../state/certificates";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";

@@ -3,6 +3,7 @@
 import {useLayoutEffect, useState} from "preact/hooks";
 import {contracts} from "../state/descriptions";
 import {type Query, useQuery} from "../state/query";
+import {requestLanguage} from "./cells";
 import {listTopics} from "./fields";
 import {type Filled, type Job, fillFields} from "./filling";
 import {checkAddresses} from "./paper";
@@ -14,7 +15,7 @@ export function useDocuments(wording: Wording, job: Job): Query<Filled[]> {
   const versions = contracts.value.map(({height}) => height);
   const query = useQuery(
     listTopics(job.table),
-    (signal) => fillFields(fields, job, {locale, signal}),
+    async (signal) => fillFields(fields, job, {...(await requestLanguage(locale, signal)), signal}),
     [fields, job, locale, versions],
   );
   const [checked, setChecked] = useState<Filled[]>();

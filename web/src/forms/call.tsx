@@ -12,7 +12,7 @@ import {createsRecord, findSubject, findWrapper} from "../registers/schema";
 import {commentOfAction, scopeOf} from "../registers/scope";
 import {makeTitle, showKeyBeside} from "../registers/titles";
 import {type Change, type Description, save, unlessOffline} from "../state/changes";
-import {describeCollection, memberOf} from "../state/descriptions";
+import {describeCollection, isNumbered, memberOf} from "../state/descriptions";
 import {findFunction} from "../state/network";
 import {linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
@@ -35,7 +35,7 @@ import {resolveNames} from "./typed_names";
 export function describeCreation(
   called: LedgerFunction, collection: string, record: unknown,
 ): Description {
-  const {key: names, number} = describeCollection(collection);
+  const [names, number] = [describeCollection(collection).key, isNumbered(collection)];
   const label = labelOf(called.name);
   const parts = names.map((member) => memberOf(record, member));
   if (number && parts[0] === undefined) return {title: label, link: linkToList(collection),
@@ -177,7 +177,7 @@ export const CallFields = ({call, ...options}: FieldsOptions & {call: Call}): VN
   {call.needsReaders &&
     <ReaderFields called={call.called} chosen={call.readers} draft={call.draft}/>}
   {call.draft.scope.verb === "update" &&
-    describeCollection(call.draft.scope.name).readers.length > 0 &&
+    describeCollection(call.draft.scope.name).columns.some((one) => one.names_reader) &&
     <FormerReaders draft={call.draft}/>}
 </>;
 

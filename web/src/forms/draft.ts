@@ -6,7 +6,9 @@ import {fileLimits} from "jotchain/file_values";
 import type {Json, Schema} from "jotchain/types";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
-import {isRequiredByCheck, mayStayEmpty} from "../registers/columns";
+import {
+  findColumn, isAlwaysStored, isReplaced, isRequiredByCheck, isRetiredChoice, mayStayEmpty,
+} from "../registers/columns";
 import {plainSchema} from "../registers/plain_schema";
 import {isPrivate, targetOf} from "../registers/properties";
 import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
@@ -16,7 +18,7 @@ import {typeOf} from "../registers/types";
 import {
   type ValueType, describeLength, findLengthFault, rangeOf,
 } from "../registers/types/value_type";
-import {describeCollection, memberOf} from "../state/descriptions";
+import {describeCollection, isNumbered, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
 import {cleanText} from "../texts/unicode";
@@ -108,8 +110,8 @@ export class Draft {
   /** The contract gives a running number, and lets nobody change a member that was replaced. */
   get isAsked(): boolean {
     if (!this.scope.verb) return true;
-    const {number, replaced} = describeCollection(this.scope.name);
-    return !(number && this.isNewKey) && !replaced.has(this.place) && !this.isFixed;
+    const {name} = this.scope;
+    return !(isNumbered(name) && this.isNewKey) && !isReplaced(name, this.place) && !this.isFixed;
   }
 
   #isRequiredByCheck(): boolean {
@@ -130,19 +132,18 @@ export class Draft {
   /** The contract computes a value if there is none, such as today's date. */
   get hasComputedDefault() {
     return this.scope.verb === "create" && this.isOptional && this.#default === undefined &&
-      describeCollection(this.scope.name).required.includes(this.place);
+      isAlwaysStored(this.scope.name, this.place);
   }
 
   /** A record keeps its retired choice, but no other one gets it. */
   #isOffered(choice: unknown) {
-    const retired = describeCollection(this.scope.name).retired.get(this.place);
-    return !retired?.includes(String(choice)) ||
+    return !isRetiredChoice(this.scope.name, this.place, choice) ||
       (choice === this.initial && this.scope.verb !== "create");
   }
 
   get #default() {
     if (this.scope.verb !== "create" || !this.isOptional) return undefined;
-    return describeCollection(this.scope.name).createDefaults.get(this.place);
+    return findColumn(this.scope.name, this.place)?.default;
   }
 
   get isText() {

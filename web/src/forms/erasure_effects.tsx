@@ -28,7 +28,7 @@ export function ErasureEffects({collections}: {collections: string[]}): VNode | 
     <>
       <p>
         {t.register.erasesEarlier}{" "}
-        {collections.some((name) => describeCollection(name).signs.length > 0) &&
+        {collections.some((name) => describeCollection(name).sign_offs.length > 0) &&
           t.signs.endWithErasure}
       </p>
       {numbers.length > 0 && (

@@ -5,6 +5,7 @@ import {isSealed} from "jotchain/disclosures";
 import type {ComponentChildren as Children} from "preact";
 import {useLayoutEffect, useState} from "preact/hooks";
 import {FileInput} from "../files/file_input";
+import {findColumn, isComputed} from "../registers/columns";
 import {showFormula} from "../registers/derived";
 import {listMembers} from "../registers/members";
 import {targetOf} from "../registers/properties";
@@ -12,7 +13,7 @@ import {findWrapper, isWallet} from "../registers/schema";
 import {hintIn, labelChoice} from "../registers/scope";
 import {showValue} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
-import {describeCollection, memberOf} from "../state/descriptions";
+import {describeCollection, findContract, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
 import {asSentence, writeToday} from "../texts/format";
@@ -37,8 +38,9 @@ const Marks = ({draft}: {draft: Draft}) => <>
 function hintOf(draft: Draft) {
   const {schema, kind, collection, limits, isHidden, scope, path} = draft;
   const advice = kind === "string" && collection ? t.forms.search : limits;
-  const {today, utcOffset} = describeCollection(scope.name);
-  const ifEmpty = !today.includes(draft.place) ? t.register.hasDefault
+  const utcOffset = findContract(describeCollection(scope.name).contract)?.utc_offset ?? 0;
+  const isToday = findColumn(scope.name, draft.place)?.clock_default === "today";
+  const ifEmpty = !isToday ? t.register.hasDefault
     : t.register.defaultDay(formatDate(writeToday(utcOffset)));
   const description = !readDecimalRange(schema) && schema.description;
   return [hintIn(scope, path) || description, !isWallet(schema) && advice,
@@ -146,8 +148,7 @@ export function Part({draft, label, isFixed, advice}: PartProps) {
 
 /** Shows the members that the contract computes, with their values in `record`. */
 function ComputedMembers({collection, record}: {collection: string; record: unknown}) {
-  const {computed} = describeCollection(collection);
-  return <>{listMembers(collection).map((member) => computed.has(member.name) &&
+  return <>{listMembers(collection).map((member) => isComputed(collection, member.name) &&
     <Field key={member.name} label={member.label}
       hint={t.register.computed(showFormula(collection, member.name))}>
       {(control) => <input {...control} readOnly tabIndex={record ? undefined : -1}

@@ -6,8 +6,9 @@ import type {Failure} from "jotchain/types";
 import {listPredecessors} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {showKey} from "../registers/titles";
-import {isDeclared, listDescriptions, singularOf} from "../state/descriptions";
+import {isDeclared, listDescriptions} from "../state/descriptions";
 import {describeError, describeMessage} from "../state/errors";
+import {singularOf} from "../state/labels";
 import {t} from "../texts";
 import "../texts/en_register";
 import "../texts/en_retiring";
@@ -55,7 +56,7 @@ function wordReason(subject: string, {code, values = {}, message = ""}: Refusal)
 /** The message of a check quotes its condition, which can have a name such as `room_2`. */
 const labelSuccessors = (message: string): string =>
   message.replace(/\b\w+_\d+\b/g, (member) => {
-    const owner = listDescriptions().find(({name}) => listPredecessors(name).has(member));
+    const owner = listDescriptions().find(({name}) => listPredecessors(name, member).length > 0);
     return owner ? labelIn(scopeOfCollection(owner.name), [member]) : member;
   });
 

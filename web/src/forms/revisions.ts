@@ -39,7 +39,8 @@ export function withoutRevision(called: LedgerFunction): LedgerFunction {
   const [all, members] = [propertiesOf(called.params), propertiesOf(record)];
   all.delete("revision");
   members.delete(REMOVE_FILES);
-  const {required} = describeCollection(scopeOf(called).name);
+  const {columns} = describeCollection(scopeOf(called).name);
+  const required = columns.filter((one) => one.presence === "always_stored").map(({name}) => name);
   all.set(
     "record",
     withProperties(
@@ -93,9 +94,9 @@ export const findUpdate = (collection: string): LedgerFunction | undefined =>
 
 /** Returns the members that name a reader, and that the edits change. */
 const listChangedReaders = (collection: string, stored: unknown, edits: Edits): string[] =>
-  describeCollection(collection).readers.filter(
-    (name) => edits.has(name) && edits.get(name) !== memberOf(stored, name),
-  );
+  describeCollection(collection)
+    .columns.flatMap((one) => (one.names_reader ? one.name : []))
+    .filter((name) => edits.has(name) && edits.get(name) !== memberOf(stored, name));
 
 /** Returns "" unless the edits replace an organisation that reads the private values. */
 export function warnOfFormerReaders(collection: string, stored: unknown, edits: Edits): string {

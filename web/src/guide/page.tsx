@@ -19,7 +19,7 @@ function listTasks(): GuideTask[] {
   const lists = listCollections();
   const table = lists.find(({to}) => to[0] === "records");
   const link = linkTo(...(table ?? lists.at(0))?.to ?? ["home"]);
-  const signed = listDescriptions().find(({signs}) => signs.length > 0);
+  const signed = listDescriptions().find((one) => one.sign_offs.length > 0);
   const usesSignOn = me.value ? me.value.held : welcome.value?.sign_on;
   return [
     {icon: "lock", link: "#sign-in", texts: usesSignOn ? tasks.signOn : tasks.signIn},

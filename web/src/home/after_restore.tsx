@@ -3,7 +3,12 @@
 import type {ComponentChildren as Children, VNode} from "preact";
 import {IncidentButton} from "../network/incidents";
 import {formatInstant, writeInstant} from "../registers/types/instant";
-import {type Description, listDescriptions, nameSkipAction} from "../state/descriptions";
+import {
+  type Description,
+  isNumbered,
+  listDescriptions,
+  nameSkipAction,
+} from "../state/descriptions";
 import {findFunction, hasRole, mayCall, status} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
@@ -55,7 +60,7 @@ export function AfterRestore(): VNode | null {
       </Note>
       <ul class="todo">
         {listDescriptions()
-          .filter(({number}) => number)
+          .filter(({name}) => isNumbered(name))
           .map((one) => (
             <NumberStep key={one.name} collection={one} />
           ))}

@@ -1,30 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 // The entries that strangers have sent through forms.
+import type {InboxEntry, InboxPage} from "jotchain/api";
 import {hasStatus} from "jotchain/errors";
 import {apiPath} from "jotchain/transport";
+import {isRetiredChoice} from "../registers/columns";
 import {type Member, listMembers} from "../registers/members";
 import {scopeOfCollection} from "../registers/scope";
 import {listParts} from "../records/member_value";
-import {describeCollection} from "../state/descriptions";
 import {client} from "../state/session";
 
-export type Entry = {
-  number: string;
-  collection: string;
-  form: string;
-  received: number;
-  expires: number;
-  values: Record<string, unknown>;
-  /** Their column was removed, or its new type cannot read them. */
-  unplaced: Record<string, unknown>;
-  /** Its record is not final yet. */
-  claimed: boolean;
-  /** The user may reject it, but not read its values. */
-  withheld?: boolean;
-  mark?: string;
-};
+export type Entry = InboxEntry;
 /** `numbers` has those of all pages. */
-export type Matches = {entries: Entry[]; numbers: string[]};
+export type Matches = InboxPage;
 export const PAGE_SIZE = 50;
 
 export const searchEntries = (
@@ -39,11 +26,10 @@ export const readEntry = (number: string, signal?: AbortSignal): Promise<Entry |
 
 /** Moves each answer whose choice was retired to `unplaced`. */
 export function withOfferedChoices(entry: Entry): Entry {
-  const {retired} = describeCollection(entry.collection);
   const [values, unplaced] = [{...entry.values}, {...entry.unplaced}];
   for (const {name} of listFilled(entry)) {
     const choice = String(values[name]);
-    if (!retired.get(name)?.includes(choice)) continue;
+    if (!isRetiredChoice(entry.collection, name, choice)) continue;
     unplaced[name] = choice;
     delete values[name];
   }

@@ -77,7 +77,7 @@ export function InviteSheet() {
 
 function GrantFields({chosen}: {chosen: string[]}) {
   const everyday = listUsedRoles().filter((role) => !isPowerful(role));
-  const needless = listReadersOf((one) => !one.hasPrivate || one.isForOwners);
+  const needless = listReadersOf(({privacy}) => privacy !== "readers");
   return (
     <>
       <RoleGroup

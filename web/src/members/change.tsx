@@ -23,7 +23,9 @@ import {
   type ActionText, type Line, describeActions, findLeading, formatJson, titleChange,
 } from "./describe_actions";
 import {type EndedChange, readEndedChange} from "./ended_changes";
-import {type JoinedChange, joinChanges, requestOpenChanges} from "./joined_changes";
+import {
+  type JoinedChange, type ParsedChange, joinChanges, requestOpenChanges,
+} from "./joined_changes";
 
 /** Any transaction of an admin can end a warning, so the query follows each block. */
 export const useOpenChanges = () => useQuery([":block"], requestOpenChanges);
@@ -192,8 +194,8 @@ function Ended({id}: {id: string}) {
 }
 
 /** A change that arrives while the user reads must not slip under the button. */
-function OpenGroup({id, changes}: {id: string; changes: OpenChange[]}) {
-  const find = (among: OpenChange[]) => joinChanges(among).find(({ids}) => ids.includes(id));
+function OpenGroup({id, changes}: {id: string; changes: ParsedChange[]}) {
+  const find = (among: ParsedChange[]) => joinChanges(among).find(({ids}) => ids.includes(id));
   const [seen] = useState(() => find(changes)?.ids ?? [id]);
   const open = changes.filter((one) => seen.includes(one.id));
   const change = find(open) ?? joinChanges(open).at(0);

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node computes the warnings about a change (src/core/api/change_warnings.hpp).
-import {readToken} from "jotchain";
 import type {ChangeWarning, OpenChange} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {findChange, save} from "../state/changes";
@@ -16,6 +15,7 @@ import {Button, Note} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {mayAdminister, nameMember} from "./common";
 import {plainSentencesOf} from "./contract_sentences";
+import type {ParsedChange} from "./joined_changes";
 
 const warningsOf = (change: OpenChange) => change.warnings ?? [];
 
@@ -23,11 +23,10 @@ export const isForbidden = (change: OpenChange) =>
   warningsOf(change).some((warning) => warning.forbids_approval);
 
 /** A warning does not say which of several contracts it is about, so it then keeps their names. */
-function withLabels(warning: ChangeWarning, {actions}: OpenChange): ChangeWarning {
+function withLabels(warning: ChangeWarning, {actions, proposed}: ParsedChange): ChangeWarning {
   const registered = actions.filter(({action}) => action === "contract.register");
   if (registered.length !== 1 || !warning.coded_message) return warning;
-  const {payload} = readToken(String(registered[0].token), "contract+jwt");
-  const message = plainSentencesOf(payload).rewordWarning(warning.coded_message);
+  const message = plainSentencesOf(proposed.find(Boolean)).rewordWarning(warning.coded_message);
   return {...warning, coded_message: message};
 }
 
@@ -69,7 +68,7 @@ const acknowledge = ({id}: OpenChange) =>
     ),
   );
 
-export const ChangeWarnings = ({change}: {change: OpenChange}) => (
+export const ChangeWarnings = ({change}: {change: ParsedChange}) => (
   <>
     {warningsOf(change).map((warning) => {
       const [title, text] = translate(withLabels(warning, change));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the next version of a contract changes, for the admin who makes it or approves it.
+import type {Register} from "jotchain/api";
 import type {CodedText} from "jotchain/types";
 import type {VNode} from "preact";
-import {findContract} from "../registers/contract_words";
-import {memberOf} from "../state/descriptions";
+import {findContract} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_rights";
 import {formatList} from "../texts/format";
@@ -11,9 +11,8 @@ import {NodeText} from "../texts/node_text";
 import {nameMember, sortedMembers} from "./common";
 import {PlainSentences, listGainingRoles} from "./plain_sentences";
 
-/** `proposed` is the payload of a contract token. */
-export const plainSentencesOf = (proposed: unknown): PlainSentences =>
-  new PlainSentences(findContract(memberOf(proposed, "name")), proposed);
+export const plainSentencesOf = (proposed?: Register): PlainSentences =>
+  new PlainSentences(proposed && findContract(proposed.name), proposed);
 
 const toItem = (sentence: CodedText): VNode => (
   <li>
@@ -43,7 +42,7 @@ function describeHolders(role: string, receivers: string[] = []): string {
 
 /** Returns the names of those who get the role with the same change. */
 export type ReceiversOf = (role: string) => string[];
-type Props = {sentences: CodedText[]; proposed: unknown; receiversOf?: ReceiversOf};
+type Props = {sentences: CodedText[]; proposed?: Register; receiversOf?: ReceiversOf};
 
 export const ContractSentences = ({sentences, proposed, receiversOf}: Props): VNode => (
   <>

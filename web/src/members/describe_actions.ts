@@ -2,6 +2,7 @@
 // Says in words what the actions of a change do.  An admin approves what this shows, so it has
 // all arguments of every action, and no description that the proposer has written.
 import {readJoinRequest, readOrganisationRequest, readToken} from "jotchain";
+import type {NetworkParams, Register} from "jotchain/api";
 import {fromBase64url, sha256, toHex} from "jotchain/encoding.js";
 import type {Action, CodedText, ContractChange, LedgerFunction} from "jotchain/types";
 import {listArguments} from "../registers/schema";
@@ -28,7 +29,7 @@ export type ActionText = {
   /** The node's account of a contract, and whether its source gives the proposed functions. */
   sentences?: CodedText[]; isVerified?: boolean;
   /** The payload of the contract's token. */
-  proposed?: unknown;
+  proposed?: Register;
   details?: [title: string, text: string][];
 };
 
@@ -138,7 +139,8 @@ const describeParameters = (changes: Record<string, number>, after: number) => (
   title: t.members.titles.setParams,
   lines: Object.entries(changes).map(([name, value]) => ({
     what: t.members.parameters[name] ?? labelOf(name),
-    now: formatParameter(name, network.value.params[name]), after: formatParameter(name, value),
+    now: formatParameter(name, network.value.params[name as keyof NetworkParams]),
+    after: formatParameter(name, value),
   })),
   effects: [t.members.effects.setParams(formatNumber(after), formatNotice(after))],
 });

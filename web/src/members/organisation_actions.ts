@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says in words what the actions of admins for contracts and organisations do.  The rules of
 // members/describe_actions.ts apply.
-import {readJoinRequest, readToken} from "jotchain";
+import {readJoinRequest} from "jotchain";
 import type {ContractChange} from "jotchain/types";
-import {ContractWords, findContract} from "../registers/contract_words";
-import {isHidden, memberOf} from "../state/descriptions";
+import {ContractWords} from "../registers/contract_words";
+import {findContract} from "../state/descriptions";
 import {findOrganisation} from "../state/network";
+import {parseContractToken} from "../state/proposed";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -36,10 +37,10 @@ export async function describeContract(
       sentences,
       effects: [t.contracts.retireEffect],
     };
-  const proposed = readToken(one.token, "contract+jwt").payload;
-  const {name, version, collections} = proposed;
+  const proposed = await parseContractToken(one.token);
+  const {name, version, tables} = proposed;
   const words = new ContractWords([findContract(name), proposed]);
-  const isRegister = Object.values(collections).some((entry) => memberOf(entry, "singular"));
+  const isRegister = tables.some(({declared}) => declared);
   const upload = key ? await client.record<{source: string}>("epochs", key) : undefined;
   return {
     title: isRegister ? t.plain.title(labelOf(name), version) : t.contracts.register(name, version),
@@ -50,9 +51,9 @@ export async function describeContract(
       {
         what: t.members.functionParts.collections,
         after:
-          Object.keys(collections)
-            .filter((key) => !isHidden(name, key, collections[key]))
-            .map((table) => words.table(table))
+          tables
+            .filter(({hidden}) => !hidden)
+            .map((table) => words.table(table.name))
             .join(", ") || t.members.none,
       },
     ],

@@ -2,6 +2,7 @@
 // Offers an admin the organisation that service accounts need.  The node plans it, and
 // src/core/api/access/own_organisation.hpp gives the reasons.
 import {Wallet} from "jotchain";
+import type {OrganisationPlan} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {findChange} from "../state/changes";
@@ -17,7 +18,7 @@ import {Loaded} from "../widgets/loaded";
 import {TerminalNote, neededApprovals} from "./common";
 import {listRoleGuards, recordKey, saveForOrganisation} from "./organisations";
 
-type Plan = {id: string; name: string; roles: string[]; grants: string[][]};
+type Plan = Required<Omit<OrganisationPlan, "obstacle">>;
 type Obstacle = {code: keyof Texts["offer"]["obstacles"]};
 
 /** Returns the organisation whose service accounts the user manages on this node. */

@@ -68,6 +68,6 @@ export const listStaffRoles = (id?: string): string[] =>
   [
     ...new Set([
       ...(findOrganisation(id)?.roles ?? []),
-      ...listReadersOf((one) => one.isOwned && one.isForOwners),
+      ...listReadersOf((one) => one.owned && one.privacy === "owner"),
     ]),
   ].toSorted();

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Puts the node's sentences about the next version of a contract into the labels and the words of
 // those who use it.  What exists keeps its present label, so a proposal cannot disguise a column.
-import {readCertificateKind} from "jotchain/certificate_kinds";
+import type {Register} from "jotchain/api";
 import type {CodedText} from "jotchain/types";
-import {findColour} from "../registers/choice_colours";
-import {ContractWords, entryOf, listSchemas} from "../registers/contract_words";
+import {colourOf} from "../registers/choice_colours";
+import {findChoice, findColumnIn} from "../registers/columns";
+import {ContractWords} from "../registers/contract_words";
 import {findKind, nameType} from "../registers/kinds";
-import {entriesOf, memberOf, textOf, textsOf} from "../state/descriptions";
+import {listDeclaredCertificates} from "../state/certificates";
+import {findTable, memberOf, textOf, textsOf} from "../state/descriptions";
 import {t} from "../texts";
 import {asTranslated, replaceValues, translateText} from "../texts/coded_text";
 import "../texts/en_columns";
@@ -113,14 +115,12 @@ function findTopic(sentence: CodedText): string {
 }
 
 /** Returns what new certificates generate, except for the action that tells who issues them. */
-function listCertificateParts(before: unknown, after: unknown): string[] {
-  const present = textsOf(memberOf(before, "functions"));
-  return entriesOf(memberOf(after, "collections"))
-    .flatMap(([table]) => readCertificateKind(after, table) ?? [])
+function listCertificateParts(before?: Register, after?: Register): string[] {
+  return listDeclaredCertificates(after?.tables ?? [])
     .flatMap(({issued, sites, logos, actions}) =>
       [issued, sites, logos, ...Object.values(actions)].filter((name) => name !== actions.issue),
     )
-    .filter((name) => !entryOf(before, name) && !present.includes(name));
+    .filter((name) => !findTable(before, name) && !before?.functions.includes(name));
 }
 
 function omitPublishedView(sentence: CodedText): CodedText {
@@ -137,8 +137,8 @@ export class PlainSentences {
 
   /** `before` is undefined for a new contract. */
   constructor(
-    private readonly before: unknown,
-    private readonly after: unknown,
+    private readonly before: Register | undefined,
+    private readonly after: Register | undefined,
   ) {
     this.#present = new ContractWords([before, after]);
     this.#proposed = new ContractWords([after, before]);
@@ -212,7 +212,7 @@ export class PlainSentences {
   }
 
   #isReplaced({table, column}: Subject): boolean {
-    return !!memberOf(memberOf(entryOf(this.after, table), "replaced"), column);
+    return !!findColumnIn(findTable(this.after, table), column)?.successor;
   }
 
   #isImplied(sentence: CodedText): boolean {
@@ -241,11 +241,13 @@ export class PlainSentences {
 
   #listNewLabels(): string[] {
     const [old, next, words] = [this.#present, this.#proposed, t.plain];
-    return entriesOf(memberOf(this.before, "collections")).flatMap(([table]) => {
+    return (this.before?.tables ?? []).flatMap(({name: table, columns}) => {
       const found = [];
       if (old.table(table) !== next.table(table))
         found.push(words.renamed(old.table(table), next.table(table)));
-      for (const column of listSchemas(this.before, table).keys()) {
+      for (const present of columns) {
+        const column = present.name;
+        const proposed = findColumnIn(findTable(this.after, table), column);
         if (this.#isReplaced({table, column})) continue;
         const [from, to] = [old, next].map((one) => one.column(table, column));
         const subject = `${from} ${words.terms.in} ${old.table(table)}`;
@@ -253,10 +255,8 @@ export class PlainSentences {
         for (const value of textsOf(old.schema(table, column).enum)) {
           const [was, is] = [old, next].map((one) => one.choice(table, column, value));
           if (was !== is) found.push(words.renamed(words.choiceOf(was, subject), is));
-          const [had, has] = [this.before, this.after].map((one) =>
-            findColour(one, `${table}.${column}`, value),
-          );
-          if (had !== has && listSchemas(this.after, table).has(column))
+          const [had, has] = [present, proposed].map((one) => colourOf(findChoice(one, value)));
+          if (had !== has && proposed)
             found.push(
               words.coloured(
                 words.choiceOf(was, subject),

@@ -2,9 +2,8 @@
 // Roles in words, and the fields that choose them.
 import {useState} from "preact/hooks";
 import {listArguments} from "../registers/schema";
-import {
-  certificateKinds, contracts, describeCollection, isDeclared, memberOf, textsOf, titleOfKind,
-} from "../state/descriptions";
+import {certificateKinds, titleOfKind} from "../state/certificates";
+import {contracts, describeCollection, hasPrivate, isDeclared} from "../state/descriptions";
 import {NETWORK_ROLES, functions, isInternal, members, organisations} from "../state/network";
 import {findWords, template} from "../state/template";
 import {t} from "../texts";
@@ -63,7 +62,7 @@ export const explainRoles = (roles: string[]) => [...new Set(roles.filter(isPowe
 
 /** A contract has made these roles need approval. */
 export const listGuardedRoles = (): string[] =>
-  contracts.value.flatMap((one) => textsOf(memberOf(one, "powerful_roles")));
+  contracts.value.flatMap((one) => one.powerful_roles);
 
 /** The roles that somebody has, or that a function or a right names. */
 export const listUsedRoles = () => [...new Set([...members.value.values(), ...functions.value,
@@ -74,7 +73,7 @@ const listPrivateWriters = () =>
   functions.value.filter(({params}) => listArguments(params).some((one) => one.isPrivate));
 
 const listReadingRolesOf = ({collections}: {collections: string[]}) => collections
-  .filter((name) => !isDeclared(name) || describeCollection(name).hasPrivate)
+  .filter((name) => !isDeclared(name) || hasPrivate(name))
   .map((name) => READS + name);
 
 /** Includes the collections of a new contract, which have no reader yet. */

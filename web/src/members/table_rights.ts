@@ -1,26 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // The rights that a table declares for its roles, and their words.  What one person may do on this
 // node is the answer of /v1/rights instead.
+import type {RegisterRight, RegisterStep} from "jotchain/api";
 import {labelColumns} from "../records/column_labels";
 import {describeRule} from "../records/reading_note";
-import {findContract, labelExpression} from "../registers/contract_words";
-import {
-  type Right,
-  type StateStep,
-  listFirstStates,
-  listSteps,
-  readRight,
-} from "../registers/rights";
+import {labelExpression} from "../registers/contract_words";
+import {listFirstStates, listSteps, toRight} from "../registers/rights";
 import {labelChoice, scopeOfCollection} from "../registers/scope";
 import {
   type Verb,
   describeAction,
   describeCollection,
-  entriesOf,
+  findRegisterAction,
   hasDividedUpdate,
   isDeclared,
-  itemsOf,
-  memberOf,
 } from "../state/descriptions";
 import {collections, functions} from "../state/network";
 import {t} from "../texts";
@@ -29,27 +22,28 @@ import {formatList} from "../texts/format";
 
 export type TableRights = Record<
   "read" | "create" | "create_any" | "update" | "delete" | "erase",
-  Right[]
-> & {steps: StateStep[]};
+  RegisterRight[]
+> & {steps: RegisterStep[]};
 
 export const listDeclaredTables = (): string[] => collections.value.filter(isDeclared);
 
 export function readTableRights(table: string): TableRights {
-  const {contract, rights} = describeCollection(table);
-  const part = (name: string): unknown => memberOf(rights, name);
-  const actions = memberOf(findContract(contract)?.description, "actions");
+  const {rights} = describeCollection(table);
   const generated = functions.value.filter(({name}) => describeAction(name)?.collection === table);
-  const readAction = (verb: Verb): Right[] =>
+  const readAction = (verb: Verb): RegisterRight[] =>
     generated
       .filter(({name}) => describeAction(name)?.verb === verb)
-      .map(({name, roles}) => readRight({...Object(memberOf(actions, name)), roles}));
+      .map(({name, roles}) => {
+        const {condition, reason} = findRegisterAction(name) ?? {};
+        return toRight({roles, condition, reason: reason === "required"});
+      });
   return {
-    read: itemsOf(part("read")).map(readRight),
+    read: rights?.read ?? [],
     create: readAction("create"),
-    create_any: entriesOf(part("states"))
-      .map(([column, state]) => readRight({columns: [column], roles: memberOf(state, "creators")}))
+    create_any: (rights?.states ?? [])
+      .map(({column, creators}) => toRight({columns: [column], roles: creators}))
       .filter(({roles}) => roles.length > 0),
-    update: hasDividedUpdate(table) ? itemsOf(part("update")).map(readRight) : readAction("update"),
+    update: rights && hasDividedUpdate(table) ? rights.update : readAction("update"),
     delete: readAction("delete"),
     erase: readAction("erase"),
     steps: listSteps(table),
@@ -71,21 +65,21 @@ export const nameColumns = (table: string, names: string[]): string =>
 export const labelState = (table: string, column: string, state: string): string =>
   labelChoice(scopeOfCollection(table), [column], state);
 
-function describeStep(table: string, {column, from, to, label}: StateStep): string {
+function describeStep(table: string, {column, from, to, label}: RegisterStep): string {
   const states = from.map((state) => labelState(table, column, state));
   return `${label}: ${formatList(states, "disjunction")} → ${labelState(table, column, to)}`;
 }
 
 const hasConditionalReading = (roles: string[]): boolean =>
   listDeclaredTables()
-    .flatMap((table) => itemsOf(memberOf(describeCollection(table).rights, "read")).map(readRight))
+    .flatMap((table) => describeCollection(table).rights?.read ?? [])
     .some((right) => right.where.length > 0 && isHeld(right, roles));
 
 /** Returns one short line for each right.  Roles that see only some records may change others. */
 export function describeRights(table: string, rights: TableRights, roles: string[]): string[] {
   const words = t.rights.lines;
   const reach = hasConditionalReading(roles) ? words.inAllRecords : "";
-  const describe = <R extends Right>(
+  const describe = <R extends RegisterRight>(
     list: R[],
     write: (right: R) => string,
     otherwise = "",

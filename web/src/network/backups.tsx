@@ -1,32 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says whether the node has a recent backup, and lets an admin or a manager download one.
+import type {ReceivedBackup} from "jotchain/api";
 import {toBase64url} from "jotchain/encoding";
 import {hasStatus} from "jotchain/errors";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {describeError} from "../state/errors";
 import {notify} from "../state/events";
-import {hasRole, isManager, status} from "../state/network";
+import {type Status, hasRole, isManager, status} from "../state/network";
 import {client} from "../state/session";
 import {rethrow, upload} from "../state/upload";
 import {t} from "../texts";
 import "../texts/en_backups";
 import {formatTime} from "../texts/format";
 import {Button, Note, downloadFile} from "../ui/basics";
-import type {NodeStatus} from "./documents";
 import {useValuesWithoutCopy} from "./second_copy";
 
-type Received = {created: number; damaged: number};
-type Outcome = Received | {error: unknown} | "running" | undefined;
+type Outcome = ReceivedBackup | {error: unknown} | "running" | undefined;
 
 const END_BYTES = 16;
 
 /** A body that was cut off looks complete, so the file is saved only if the node confirms it. */
-async function downloadBackup(): Promise<Received> {
+async function downloadBackup(): Promise<ReceivedBackup> {
   const response = await upload("/v1/backup", new Blob(["{}"], {type: "application/json"}));
   const file = await response.blob().catch((cause: unknown) => rethrow(cause));
   const end = toBase64url(new Uint8Array(await file.slice(-END_BYTES).arrayBuffer()));
-  const received: Received = await client.request("/v1/backup/receipt", {
+  const received: ReceivedBackup = await client.request("/v1/backup/receipt", {
     body: {bytes: file.size, end},
   });
   const day = new Date(received.created * 1000).toISOString().slice(0, 10);
@@ -54,7 +53,7 @@ function CopyWarning({count}: {count: number}): VNode {
 /** With `isQuiet`, it shows nothing while all is well. */
 export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
   const [outcome, setOutcome] = useState<Outcome>(undefined);
-  const {backups} = status.value as NodeStatus;
+  const {backups} = status.value as Status;
   const uncopied = useValuesWithoutCopy();
   const warning = uncopied > 0 ? <CopyWarning count={uncopied} /> : null;
   if (!backups) return warning;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One block with its entries.
+import type {Block, Entry} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
 import type {Transaction} from "jotchain/types";
 import {useState} from "preact/hooks";
@@ -16,7 +17,6 @@ import {Value} from "../widgets/untyped_value";
 import {Affiliation, Badge} from "../widgets/values";
 import {BlockChain, linkToBlock} from "./block_list";
 import {checkEntries, checkId, checkWork, decode, loadSigner} from "./checks";
-import type {Block, Entry} from "./documents";
 import {Json, Token} from "./token";
 
 const ENTRIES_PER_CLICK = 100;

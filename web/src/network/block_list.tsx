@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {BlockSummary} from "jotchain/api";
 import {useState} from "preact/hooks";
 import {finalHeight, status} from "../state/network";
 import {useQuery} from "../state/query";
@@ -10,7 +11,6 @@ import {Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Value} from "../widgets/untyped_value";
 import {Badge} from "../widgets/values";
-import type {BlockSummary} from "./documents";
 import {TableSection} from "./table";
 
 const BLOCKS_PER_PAGE = 20;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the browser verifies itself: ids, proof of work, signatures and the entries root.
+import type {Block} from "jotchain/api";
 import {fromBase64url, hashText, sha256, toHex} from "jotchain/encoding";
 import {hasStatus} from "jotchain/errors";
 import {isSignedBy, thumbprint} from "jotchain/tokens";
@@ -8,7 +9,6 @@ import type {PublicKey} from "jotchain/types";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
-import type {Block} from "./documents";
 
 /** `isValid` is missing if the check was not possible.  `subject` is a hash or the id of a key. */
 export type Result = {isValid?: boolean; text: string; subject?: string};

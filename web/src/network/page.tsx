@@ -2,7 +2,7 @@
 // The pages for auditors and operators: #network, and #network/block/HEIGHT or ID.
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
-import {status} from "../state/network";
+import {type Status, status} from "../state/network";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
@@ -14,7 +14,6 @@ import {Sheet, showDialog} from "../widgets/sheet";
 import {Backups} from "./backups";
 import {BlockPage} from "./block";
 import {BlockList} from "./block_list";
-import type {NodeStatus} from "./documents";
 import {Incidents} from "./incidents";
 import {Advice, Figures, Peers, PrivateValues, ThisNode, Torrents} from "./status";
 
@@ -40,7 +39,7 @@ function Overview() {
     const timer = setInterval(refresh, STATUS_MS);
     return () => clearInterval(timer);
   }, []);
-  const node = status.value as NodeStatus;
+  const node = status.value as Status;
   return <>
     <Heading title={t.navigation.network} under={t.network.audience}>
       <Button icon="plus" onClick={() => showDialog(<ConnectSheet/>)}>{t.network.connect}</Button>

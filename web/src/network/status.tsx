@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the node reports about itself.
+import type {Peer, PrivateStatus, Torrent} from "jotchain/api";
 import type {ComponentChildren as Children} from "preact";
 import {offlineSince} from "../state/events";
-import {network} from "../state/network";
+import {type Status, network} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_mail";
 import "../texts/en_organisations";
 import {formatNumber, formatTime} from "../texts/format";
 import {Facts, Note} from "../ui/basics";
-import type {NodeStatus, Peer, PrivateStatus, Torrent} from "./documents";
 import {TableSection} from "./table";
 
 function formatBytes(count: number) {
@@ -17,7 +17,7 @@ function formatBytes(count: number) {
   return `${(count / size).toLocaleString(t.locale, {maximumFractionDigits: 1})} ${unit}`;
 }
 
-export function Advice({node: {advice, fetching, last_refusal: refusal}}: {node: NodeStatus}) {
+export function Advice({node: {advice, fetching, last_refusal: refusal}}: {node: Status}) {
   const problems = [...fetching ? [t.network.downloading] : [],
     ...[...advice, ...network.value.contract_notices].map((text) => <span lang="en">{text}</span>)];
   return <>
@@ -34,7 +34,7 @@ const figure = (value: string | number, detail: string | false) => <>
   <span class="big">{value.toLocaleString(t.locale)}</span><p class="under">{detail}</p>
 </>;
 
-export function Figures({node}: {node: NodeStatus}) {
+export function Figures({node}: {node: Status}) {
   const {final, in_progress: isVoting, votes, voters} = node.finality;
   const mining = node.mining ? t.network.on : node.may_mine ? t.network.idle : t.network.off;
   return <Facts class="strip" rows={[
@@ -50,7 +50,7 @@ const describeLeader = ({wallet, name}: {wallet: string; name?: string}, ...fact
   <><bdi title={wallet}>{name ?? wallet}</bdi>{facts.map((fact) => fact ? ` · ${fact}` : "")}</>;
 
 /** Version 1 has no leaders. */
-function listLeaders({protocol_version, leader, failed_leaders}: NodeStatus): [string, Children][] {
+function listLeaders({protocol_version, leader, failed_leaders}: Status): [string, Children][] {
   const texts = t.network;
   return protocol_version < 2 ? [] : [
     [texts.leader, leader ? describeLeader(leader, leader.late && texts.late) : texts.noLeader],
@@ -60,10 +60,10 @@ function listLeaders({protocol_version, leader, failed_leaders}: NodeStatus): [s
   ];
 }
 
-const listMail = ({mail}: NodeStatus): [string, string][] => mail ? [[t.mail.title,
+const listMail = ({mail}: Status): [string, string][] => mail ? [[t.mail.title,
   (mail.problem ? `${t.mail.fails}. ` : "") + t.mail.summary(mail.subscribers, mail.sent)]] : [];
 
-export const ThisNode = ({node}: {node: NodeStatus}) => <section>
+export const ThisNode = ({node}: {node: Status}) => <section>
   <h2>{t.network.thisNode}</h2>
   <Facts rows={[
     [t.network.knownAs, node.member ? t.network.member : t.network.stranger],
@@ -102,7 +102,7 @@ export function Torrents({torrents}: {torrents: Torrent[]}) {
   </TableSection>;
 }
 
-type ValuesProps = {held: PrivateStatus; copies: NodeStatus["organisation_copies"]};
+type ValuesProps = {held: PrivateStatus; copies: Status["organisation_copies"]};
 
 export function PrivateValues({held, copies}: ValuesProps) {
   const texts = t.network.private;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The forms that apply an action to one record, or to each of several.
+import type {RegisterStep} from "jotchain/api";
 import {READERS} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import type {VNode} from "preact";
@@ -14,11 +15,11 @@ import {ReaderFields, findObstacle, listFurtherReaders} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, withoutRevision} from "../forms/revisions";
-import {type StateStep, fitsStep} from "../registers/rights";
+import {fitsStep} from "../registers/rights";
 import {takesFiles} from "../registers/schema";
 import {labelChoice, labelIn, rankIn, scopeOf, scopeOfCollection} from "../registers/scope";
 import {type Change, type Description, save, unlessOffline} from "../state/changes";
-import {describeCollection, memberOf, textsOf} from "../state/descriptions";
+import {describeCollection, hasPrivate, memberOf, textsOf} from "../state/descriptions";
 import {linkToList, linkToRecord, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_transfer";
@@ -178,7 +179,7 @@ async function apply(props: Props, makeActions: MakeActions, also?: Offer): Prom
 /** Says what becomes of the private values. */
 function DeletionEffect(props: Props): VNode {
   const [{collection}] = props.records;
-  const {history, hasPrivate} = describeCollection(collection);
+  const years = describeCollection(collection).history_years;
   const erasure = listOffers(collection).find(({verb}) => verb === "erase");
   const button = erasure && (
     <Button
@@ -191,8 +192,8 @@ function DeletionEffect(props: Props): VNode {
   return (
     <>
       <p>{t.register.deleteEffect}</p>
-      {history && hasPrivate && (
-        <Note kind="warn" title={t.register.valuesStay(history.years)} buttons={button}>
+      {years !== undefined && hasPrivate(collection) && (
+        <Note kind="warn" title={t.register.valuesStay(years)} buttons={button}>
           {!erasure && t.register.othersErase}
         </Note>
       )}
@@ -349,12 +350,12 @@ function SameValueSheet(props: Props): VNode {
 }
 
 /** Takes the step in those of the records that it fits. */
-function StepSheet({step, ...props}: Props & {step: StateStep}): VNode {
+function StepSheet({step, ...props}: Props & {step: RegisterStep}): VNode {
   const {called, label} = props.offer;
   const [{collection}] = props.records;
   const records = props.records.filter(({stored}) => fitsStep(collection, step, stored));
   const leftOut = props.records.length - records.length;
-  const [reason] = useState(() => new Reason(step.needsReason ? [called] : []));
+  const [reason] = useState(() => new Reason(step.needs_reason ? [called] : []));
   async function submit(): Promise<boolean> {
     const obstacle = findObstacle(called);
     if (obstacle) throw new Error(obstacle);

@@ -6,13 +6,15 @@ import {READERS} from "jotchain/schema";
 import type {LedgerFunction, RecordName} from "jotchain/types";
 import {REASON, findReason} from "../forms/reason";
 import {revisionOf} from "../forms/revisions";
-import {columnOf} from "../registers/columns";
+import {columnOf, listPredecessors} from "../registers/columns";
 import {isPrivate, propertiesOf, propertyOf, targetOf} from "../registers/properties";
 import {
   createsRecord, findCollection, findSubject, listArguments, unwrapParams,
 } from "../registers/schema";
+import {isOfCertificate} from "../state/certificates";
 import {
-  type Verb, describeAction, describeCollection, entriesOf, isOfCertificate, memberOf, textsOf,
+  type Verb, describeAction, describeCollection, entriesOf, findContract, hasHistory, memberOf,
+  textsOf,
 } from "../state/descriptions";
 import {functions} from "../state/network";
 
@@ -64,18 +66,19 @@ export function listErasable(
 ): string[] {
   const filled = entriesOf(stored)
     .filter(([, value]) => findDigests(value).length > 0).map(([name]) => name);
-  return describeCollection(collection).history ? listAllErasable(called, collection) : filled;
+  return hasHistory(collection) ? listAllErasable(called, collection) : filled;
 }
 
 /** Returns the names with which a generated `erase` reaches all private values of any record. */
 export function listAllErasable({params}: LedgerFunction, collection: string): string[] {
-  const {entry, schema, removed} = describeCollection(collection);
+  const {contract, schema, removed} = describeCollection(collection);
   const names = propertyOf(params, "erased").items?.enum;
   const all = names ? textsOf(names) : [...[...propertiesOf(schema)]
     .filter(([, member]) => listArguments(member).some((one) => one.isPrivate))
     .map(([name]) => name), ...removed];
-  // The contract erases the predecessors of a member with it.
-  const earlier = all.flatMap((name) => textsOf(memberOf(memberOf(entry, "predecessors"), name)));
+  // From generation 4 on, the contract erases the predecessors of a column with it.
+  if ((findContract(contract)?.generation ?? 0) < 4) return all;
+  const earlier = all.flatMap((name) => listPredecessors(collection, name));
   return all.filter((name) => !earlier.includes(name));
 }
 

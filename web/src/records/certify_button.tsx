@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {VNode} from "preact";
-import {findCertificateKind, titleOfKind} from "../state/descriptions";
+import {findCertificateKind, titleOfKind} from "../state/certificates";
 import {mayCall} from "../state/network";
 import {linkTo} from "../state/router";
 import {Button} from "../ui/basics";

@@ -4,7 +4,7 @@ import {isSealed} from "jotchain/disclosures";
 import type {Row} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
-import {columnOf} from "../registers/columns";
+import {columnOf, isReplaced} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {findHolder} from "../registers/derived_values";
@@ -39,9 +39,8 @@ const listHidden = (collection: string): string[] =>
   localStorage.getItem(storageKey(collection))?.split(" ") ?? [];
 
 function isShown({name, scope}: Member): boolean {
-  const {replaced} = describeCollection(scope.name);
   return !listHidden(scope.name).some(
-    (hidden) => name === (replaced.has(hidden) ? hidden : columnOf(scope.name, hidden)),
+    (hidden) => name === (isReplaced(scope.name, hidden) ? hidden : columnOf(scope.name, hidden)),
   );
 }
 

@@ -6,7 +6,7 @@ import {type Member, isRevision, listMembers} from "../registers/members";
 import {isAuthor} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
 import {applyStates} from "../state/cells";
-import {isOfCertificate} from "../state/descriptions";
+import {isOfCertificate} from "../state/certificates";
 import {hasInbox} from "../state/inbox";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";

@@ -9,9 +9,9 @@ import {type VNode, render} from "preact";
 import {FETCH_SECONDS} from "../files/content";
 import {describeDownloadFailure} from "../files/words";
 import {ZIP_BYTES_MAX, ZIP_PARTS_MAX, writeZip} from "../files/zip_writer";
-import {joinColumns} from "../registers/columns";
+import {joinColumns, listStoredDefaults} from "../registers/columns";
 import {applyStates} from "../state/cells";
-import {describeCollection, entriesOf} from "../state/descriptions";
+import {entriesOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import {hasInbox} from "../state/inbox";
 import {mayRead, maySeeReads, network} from "../state/network";
@@ -128,7 +128,7 @@ class DataExport {
     if (own.length < all.length) this.leftOut.add(t.records.versionsLeftOut(nameRecord(record)));
     if (all.some(({fates}) => fates) && !mayRead(collection))
       this.leftOut.add(t.allowed.hiddenTitle(labelOf(collection)));
-    const defaults = Object.fromEntries(describeCollection(collection).defaults);
+    const defaults = Object.fromEntries(listStoredDefaults(collection));
     const versions = own.map((version) => {
       const joined = joinColumns(collection, applyStates(version.value, version));
       const value = isObject(joined) ? {...defaults, ...joined} : joined;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The filters of a table: what they ask of the node, and how they read.
+import type {RegisterCondition, RegisterView} from "jotchain/api";
 import type {ListOptions} from "jotchain/types";
 import type {VNode} from "preact";
 import {isConcealed} from "../registers/concealed";
@@ -7,7 +8,7 @@ import {isReadable} from "../registers/derived";
 import {type Member, isRevision} from "../registers/members";
 import {findPathEnd} from "../registers/paths";
 import {type Titles, readTitles, showValue} from "../registers/titles";
-import {type SavedView, itemsOf, memberOf, textOf} from "../state/descriptions";
+import {itemsOf, textOf} from "../state/descriptions";
 import type {Filter} from "../state/list_views";
 import {useQuery} from "../state/query";
 import {t} from "../texts";
@@ -58,16 +59,14 @@ function describeFilter(member: Member, filter: Filter, titles?: Titles): string
   return to === undefined ? words.ge(show(from)) : words.range(show(from), show(to));
 }
 
-export function describeCondition(member: Member, condition: unknown): string {
-  const [op, value, variable, days] = ["op", "value", "variable", "days"].map((name) =>
-    memberOf(condition, name),
-  );
+export function describeCondition(member: Member, condition: RegisterCondition): string {
+  const {op, value, variable, days = 0} = condition;
   const words = t.register.is;
   if (op === "empty") return value === false ? words.notEmpty() : words.empty();
   const values = op === "in" ? itemsOf(value) : [value];
   const text =
     variable === "today"
-      ? t.register.today(Number(days) || 0)
+      ? t.register.today(days)
       : variable
         ? t.register.variables[
             variable === "caller" || variable === "now" ? variable : "organisation"
@@ -85,12 +84,10 @@ const Words = ({member, text}: {member: Pick<Member, "label">; text: string}): V
   </span>
 );
 
-type ConditionProps = {collection: string; members: Member[]; condition: unknown};
+type ConditionProps = {collection: string; members: Member[]; condition: RegisterCondition};
 
 function ConditionWords({collection, members, condition}: ConditionProps): VNode {
-  const [searched, op, name] = ["collection", "op", "member"].map((part) =>
-    textOf(memberOf(condition, part)),
-  );
+  const {collection: searched, op, member: name = ""} = condition;
   if (searched)
     return (
       <Words
@@ -105,7 +102,7 @@ function ConditionWords({collection, members, condition}: ConditionProps): VNode
 type ChipsProps = {
   members: Member[];
   filters: Filter[];
-  view?: SavedView;
+  view?: RegisterView;
   onEdit: (member: Member) => void;
   onRemove: (filter: Filter) => void;
 };
@@ -120,7 +117,7 @@ export function FilterChips({members, filters, view, onEdit, onRemove}: ChipsPro
     <ul class="chips" aria-label={t.register.filters}>
       {view?.where.map((condition) => (
         <li class="fixed">
-          <ConditionWords collection={view.collection} members={members} condition={condition} />
+          <ConditionWords collection={view.table} members={members} condition={condition} />
         </li>
       ))}
       {filters.flatMap((filter) =>

@@ -4,7 +4,7 @@ import type {Fate, Row, Signature, Version} from "jotchain/types";
 import type {VNode} from "preact";
 import {columnOf} from "../registers/columns";
 import {labelIn, scopeOfCollection} from "../registers/scope";
-import {describeCollection, memberOf} from "../state/descriptions";
+import {describeCollection, hasHistory, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
 import {formatList} from "../texts/format";
@@ -42,7 +42,7 @@ export function VersionNotes({
   version: Version<unknown>;
 }): VNode {
   const {value, sign_offs: signatures, fates = []} = version;
-  const {signs, history} = describeCollection(collection);
+  const {sign_offs: signs} = describeCollection(collection);
   function describeFate(wanted: Fate["fate"], word: (labels: string) => string): string {
     const labels = fates
       .filter(({fate}) => fate === wanted)
@@ -63,7 +63,7 @@ export function VersionNotes({
       }),
     describeFate("erased", t.register.erasedSince),
     // Without a history, each correction ends the keeping, and its entry says so.
-    history && describeFate("expired", t.register.expiredSince),
+    hasHistory(collection) && describeFate("expired", t.register.expiredSince),
   ];
   return (
     <>

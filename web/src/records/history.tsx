@@ -4,12 +4,16 @@ import {isSealed} from "jotchain";
 import type {Version} from "jotchain/types";
 import type {ComponentChildren as Children} from "preact";
 import {useState} from "preact/hooks";
-import {joinColumns, listConverted, withoutNumber} from "../registers/columns";
+import {
+  findLineage, joinColumns, listConverted, listStoredDefaults, withoutNumber,
+} from "../registers/columns";
 import {listMembers} from "../registers/members";
 import {nameStepBetween} from "../registers/rights";
 import {isEmptyList} from "../registers/schema";
 import {type Titles, readTitles} from "../registers/titles";
-import {describeAction, describeCollection, memberOf} from "../state/descriptions";
+import {
+  describeAction, describeCollection, hasHistory, hasPrivate, memberOf,
+} from "../state/descriptions";
 import {network} from "../state/network";
 import {useQuery} from "../state/query";
 import {listVersions} from "../state/records";
@@ -66,11 +70,12 @@ export const deletionDay = (time: number) =>
  * drops and fills members.  That is not the work of its author, so it is left out.
  */
 export function compareVersions(collection: string, older: unknown, newer: unknown): Difference[] {
-  const {was, removed, defaults} = describeCollection(collection);
+  const {removed} = describeCollection(collection);
+  const defaults = new Map(listStoredDefaults(collection));
   const isByContract = ({name, before, after}: Difference) => removed.includes(name)
     ? after === undefined : before === undefined && isSame(after, defaults.get(name));
-  const findFormerName = (name: string) => was.get(name)
-    ?.filter((former) => memberOf(newer, former) !== undefined)
+  const findFormerName = (name: string) => findLineage(collection, name)?.former_names
+    .filter((former) => memberOf(newer, former) !== undefined)
     .map((former) => withoutNumber(collection, former)).at(0);
   const [from, to] = [older, newer].map((value) => joinColumns(collection, value));
   const converted = listConverted(collection, older, newer);
@@ -89,7 +94,7 @@ function Entry({collection, version, older, privateNames, titles, children}: Ent
   const author = name ?? t.records.theNetwork;
   const differences = compareVersions(collection, older, value);
   const isErasure = actions.some((action) => describeAction(action.name)?.verb === "erase");
-  const isKept = describeCollection(collection).history && !isErasure;
+  const isKept = hasHistory(collection) && !isErasure;
   const hasOldSecret = !isKept && differences.some(({name, member, before}) =>
     (member.isPrivate || privateNames.includes(name)) &&
     before !== undefined && !isSealed(before) && !isEmptyList(before));
@@ -137,10 +142,11 @@ export function History({collection, id, offer}: HistoryProps) {
     return {versions, titles: await readTitles(listMembers(collection), records, {signal})};
   }, [id, count]);
   const privateNames = usePrivateMembers(collection);
-  const {history, hasPrivate} = describeCollection(collection);
+  const years = describeCollection(collection).history_years;
   return <section>
     <h2>{t.records.history}</h2>
-    {history && hasPrivate && <p class="under">{t.register.valuesStay(history.years)}</p>}
+    {years !== undefined && hasPrivate(collection) &&
+      <p class="under">{t.register.valuesStay(years)}</p>}
     <Loaded query={query}>{({versions, titles}) => <>
       <ol class="history">{versions.slice(0, count).map((version, index) =>
         <Entry key={`${version.height} ${version.transaction}`}

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The actions that apply to a record.  Only a dry run knows the contract's conditions.
+import type {RegisterSignOff, RegisterStep} from "jotchain/api";
 import {isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction, RecordName} from "jotchain/types";
 import {isLeftOut} from "../forms/left_out";
@@ -7,12 +8,12 @@ import {completeForDryRun, withRequiredReason} from "../forms/reason";
 import {type Refusal, isAboutOwner, isAboutReferences, isAboutRevision} from "../forms/refusals";
 import {makeUpdate, revisionOf} from "../forms/revisions";
 import {propertyOf} from "../registers/properties";
-import {type StateStep, fitsStep, identifyStep, joinSteps, listOwnSteps} from "../registers/rights";
+import {fitsStep, identifyStep, joinSteps, listOwnSteps} from "../registers/rights";
 import {
-  type SignOff,
   type Verb,
   describeAction,
   describeCollection,
+  hasHistory,
   memberOf,
 } from "../state/descriptions";
 import {findFunction, mayCall, me} from "../state/network";
@@ -46,7 +47,7 @@ export type Offer = {
   /** The name of the sign-off that it gives or withdraws. */
   sign?: string;
   /** It is this step, for which it calls `update`. */
-  step?: StateStep;
+  step?: RegisterStep;
   /** Why the contract would refuse it now. */
   refusal?: Refusal;
 };
@@ -90,7 +91,7 @@ export function listStepOffers(collection: string, records?: unknown[]): Offer[]
     (step) => records?.some((record) => fitsStep(collection, step, record)) ?? true,
   );
   return joinSteps(fitting).map((step) => ({
-    called: step.needsReason ? withRequiredReason(update) : update,
+    called: step.needs_reason ? withRequiredReason(update) : update,
     label: step.label,
     step,
   }));
@@ -98,7 +99,7 @@ export function listStepOffers(collection: string, records?: unknown[]): Offer[]
 
 export const makeStep = (
   called: LedgerFunction,
-  {column, to}: StateStep,
+  {column, to}: RegisterStep,
   stored: unknown,
 ): Action => makeUpdate(called, stored, new Map([[column, to]]));
 
@@ -115,12 +116,12 @@ export const nameRecord = (
     : {...keyArguments(collection, stored), ...(sign && {revision: revisionOf(stored)})};
 
 /** Returns the sign-offs that the contract sees in a record, even if they do not count. */
-export const listGivenSignOffs = (collection: string, value: unknown): SignOff[] =>
-  describeCollection(collection).signs.filter(({name}) => memberOf(value, name));
+export const listGivenSignOffs = (collection: string, value: unknown): RegisterSignOff[] =>
+  describeCollection(collection).sign_offs.filter(({name}) => memberOf(value, name));
 
 export function findOwner({collection, stored}: StoredRecord): string | undefined {
   const owner = memberOf(stored, "owner");
-  return describeCollection(collection).isOwned && typeof owner === "string" ? owner : undefined;
+  return describeCollection(collection).owned && typeof owner === "string" ? owner : undefined;
 }
 
 export const isForeign = (record: StoredRecord): boolean =>
@@ -179,7 +180,7 @@ function fits({called, verb, sign}: Offer, record: StoredRecord, exists: boolean
   if (verb === "erase")
     return (
       listErasable(called, record).length > 0 &&
-      (exists || (!!record.stored && !!describeCollection(record.collection).history))
+      (exists || (!!record.stored && hasHistory(record.collection)))
     );
   return exists && (!sign || !!memberOf(record.stored, sign) === (verb === "unsign"));
 }

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says which part of a table the user does not see, and who can change that.
+import type {ReadingRule} from "jotchain/api";
 import type {VNode} from "preact";
 import {listConcealed} from "../registers/concealed";
 import {findPathEnd} from "../registers/paths";
-import {describeCollection, memberOf, textOf} from "../state/descriptions";
-import {type ReadRule, listReadRules, readsSomeRows, rights} from "../state/rights";
+import {describeCollection} from "../state/descriptions";
+import {listReadRules, readsSomeRows, rights} from "../state/rights";
 import {t} from "../texts";
 import "../texts/en_allowed";
 import {formatList, labelOf, showDirections} from "../texts/format";
@@ -13,25 +14,25 @@ import {HiddenNote, askManager} from "../widgets/hidden_note";
 import {listAdmins} from "../widgets/values";
 import {describeCondition} from "./filters";
 
-export function describeRule(collection: string, {where}: Pick<ReadRule, "where">): string {
+export function describeRule(collection: string, {where}: Pick<ReadingRule, "where">): string {
   return formatList(
     where.map((condition) => {
-      const member = findPathEnd(collection, textOf(memberOf(condition, "member")));
+      const member = findPathEnd(collection, condition.member ?? "");
       return `${member.label} ${describeCondition(member, condition)}`;
     }),
   );
 }
 
-function isNarrower({where}: ReadRule, other: ReadRule): boolean {
+function isNarrower({where}: ReadingRule, other: ReadingRule): boolean {
   const own = new Set(where.map((condition) => JSON.stringify(condition)));
   return own.size > other.where.length && other.where.every((one) => own.has(JSON.stringify(one)));
 }
 
 function describePart(collection: string): string {
   const rules = listReadRules(collection);
-  const opensRows = (rule: ReadRule): boolean =>
+  const opensRows = (rule: ReadingRule): boolean =>
     readsSomeRows(collection) && !rules.some((other) => isNarrower(rule, other));
-  const describe = (some: ReadRule[]): string =>
+  const describe = (some: ReadingRule[]): string =>
     formatList(
       some.flatMap((rule) => describeRule(collection, rule) || []),
       "disjunction",
@@ -65,7 +66,7 @@ function explainClosedValues(why?: string): string | undefined {
 
 export function ReadingNote({collection}: {collection: string}): VNode | null {
   const {access, why} = rights.value.get(collection)?.read ?? {};
-  const {isForOwners, rights: declared} = describeCollection(collection);
+  const {privacy, rights: declared} = describeCollection(collection);
   const obstacle = declared ? explainClosedValues(why) : undefined;
   if (obstacle)
     return (
@@ -73,7 +74,8 @@ export function ReadingNote({collection}: {collection: string}): VNode | null {
         {obstacle}
       </Note>
     );
-  if (access !== "part") return <HiddenNote collection={collection} isForOwners={isForOwners} />;
+  if (access !== "part")
+    return <HiddenNote collection={collection} isForOwners={privacy === "owner"} />;
   const part = describePart(collection);
   return !part ? null : (
     <Note kind="lock" title={showDirections(part)}>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The log of reads, as its page, the page with all data about a person, and its export show it.
+import type {LoggedRead, ReadLogGap} from "jotchain/api";
 import {verify} from "jotchain/errors";
 import type {RecordName, Row} from "jotchain/types";
 import type {VNode} from "preact";
@@ -18,17 +19,7 @@ import {Affiliation} from "../widgets/values";
 import {labelColumns} from "./column_labels";
 import {nameZone, toZone} from "./days";
 
-export type Read = {
-  time: number;
-  last_time: number;
-  wallet: string;
-  name?: string;
-  organisation?: string;
-  collection?: string;
-  way: string;
-  columns: string[];
-  keys: string[];
-};
+export type Read = LoggedRead;
 export type ReadOptions = {
   collection?: string;
   key?: string[];
@@ -38,7 +29,7 @@ export type ReadOptions = {
   utc_offset?: number;
 };
 /** A period in which reads can be missing. */
-type Gap = {from?: number; until: number; cause: "restore" | "write_failed"};
+type Gap = ReadLogGap;
 /** `lacking` counts the reads of which the node knows that the log lacks them. */
 export type ReadLog = {
   reads: Read[];

@@ -13,7 +13,7 @@ import {commentOfCollection} from "../registers/scope";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {findChange} from "../state/changes";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, hasPrivate} from "../state/descriptions";
 import {hasDocuments} from "../state/documents";
 import {maySeeReads, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
@@ -165,12 +165,12 @@ function Unavailable({offers, record}: {offers: Offer[]; record: TitledRecord}):
 }
 
 function describeLastValues({collection, isErased}: Props & Found): string {
-  const {history, hasPrivate} = describeCollection(collection);
-  if (!hasPrivate) return t.register.lastValues;
+  const years = describeCollection(collection).history_years;
+  if (!hasPrivate(collection)) return t.register.lastValues;
   if (isErased) return `${t.register.lastValues} ${t.restore.wereErased}`;
   return (
     `${t.register.lastValues} ` +
-    (history ? t.register.valuesStay(history.years) : t.register.keptBriefly)
+    (years === undefined ? t.register.keptBriefly : t.register.valuesStay(years))
   );
 }
 

@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 // Follows the references to a person's record backwards, through any number of records.
 // Several ticked records of one table count as one person.
+import type {Mentions} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
-import type {Collection, Page, RecordName, Row} from "jotchain/types";
-import {columnOf, joinColumns} from "../registers/columns";
+import type {Collection, RecordName, Row} from "jotchain/types";
+import {
+  columnOf,
+  findColumn,
+  joinColumns,
+  listFormerNames,
+  listReplaced,
+} from "../registers/columns";
 import {
   type Member,
   listMembers,
@@ -12,7 +19,8 @@ import {
   withInnerReferences,
 } from "../registers/members";
 import {applyStates} from "../state/cells";
-import {certificateKinds, describeCollection, memberOf} from "../state/descriptions";
+import {certificateKinds} from "../state/certificates";
+import {describeCollection, memberOf} from "../state/descriptions";
 import {readRecords} from "../state/records";
 import {client} from "../state/session";
 import {readRemaining} from "./fates";
@@ -143,8 +151,9 @@ export class ReferenceSearch {
   }
 
   async #findMentions(collection: string, name: string, texts: string[]): Promise<string[]> {
-    const {was, removed, replaced} = describeCollection(collection);
-    const member = [name, ...[...was.values()].flat(), ...removed, ...replaced.keys()].filter(
+    const {removed} = describeCollection(collection);
+    const replaced = listReplaced(collection).map((one) => one.name);
+    const member = [name, ...listFormerNames(collection), ...removed, ...replaced].filter(
       (one) => columnOf(collection, one) === columnOf(collection, name),
     );
     const keys: string[] = [];
@@ -158,17 +167,17 @@ export class ReferenceSearch {
         text.push(rest.pop()!);
       let after: string | undefined;
       do {
-        const page: Page & {keys: string[]; begins_at?: number} = await client.request(
-          apiPath("mentions", collection),
-          {query: {text, member, after}, signal: this.signal},
-        );
+        const page: Mentions = await client.request(apiPath("mentions", collection), {
+          query: {text, member, after},
+          signal: this.signal,
+        });
         keys.push(...page.keys);
         this.lacksHistory ||= !!page.begins_at;
         after = page.next;
       } while (after);
     }
     // A record has a default without storing it.
-    const preset = describeCollection(collection).defaults.get(name);
+    const preset = findColumn(collection, name)?.stored_default;
     if (typeof preset !== "string" || !texts.includes(preset)) return keys;
     return keys.concat(
       await client.keys(collection, {where: {[name]: {refers: preset}}, signal: this.signal}),

@@ -8,9 +8,10 @@ import {describeRefusal} from "../forms/refusals";
 import {type Member, listMembers, listReferences} from "../registers/members";
 import {findCollection} from "../registers/schema";
 import {readTitles} from "../registers/titles";
+import {certificateKinds, isOfCertificate} from "../state/certificates";
 import {
-  certificateKinds, describeAction, describeCollection, entriesOf, isDeclared, isHiddenCollection,
-  isOfCertificate, memberOf,
+  describeAction, describeCollection, entriesOf, hasHistory, hasPrivate, isDeclared,
+  isHiddenCollection, memberOf,
 } from "../state/descriptions";
 import {functions, mayCall, members} from "../state/network";
 import {listAllRecords, readRecords} from "../state/records";
@@ -58,8 +59,8 @@ function rateReference(person: RecordName, collection: string, {key, value}: Row
 
 async function hasValues({collection, key, stored, isDeleted}: Referrer): Promise<boolean> {
   if (!isDeleted && findDigests(stored).length > 0) return true;
-  const {hasPrivate, removed} = describeCollection(collection);
-  return isDeclared(collection) && (hasPrivate || removed.length > 0) &&
+  const {removed} = describeCollection(collection);
+  return isDeclared(collection) && (hasPrivate(collection) || removed.length > 0) &&
     keepsPrivateValues(await readVersions(collection, key, Infinity, {private: false}));
 }
 
@@ -150,7 +151,7 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   for (const {record, action} of calls) {
     const outcome = outcomes.get(canonicalJson(action))!;
     if (verb === "erase" && outcome.status !== "applied") record.refusal = describeRefusal(outcome);
-    if (!describeCollection(record.collection).history && !record.isDeleted) {
+    if (!hasHistory(record.collection) && !record.isDeleted) {
       if (erases(outcome, record, all)) noteErasure(record, action, outcome);
     } else if (verb === "erase" && outcome.status === "applied") {
       // With a history, no other action ends the keeping of a value.

@@ -12,7 +12,14 @@ import {
   revisionOf,
   warnOfFormerReaders,
 } from "../forms/revisions";
-import {columnOf, listPredecessors} from "../registers/columns";
+import {
+  columnOf,
+  findColumn,
+  isAlwaysStored,
+  isComputed,
+  isReplaced,
+  listPredecessors,
+} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {
   type Member,
@@ -69,9 +76,11 @@ const stemOf = (name: string): string => name.replace(/(_\d+)+$/, "");
 
 /** Before generation 4, only its name tells that `room_2` has followed a removed `room`. */
 function hadEarlierType(collection: string, name: string, stored: unknown): boolean {
+  const known = listPredecessors(collection, name);
   const predecessors =
-    listPredecessors(collection).get(name) ??
-    describeCollection(collection).removed.filter((old) => stemOf(old) === stemOf(name));
+    known.length > 0
+      ? known
+      : describeCollection(collection).removed.filter((old) => stemOf(old) === stemOf(name));
   const has = (member: string): boolean => memberOf(stored, member) !== undefined;
   return !has(name) && predecessors.some(has);
 }
@@ -95,7 +104,7 @@ function makeEarlier(
   time: number,
   erased: Set<string>,
 ): Earlier {
-  const {removed, replaced} = describeCollection(collection);
+  const {removed} = describeCollection(collection);
   return {
     shown: toCurrentForm(collection, shown),
     stored: toCurrentForm(collection, stored),
@@ -106,7 +115,7 @@ function makeEarlier(
       .filter((name) => hadEarlierType(collection, name, renameMembers(collection, stored))),
     retired: new Map(
       entriesOf(renameMembers(collection, shown)).filter(
-        ([name]) => removed.includes(name) || replaced.has(name),
+        ([name]) => removed.includes(name) || isReplaced(collection, name),
       ),
     ),
   };
@@ -139,22 +148,25 @@ function describeRemoved(collection: string, name: string, value: unknown): stri
 /** Returns why the earlier value of a member cannot come back, or "". */
 function findLoss(member: Member, {called, earlier, present, titles}: Task): string {
   const {name, label, isOwner, scope} = member;
-  const {defaults, replaced, required} = describeCollection(scope.name);
+
   const value = valueIn(earlier.shown, member);
   const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
-  const isRequired = required.includes(name) && !member.isPrivate;
+  const isRequired = isAlwaysStored(scope.name, name) && !member.isPrivate;
   if (
     present &&
     (!isTaken ||
       !mayChange(scope.name, name) ||
       isConcealed(member) ||
-      replaced.has(name) ||
+      isReplaced(scope.name, name) ||
       (value === undefined && isRequired) ||
       earlier.converted.includes(name))
   )
     return t.restore.stays(label);
   if (!isTaken)
-    return isSame(value, isOwner ? me.value?.organisation : defaults.get(name))
+    return isSame(
+      value,
+      isOwner ? me.value?.organisation : findColumn(scope.name, name)?.stored_default,
+    )
       ? ""
       : t.restore.isReset(label, showValue(member, value, titles));
   if (earlier.erased.has(name) && findDigests(memberOf(earlier.stored, name)).length > 0)
@@ -216,12 +228,12 @@ function makeRestoration(
 ): Restoration {
   const called = present ? findUpdate(collection) : findCreate(collection);
   if (!called) throw new Error(t.restore.notAllowed);
-  const {computed, removed} = describeCollection(collection);
+  const {removed} = describeCollection(collection);
   const members = listMembers(collection).filter(
     (one) =>
       !isRevision(one) &&
       !isSignOff(one) &&
-      !computed.has(one.name) &&
+      !isComputed(collection, one.name) &&
       !isSame(valueIn(earlier.shown, one), valueIn(present?.shown, one)),
   );
   const task = {called, earlier, present, titles};
@@ -234,7 +246,7 @@ function makeRestoration(
       before: valueIn(present?.shown, member),
       after: valueIn(earlier.shown, member),
     }));
-  const signOffs = describeCollection(collection).signs.filter((one) =>
+  const signOffs = describeCollection(collection).sign_offs.filter((one) =>
     listGivenSignOffs(collection, present?.stored).includes(one)
       ? differences.length > 0
       : listGivenSignOffs(collection, earlier.stored).includes(one),

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // Shows the sign-offs of a record, and gives one.
+import type {RegisterSignOff} from "jotchain/api";
 import {WrongPassphraseError} from "jotchain/errors";
 import {findDigests} from "jotchain/disclosures";
-import {isSignedMember} from "jotchain/sign_offs";
 import type {Row, Signature} from "jotchain/types";
 import type {VNode} from "preact";
 import {useLayoutEffect} from "preact/hooks";
 import {describeFailure} from "../forms/refusals";
 import {revisionOf} from "../forms/revisions";
+import {findColumn} from "../registers/columns";
 import {listDerivedLabels} from "../registers/derived";
 import type {Member} from "../registers/members";
 import type {Titles} from "../registers/titles";
 import {formatInstant} from "../registers/types/instant";
 import {save} from "../state/changes";
-import {type SignOff, describeCollection, memberOf, textOf} from "../state/descriptions";
+import {describeCollection, memberOf, textOf} from "../state/descriptions";
 import {me} from "../state/network";
 import {linkToRecord} from "../state/router";
 import {client, isInTerminal, reopeners} from "../state/session";
@@ -64,11 +65,11 @@ function Confirmation(): VNode {
 }
 
 /** The action names the revision that the sheet shows, so it fails for any other content. */
-function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: SignOff}): VNode {
+function SignSheet({offer, sign, ...shown}: Shown & {offer: Offer; sign: RegisterSignOff}): VNode {
   const {record, value} = shown;
   const {collection, key, title} = record;
   const isSigned = ({name}: Member): boolean =>
-    isSignedMember(describeCollection(collection).entry, name);
+    !["automatic", "initial", "sign_off"].includes(findColumn(collection, name)?.origin ?? "");
   const hidden = shown.members.filter(
     (member) => isSigned(member) && findDigests(memberOf(value, member.name)).length > 0,
   );
@@ -140,8 +141,8 @@ function State({claim, signature}: StateProps): VNode {
 
 export function SignOffs(props: Shown & {signatures?: Signatures; offers: Offer[]}): VNode | null {
   const {signatures, offers, ...shown} = props;
-  const {signs} = describeCollection(shown.record.collection);
-  const open = (offer: Offer, sign: SignOff): void =>
+  const {sign_offs: signs} = describeCollection(shown.record.collection);
+  const open = (offer: Offer, sign: RegisterSignOff): void =>
     offer.verb === "sign"
       ? showDialog(<SignSheet {...shown} offer={offer} sign={sign} />)
       : openActionOn(offer, shown.record);

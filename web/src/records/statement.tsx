@@ -4,7 +4,7 @@ import type {VNode} from "preact";
 import {useEffect, useId, useState} from "preact/hooks";
 import {listDerivedLabels} from "../registers/derived";
 import {listCollections} from "../state/collections";
-import {describeCollection} from "../state/descriptions";
+import {describeCollection, hasPrivate} from "../state/descriptions";
 import {me, network, organisations} from "../state/network";
 import {walletId} from "../state/session";
 import {language, t} from "../texts";
@@ -164,8 +164,8 @@ function StatementSheet({collection}: {collection: string}): VNode {
           ))}
         </fieldset>
       )}
-      {chosen.some((name) => describeCollection(name).isOwned) && <OwnerField />}
-      {chosen.some((name) => describeCollection(name).hasPrivate) && (
+      {chosen.some((name) => describeCollection(name).owned) && <OwnerField />}
+      {chosen.some(hasPrivate) && (
         <Choice name="private" label={words.private} hint={words.privateHint} />
       )}
       <Choice name="files" label={words.files} hint={words.filesHint} />

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The colours of choices are the labels of a language for private use.
-import {findLabel} from "./places";
+// The colours that a choice can have.
+import type {RegisterChoice} from "jotchain/api";
 
 export const COLOURS = [
   "grey",
@@ -14,8 +14,5 @@ export const COLOURS = [
 ] as const;
 export type Colour = (typeof COLOURS)[number];
 
-/** `column` is COLLECTION.COLUMN. */
-export function findColour(contract: unknown, column: string, choice: string): Colour | undefined {
-  const label = findLabel(contract, "x-colour", `${column}=${choice}`);
-  return COLOURS.find((colour) => label === `tint-${colour}`);
-}
+export const colourOf = (choice?: RegisterChoice): Colour | undefined =>
+  COLOURS.find((colour) => choice?.colour === `tint-${colour}`);

@@ -1,26 +1,78 @@
 // SPDX-License-Identifier: Apache-2.0
-// A change of type gives a column a new member, such as `room_2` for `room`.  People know only the
-// column.  This file follows src/language/registers/table.hpp.
+// The columns of a table, and the names under which records have them.  A change of type gives a
+// column a new member, such as `room_2` for `room`.  People know only the column.
+import type {RegisterChoice, RegisterColumn, RegisterLineage, RegisterTable} from "jotchain/api";
 import {isObject} from "jotchain/encoding";
-import {describeCollection, entriesOf, memberOf, textsOf} from "../state/descriptions";
+import {describeCollection, memberOf} from "../state/descriptions";
 
-/** Returns the earlier members of each column that has any, the newest first. */
-export function listPredecessors(collection: string): Map<string, string[]> {
-  const {entry, replaced, was} = describeCollection(collection);
-  const columns = new Map(
-    [...replaced].map(([old, next]) => [next, [old].concat(was.get(old) ?? [])]),
-  );
-  for (const [member, names] of entriesOf(memberOf(entry, "predecessors")))
-    columns.set(member, [...(columns.get(member) ?? []), ...textsOf(names)]);
-  for (const name of [...columns.values()].flat()) columns.delete(name);
-  return columns;
+/** Finds a column, or a part of one such as `readings.nominal`. */
+export function findColumnIn(
+  table: RegisterTable | undefined,
+  path: string,
+): RegisterColumn | undefined {
+  const search = (columns: RegisterColumn[] = []): RegisterColumn | undefined =>
+    columns.find((one) => one.path === path) ??
+    (columns.length > 0
+      ? search(columns.find((one) => path.startsWith(`${one.path}.`))?.parts)
+      : undefined);
+  return search(table?.columns);
 }
+
+export const findColumn = (collection: string, path: string): RegisterColumn | undefined =>
+  findColumnIn(describeCollection(collection), path);
+
+export const findChoice = (
+  column: {choices: RegisterChoice[]} | undefined,
+  value: unknown,
+): RegisterChoice | undefined => column?.choices.find((one) => one.value === value);
+
+/** Whether the contract computes the column, and stores the result. */
+export const isComputed = (collection: string, column: string): boolean =>
+  findColumn(collection, column)?.origin === "computed";
+
+/** Returns the formula of each computed column. */
+export const listFormulas = (collection: string): [string, string][] =>
+  describeCollection(collection)
+    .columns.filter(({origin}) => origin === "computed")
+    .map(({name, formula}) => [name, formula]);
+
+/** Whether the column can no longer be changed, because its values move to a successor. */
+export const isReplaced = (collection: string, column: string): boolean =>
+  !!findColumn(collection, column)?.successor;
+
+export const listReplaced = (collection: string): RegisterColumn[] =>
+  describeCollection(collection).columns.filter(({successor}) => successor);
+
+/** Whether forms no longer offer this choice. */
+export const isRetiredChoice = (collection: string, column: string, value: unknown): boolean =>
+  !!findChoice(findColumn(collection, column), String(value))?.retired;
+
+/** Returns what a stored record shows for the columns that it lacks. */
+export const listStoredDefaults = (collection: string): [string, unknown][] =>
+  describeCollection(collection)
+    .columns.filter((one) => one.stored_default !== undefined)
+    .map((one) => [one.name, one.stored_default]);
+
+export const findLineage = (collection: string, column: string): RegisterLineage | undefined =>
+  describeCollection(collection).lineages.find((one) => one.column === column);
+
+/** Returns the names that the column had before it got its present type, the newest first. */
+export const listPredecessors = (collection: string, column: string): string[] =>
+  findLineage(collection, column)?.predecessors ?? [];
+
+/** Returns the names that any column of the table had before it was renamed. */
+export const listFormerNames = (collection: string): string[] =>
+  describeCollection(collection).lineages.flatMap((one) => one.former_names);
+
+/** Follows a renaming, but no change of type. */
+export const findPresentName = (collection: string, name: string): string =>
+  describeCollection(collection).lineages.find((one) => one.former_names.includes(name))?.column ??
+  name;
 
 /** Returns the newest member of the column that was stored under this name. */
-export function columnOf(collection: string, stored: string): string {
-  const columns = [...listPredecessors(collection), ...describeCollection(collection).was];
-  return columns.find(([, names]) => names.includes(stored))?.[0] ?? stored;
-}
+export const columnOf = (collection: string, stored: string): string =>
+  describeCollection(collection).lineages.find((one) => one.predecessors.includes(stored))
+    ?.column ?? findPresentName(collection, stored);
 
 /** Returns the name under which a record has the value of a column. */
 export const findStoredName = (
@@ -28,11 +80,9 @@ export const findStoredName = (
   column: string,
   stored: unknown,
 ): string | undefined =>
-  [
-    ...(describeCollection(collection).was.get(column) ?? []),
-    column,
-    ...(listPredecessors(collection).get(column) ?? []),
-  ].find((name) => memberOf(stored, name) !== undefined);
+  (findLineage(collection, column)?.stored_names ?? [column]).find(
+    (name) => memberOf(stored, name) !== undefined,
+  );
 
 /** Gives a stored record one member for each column.  Its value can have an earlier type. */
 export function joinColumns(collection: string, stored: unknown): unknown {
@@ -47,32 +97,28 @@ export function joinColumns(collection: string, stored: unknown): unknown {
 
 /** Returns the columns whose value has moved to their present member between two versions. */
 export const listConverted = (collection: string, older: unknown, newer: unknown): string[] =>
-  [...listPredecessors(collection)]
-    .filter(([column, earlier]) => {
+  describeCollection(collection)
+    .lineages.filter(({column, predecessors: earlier}) => {
       const [from, to] = [older, newer].map((one) => findStoredName(collection, column, one));
       return from && to && earlier.includes(from) && !earlier.includes(to);
     })
-    .map(([column]) => column)
+    .map(({column}) => column)
     .filter((column) => !describeCollection(collection).removed.includes(column));
 
-/**
- * A check demands a column that has become required, or has changed its type.  Until a conversion
- * ends, it accepts a record that has only the old member.
- */
-export function isRequiredByCheck(collection: string, column: string): boolean {
-  const required = `exists(${column})`;
-  const checks = textsOf(memberOf(describeCollection(collection).entry, "checks"));
-  const old = [...describeCollection(collection).replaced].find(([, next]) => next === column)?.[0];
-  const open = [`${required} || exists(${old})`, `${required} || revision > 1`];
-  return checks.some((check) => check === required || (!!old && open.includes(check)));
-}
-
 export const isRequiredColumn = (collection: string, column: string): boolean =>
-  describeCollection(collection).required.includes(column) || isRequiredByCheck(collection, column);
+  (findColumn(collection, column)?.presence ?? "optional") !== "optional";
+
+/** Whether no stored record lacks the column. */
+export const isAlwaysStored = (collection: string, column: string): boolean =>
+  findColumn(collection, column)?.presence === "always_stored";
+
+/** A check demands a column that has become required, or has changed its type. */
+export const isRequiredByCheck = (collection: string, column: string): boolean =>
+  isRequiredColumn(collection, column) && !isAlwaysStored(collection, column);
 
 /** After a change of type, a record that lacks a required value can go on without it. */
 export const mayStayEmpty = (collection: string, column: string): boolean =>
-  listPredecessors(collection).has(column);
+  listPredecessors(collection, column).length > 0;
 
 /** Takes the number from a name that a change of type has made. */
 export function withoutNumber(collection: string, name: string): string {

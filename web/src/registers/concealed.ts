@@ -6,7 +6,6 @@ import {
   describeCollection,
   hasDeclaredRights,
   listDescriptions,
-  memberOf,
   savedViews,
 } from "../state/descriptions";
 import {nameRegister} from "../state/registers";
@@ -36,10 +35,8 @@ export const listConcealed = (collection: string): Member[] =>
 
 effect(() => {
   concealedViews.value = savedViews.value
-    .filter(({collection, where}) =>
-      listConcealed(collection).some(({name}) =>
-        where.some((condition) => memberOf(condition, "member") === name),
-      ),
+    .filter(({table, where}) =>
+      listConcealed(table).some(({name}) => where.some(({member}) => member === name)),
     )
-    .map(({collection, name}) => `${collection}/${name}`);
+    .map(({table, name}) => `${table}/${name}`);
 });

@@ -1,39 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the labels for the names in a contract, also in one that is only proposed.
-import type {Contract, Schema} from "jotchain/types";
+import type {Register, RegisterAction, RegisterColumn, RegisterTable} from "jotchain/api";
+import type {Schema} from "jotchain/types";
 import {
-  contracts,
   describeCollection,
-  entriesOf,
-  itemsOf,
+  findContract,
+  findTable,
   memberOf,
   nameSkipAction,
   textOf,
   textsOf,
 } from "../state/descriptions";
-import {language, t} from "../texts";
+import {t} from "../texts";
 import "../texts/en_columns";
 import {inWords} from "../texts/format";
-import {findLabel, plainSchemaOf} from "./places";
-import {propertiesOf} from "./properties";
+import {findChoice, findColumnIn} from "./columns";
+import {plainSchema} from "./plain_schema";
 
 const TOKENS = /"(?:[^"\\]|\\.)*"|!?exists\([\w.]+\)|[A-Za-z_][\w.]*|&&|\|\||[=!<>]=|[()]/g;
 const SIGNS = {"==": "=", "!=": "≠", "<=": "≤", ">=": "≥"};
-
-export const entryOf = (contract: unknown, table: string): unknown =>
-  memberOf(memberOf(contract, "collections"), table);
-
-/** Returns the schemas of the stored and the derived columns. */
-export function listSchemas(contract: unknown, table: string): Map<string, Schema> {
-  const entry = entryOf(contract, table);
-  const schemas = propertiesOf(memberOf(entry, "schema"));
-  for (const one of itemsOf(memberOf(entry, "derived")))
-    schemas.set(textOf(memberOf(one, "name")), Object(memberOf(one, "schema")));
-  return schemas;
-}
-
-const describedIn = (contract: unknown, action: string): unknown =>
-  memberOf(memberOf(memberOf(contract, "description"), "actions"), action);
 
 /** Returns the column with which a source compares the literal between these parts, or "". */
 const findComparedPath = (before: string, after: string): string =>
@@ -41,10 +26,10 @@ const findComparedPath = (before: string, after: string): string =>
 
 export class ContractWords {
   /** The first of these versions that has a thing gives its label. */
-  constructor(private readonly versions: unknown[]) {}
+  constructor(private readonly versions: (Register | undefined)[]) {}
 
   table(name: string): string {
-    return findLabel(this.#withTable(name), language.value, name) ?? inWords(name);
+    return this.#findTable(name)?.label || inWords(name);
   }
 
   /** `path` is, for example, `fee` or `lines[].price`. */
@@ -52,37 +37,34 @@ export class ContractWords {
     const steps = path.replaceAll("[]", "").split(".");
     const version = this.#withColumn(table, steps[0]);
     return steps
-      .map((name, at) => {
-        const key = [table, ...steps.slice(0, at + 1)].join(".");
-        return findLabel(version, language.value, key) ?? inWords(name);
-      })
+      .map(
+        (name, at) =>
+          findColumnIn(version, steps.slice(0, at + 1).join("."))?.label || inWords(name),
+      )
       .join(": ");
   }
 
   choice(table: string, column: string, value: string): string {
-    const key = `${table}.${column}=${value}`;
-    return findLabel(this.#withColumn(table, column), language.value, key) ?? value;
+    return findChoice(this.#findColumn(table, column), value)?.label || value;
   }
 
   action(name: string): string {
-    const version = this.versions.find((one) => describedIn(one, name));
-    return findLabel(version, language.value, name) ?? this.generatedAction(name) ?? inWords(name);
+    return this.#findAction(name)?.label || (this.generatedAction(name) ?? inWords(name));
   }
 
   /** Returns undefined for an action that a developer has written. */
   generatedAction(name: string): string | undefined {
     const numbered = this.versions
-      .flatMap((one) => entriesOf(memberOf(one, "collections")))
-      .find(([table, entry]) => memberOf(entry, "number") && nameSkipAction(table) === name);
-    if (numbered) return t.verbs.skip(this.table(numbered[0]));
-    const action = this.versions.map((one) => describedIn(one, name)).find(Boolean);
-    const verb = Object.entries(t.verbs).find(([one]) => one === memberOf(action, "verb"));
-    return verb?.[1](this.table(textOf(memberOf(action, "collection"))));
+      .flatMap((one) => one?.tables ?? [])
+      .find((table) => table.number_pattern !== undefined && nameSkipAction(table.name) === name);
+    if (numbered) return t.verbs.skip(this.table(numbered.name));
+    const action = this.#findAction(name);
+    if (action && action.verb !== "written") return t.verbs[action.verb](this.table(action.table));
   }
 
   /** Returns the schema of the plain value, which is empty if there is no such column. */
   schema(table: string, column: string): Schema {
-    return Object(plainSchemaOf(listSchemas(this.#withColumn(table, column), table).get(column)));
+    return Object(plainSchema(Object(this.#findColumn(table, column)?.schema)));
   }
 
   /** Writes a formula or a condition of the source with labels and words. */
@@ -112,7 +94,7 @@ export class ContractWords {
   }
 
   #isTable(scope: string, name: string): boolean {
-    return !!this.#withTable(name) && !this.#withColumn(scope, name);
+    return !!this.#findTable(name) && !this.#withColumn(scope, name);
   }
 
   #labelSteps(table: string, [name, ...rest]: string[]): string[] {
@@ -132,17 +114,25 @@ export class ContractWords {
     return String(this.schema(table, column).format).split(":")[1] ?? "";
   }
 
-  #withTable(name: string): unknown {
-    return this.versions.find((one) => entryOf(one, name));
+  #findTable(name: string): RegisterTable | undefined {
+    return this.versions.map((one) => findTable(one, name)).find(Boolean);
   }
 
-  #withColumn(table: string, name: string): unknown {
-    return this.versions.find((one) => listSchemas(one, table).has(name));
+  #findAction(name: string): RegisterAction | undefined {
+    return this.versions.flatMap((one) => one?.actions ?? []).find((one) => one.name === name);
+  }
+
+  /** Returns the first version of the table that has the column. */
+  #withColumn(table: string, name: string): RegisterTable | undefined {
+    return this.versions
+      .map((one) => findTable(one, table))
+      .find((one) => one?.columns.some((column) => column.name === name));
+  }
+
+  #findColumn(table: string, name: string): RegisterColumn | undefined {
+    return findColumnIn(this.#withColumn(table, name), name);
   }
 }
-
-export const findContract = (name: unknown): Contract | undefined =>
-  contracts.value.find((one) => one.name === name);
 
 /** Writes a formula or a check of a registered table with labels. */
 export const labelExpression = (table: string, source: string): string =>

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The derived columns of a table.  Only the node computes them.  `listMembers` leaves them out, so
 // forms, imports and histories never see one.
-import {describeCollection, itemsOf, memberOf, textOf, textsOf} from "../state/descriptions";
+import type {RegisterColumn} from "jotchain/api";
+import {describeCollection} from "../state/descriptions";
 import {type Topic, notify} from "../state/events";
 import {mayRead} from "../state/network";
 import {listReadRules} from "../state/rights";
 import {writeToday} from "../texts/format";
+import {findColumn} from "./columns";
 import {labelExpression} from "./contract_words";
 import {type Member, listMembers, readMember} from "./members";
 import {listTestedTables} from "./paths";
@@ -23,18 +25,18 @@ setInterval(() => {
   today = writeToday();
 }, DAY_CHECK_MS);
 
-const listEntries = (collection: string): unknown[] =>
-  itemsOf(memberOf(describeCollection(collection).entry, "derived"));
+const listDerived = (collection: string): RegisterColumn[] =>
+  describeCollection(collection).columns.filter(({origin}) => origin === "derived");
 
 /** Puts the derived columns at their places among the members. */
 export function withDerived(collection: string, members: Member[]): Member[] {
   const all = [...members];
-  for (const entry of listEntries(collection)) {
-    const [name, after] = ["name", "after"].map((part) => textOf(memberOf(entry, part)));
-    if (all.some((one) => one.name === name)) continue;
-    all.splice(all.findIndex((one) => one.name === after) + 1, 0, {
-      ...readMember(scopeOfCollection(collection), [name], memberOf(entry, "schema")),
-      isPrivate: !!memberOf(entry, "private"),
+  const {columns} = describeCollection(collection);
+  for (const [at, column] of columns.entries()) {
+    if (column.origin !== "derived" || all.some(({name}) => name === column.name)) continue;
+    all.splice(all.findIndex(({name}) => name === columns[at - 1]?.name) + 1, 0, {
+      ...readMember(scopeOfCollection(collection), [column.name], column.schema),
+      isPrivate: column.private,
       isDerived: true,
     });
   }
@@ -45,11 +47,8 @@ export const listDerivedLabels = (collection: string): string[] =>
   withDerived(collection, []).map(({label}) => label);
 
 /** Returns the formula of a computed or a derived column with labels, or else "". */
-export function showFormula(collection: string, name: string): string {
-  const derived = listEntries(collection).find((one) => memberOf(one, "name") === name);
-  const source = describeCollection(collection).computed.get(name) ?? memberOf(derived, "formula");
-  return labelExpression(collection, textOf(source));
-}
+export const showFormula = (collection: string, name: string): string =>
+  labelExpression(collection, findColumn(collection, name)?.formula ?? "");
 
 /** `path` is `MEMBER`, `REFERENCE.MEMBER` or `COLLECTION.MEMBER`. */
 function findInput(collection: string, [first, ...rest]: string[]): Member | undefined {
@@ -62,8 +61,8 @@ export function listInputs({name, scope}: Member): Member[] {
   const words = new Set([name]);
   // The loop also visits the words that it adds.
   for (const used of words) {
-    const entry = listEntries(scope.name).find((one) => memberOf(one, "name") === used);
-    for (const [word] of textOf(memberOf(entry, "formula")).matchAll(FORMULA_WORD)) words.add(word);
+    const formula = listDerived(scope.name).find((one) => one.name === used)?.formula ?? "";
+    for (const [word] of formula.matchAll(FORMULA_WORD)) words.add(word);
   }
   return [...words].flatMap((word) => findInput(scope.name, word.split(".", 2)) ?? []);
 }
@@ -71,21 +70,18 @@ export function listInputs({name, scope}: Member): Member[] {
 /** Returns the derived column that is just the sum of a column of the records with this reference. */
 export function findSumOf(column: Member, reference: Member): string | undefined {
   const sum = `sum(${column.scope.name}.${column.name} by ${reference.name})`;
-  const entry = listEntries(reference.target ?? "").find((one) => memberOf(one, "formula") === sum);
-  return textOf(memberOf(entry, "name")) || undefined;
+  return listDerived(reference.target ?? "").find(({formula}) => formula === sum)?.name;
 }
 
 export const readsOtherRecords = (collection: string, column: string): boolean =>
-  listEntries(collection).some(
-    (entry) => memberOf(entry, "name") === column && textsOf(memberOf(entry, "reads")).length > 0,
-  );
+  !!findColumn(collection, column)?.linked_tables.length;
 
 /** Returns the events after which a result, or a condition on other records, can differ. */
 export function listDerivedTopics(collection: string): Topic[] {
-  const entries = listEntries(collection);
-  const read = entries.flatMap((entry) => textsOf(memberOf(entry, "reads")));
+  const derived = listDerived(collection);
+  const read = derived.flatMap((one) => one.linked_tables);
   const tested = [collection, ...read].flatMap(listTestedTables);
-  return [...(entries.length > 0 ? [NEW_DAY] : []), ...read, ...tested];
+  return [...(derived.length > 0 ? [NEW_DAY] : []), ...read, ...tested];
 }
 
 export const isStoredPrivately = ({isPrivate, isDerived}: Member): boolean =>

@@ -5,6 +5,7 @@ import {fileLimits} from "jotchain/file_values";
 import type {Collection, Schema} from "jotchain/types";
 import {describeCollection, entriesOf, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {functions} from "../state/network";
+import {findPresentName, listStoredDefaults} from "./columns";
 import {plainSchema} from "./plain_schema";
 import {isPrivate, propertiesOf} from "./properties";
 import {compareNames, findTarget, isShownAsPrivate, unwrapParams} from "./schema";
@@ -67,7 +68,7 @@ export function readMember(scope: Scope, path: string[], declared: unknown): Mem
     label: labelIn(scope, path, target),
     type: typeOf(schema, name, scope),
     isPrivate: isShownAsPrivate(outer) || isPrivate(inner),
-    isOwner: path.join() === "owner" && describeCollection(scope.name).isOwned,
+    isOwner: path.join() === "owner" && describeCollection(scope.name).owned,
     members: fileLimits(item) ? [] : readMembers(scope, path, [...propertiesOf(item)]),
   };
 }
@@ -110,7 +111,7 @@ export const isRevision = ({scope, path}: Member): boolean =>
   scope.isDescribed && path.join() === "revision";
 
 export const isSignOff = ({scope, path}: Member): boolean =>
-  describeCollection(scope.name).signs.some(({name}) => name === path.join("."));
+  describeCollection(scope.name).sign_offs.some(({name}) => name === path.join("."));
 
 /** Returns the records that the value of a member refers to, at any depth. */
 export function listReferences(member: Member, value: unknown): [string, string][] {
@@ -135,22 +136,17 @@ export const withInnerReferences = (members: Member[]): Member[] =>
 /** Gives the members of a stored record their present names, as the contract does when it reads. */
 export function renameMembers(collection: string, stored: unknown): unknown {
   if (!isObject(stored)) return stored;
-  const names = new Map(
-    [...describeCollection(collection).was].flatMap(([name, former]) =>
-      former.map((one) => [one, name] as const),
-    ),
-  );
   return Object.fromEntries(
-    Object.entries(stored).map(([name, value]) => [names.get(name) ?? name, value]),
+    Object.entries(stored).map(([name, value]) => [findPresentName(collection, name), value]),
   );
 }
 
 /** Lists show this form of a record, and its history shows what was stored. */
 export function toCurrentForm(collection: string, stored: unknown): unknown {
   if (!isObject(stored)) return stored;
-  const {defaults, removed} = describeCollection(collection);
+  const {removed} = describeCollection(collection);
   return Object.fromEntries(
-    [...defaults, ...entriesOf(renameMembers(collection, stored))].filter(
+    [...listStoredDefaults(collection), ...entriesOf(renameMembers(collection, stored))].filter(
       ([name]) => !removed.includes(name),
     ),
   );

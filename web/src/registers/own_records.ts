@@ -1,17 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // Records that belong to people.  The column `account` has a wallet, whose name is the record's key.
 import {computed} from "@preact/signals";
-import {
-  type Description,
-  itemsOf,
-  listDescriptions,
-  memberOf,
-  textOf,
-  textsOf,
-} from "../state/descriptions";
+import type {RegisterCondition} from "jotchain/api";
+import {type Description, listDescriptions, memberOf, textOf} from "../state/descriptions";
 import {VALUES_ONLY, readRecords} from "../state/records";
-import {propertiesOf} from "./properties";
-import {readRight} from "./rights";
+import {findColumnIn, findPresentName} from "./columns";
 import {findTitles, ignoreUnknown, showKeyBeside} from "./titles";
 
 const ACCOUNT = "account";
@@ -22,20 +15,19 @@ export type PersonalTable = {collection: string; column: string; roles: string[]
 export type OwnRecord = PersonalTable & {key: string; title: string; wallet: string};
 
 function readPersonalTable(table: Description): PersonalTable[] {
-  const column = [...table.was].find(([, former]) => former.includes(ACCOUNT))?.[0] ?? ACCOUNT;
+  const column = findPresentName(table.name, ACCOUNT);
+  const account = findColumnIn(table, column);
   const isPersonal =
     table.key.length === 1 &&
-    memberOf(propertiesOf(table.schema).get(column), "format") === "wallet" &&
-    textsOf(memberOf(table.entry, "unique")).includes(column) &&
-    !table.required.includes(column);
+    memberOf(account?.schema, "format") === "wallet" &&
+    account?.unique &&
+    account.presence !== "always_stored";
   if (!isPersonal) return [];
-  const isOwn = (condition: unknown): boolean =>
-    Object.entries({member: column, op: "eq", variable: "caller"}).every(
-      ([part, value]) => memberOf(condition, part) === value,
-    );
-  const roles = itemsOf(memberOf(table.rights, "read"))
-    .map(readRight)
-    .flatMap((right) => (right.where.some(isOwn) ? right.roles : []));
+  const isOwn = ({member, op, variable}: RegisterCondition): boolean =>
+    member === column && op === "eq" && variable === "caller";
+  const roles = (table.rights?.read ?? []).flatMap((right) =>
+    right.where.some(isOwn) ? right.roles : [],
+  );
   return [{collection: table.name, column, roles: [...new Set(roles)]}];
 }
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The tables and views of the user's job.  This only arranges the menu and Home, and protects nothing.
 import type {LedgerFunction} from "jotchain/types";
+import {findCertificateKind} from "../state/certificates";
 import {listCollections, listViews} from "../state/collections";
 import {
   describeAction,
   describeCollection,
-  findCertificateKind,
   isDeclared,
   listDescriptions,
   savedViews,
@@ -57,11 +57,12 @@ export function listOwnTables(): ReturnType<typeof listCollections> {
 
 /** A view of what waits for one person is no part of the job of someone for whom nothing waits. */
 export function isOwnView(table: string, view: string): boolean {
-  const isMeant = (one: {collection: string; name: string}): boolean =>
-    one.collection === table && one.name === view;
-  const {attention, where} = savedViews.value.find(isMeant) ?? {};
+  const {attention, where} =
+    savedViews.value.find((one) => one.table === table && one.name === view) ?? {};
   return (
-    !attention || !JSON.stringify(where).includes('"caller"') || waitingViews.value.some(isMeant)
+    !attention ||
+    !JSON.stringify(where).includes('"caller"') ||
+    waitingViews.value.some(({collection, name}) => collection === table && name === view)
   );
 }
 

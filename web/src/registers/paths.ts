@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A condition can follow references, as in `licence.holder.district`.
-import {describeCollection, isDeclared, memberOf, savedViews, textOf} from "../state/descriptions";
+import {describeCollection, isDeclared, savedViews} from "../state/descriptions";
 import {listReadRules} from "../state/rights";
+import {isComputed} from "./columns";
 import {type Member, findMember, listMembers} from "./members";
 import {scopeOfCollection} from "./scope";
 
@@ -35,13 +36,13 @@ export function listWithPaths<M extends Member>(
   list: (table: string) => M[],
   references: Member[] = [],
 ): M[] {
-  const {computed, contract} = describeCollection(collection);
+  const {contract} = describeCollection(collection);
   const own = list(collection);
   const followed = own.filter(
     ({name, isList, target = ""}) =>
       references.length < REFERENCES_MAX &&
       !isList &&
-      !computed.has(name) &&
+      !isComputed(collection, name) &&
       isDeclared(target) &&
       describeCollection(target).contract === contract,
   );
@@ -53,12 +54,12 @@ export function listWithPaths<M extends Member>(
 
 /** Returns the tables whose changes can move a record into or out of a view or the user's rights. */
 export const listTestedTables = (collection: string): string[] =>
-  [...listReadRules(collection), ...savedViews.value.filter((one) => one.collection === collection)]
+  [...listReadRules(collection), ...savedViews.value.filter((one) => one.table === collection)]
     .flatMap(({where}) => where)
     .flatMap(
       (one) =>
-        textOf(memberOf(one, "collection")) ||
-        listPathSteps(collection, textOf(memberOf(one, "member")))
+        one.collection ||
+        listPathSteps(collection, one.member ?? "")
           .slice(1)
           .map(({scope}) => scope.name),
     );

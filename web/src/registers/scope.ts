@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds what a contract says about a member or an argument: its label, its hint and its place.
+import {computed} from "@preact/signals";
+import type {RegisterArgument, RegisterColumn} from "jotchain/api";
 import type {LedgerFunction} from "jotchain/types";
 import {
   type Verb,
   contracts,
   describeAction,
   describeCollection,
-  itemsOf,
-  memberOf,
-  singularOf,
-  textOf,
+  findContract,
+  findContractOfAction,
+  findRegisterAction,
 } from "../state/descriptions";
+import {singularOf} from "../state/labels";
 import {givenLabels, inWords, labelOf} from "../texts/format";
-import {type Colour, findColour} from "./choice_colours";
-import {withoutNumber} from "./columns";
-import {propertyOf, targetOf} from "./properties";
+import {type Colour, colourOf} from "./choice_colours";
+import {findChoice, findColumn, withoutNumber} from "./columns";
 import {readTimeZone} from "./time_zone";
 
 /** The members of a collection, or the arguments of an action. */
@@ -27,8 +28,6 @@ export type Scope = {
   /** For a generated action.  Its argument `record` has the members of the collection. */
   verb?: Verb;
 };
-
-const LOOKUP_DEPTH_MAX = 16;
 
 export const NO_SCOPE: Scope = {name: "", order: [], isDescribed: false};
 
@@ -46,11 +45,7 @@ export function scopeOf({name}: LedgerFunction): Scope {
 /** Returns the time zone that the contract of a collection or an action names, if it does. */
 export function zoneOf(name: string): string | undefined {
   const owner = describeCollection(name).contract;
-  return readTimeZone(
-    contracts.value.find((one) =>
-      owner ? one.name === owner : !one.retired && one.functions.includes(name),
-    ),
-  );
+  return readTimeZone((owner ? findContract(owner) : findContractOfAction(name))?.time_zone);
 }
 
 /** `path` has the names of the members from the top, without the indexes of lists. */
@@ -59,65 +54,62 @@ export function pathIn({verb}: Scope, path: string[]): string {
   return path.slice(isWrapped ? 1 : 0).join(".");
 }
 
+const withParts = (column: RegisterColumn): RegisterColumn[] => [
+  column,
+  ...column.parts.flatMap(withParts),
+];
+
+/** The columns and the arguments by `SCOPE.PATH`.  That of the newest contract comes first. */
+const labelled = computed(() => {
+  const found = new Map<string, RegisterArgument[]>();
+  function add(scope: string, parts: RegisterArgument[]): void {
+    for (const part of parts) {
+      const key = `${scope}.${part.path}`;
+      found.set(key, [...(found.get(key) ?? []), part]);
+    }
+  }
+  for (const {tables, actions, functions} of contracts.value) {
+    for (const {name, columns} of tables) add(name, columns.flatMap(withParts));
+    for (const one of actions) if (functions.includes(one.name)) add(one.name, one.arguments);
+  }
+  return found;
+});
+
+const listVersions = (scope: Scope, path: string[]): RegisterArgument[] =>
+  labelled.value.get(`${scope.name}.${pathIn(scope, path)}`) ?? [];
+
+/** A table that a contract has taken over keeps the labels that the new contract lacks. */
+const chooseLabel = (versions: ({label: string} | undefined)[]): string | undefined =>
+  versions.map((one) => one?.label.trim()).find(Boolean);
+
+/** Returns the label that a contract or the template gives. */
+export const findGivenLabel = (scope: Scope, path: string[]): string | undefined =>
+  chooseLabel(listVersions(scope, path)) ??
+  givenLabels.value.get(`${scope.name}.${pathIn(scope, path)}`);
+
 /** `target` is the collection that the member refers to. */
 export function labelIn(scope: Scope, path: string[], target?: string): string {
   const name = path.at(-1) ?? "";
-  const given = givenLabels.value.get(`${scope.name}.${pathIn(scope, path)}`);
+  const given = findGivenLabel(scope, path);
   if (given) return given;
   if (!scope.isDescribed) return labelOf(name);
   if (target && describeCollection(target).singular === name) return singularOf(target);
   return name === target ? labelOf(target) : inWords(withoutNumber(scope.name, name));
 }
 
-const findDerived = (collection: string, name: string): unknown =>
-  itemsOf(memberOf(describeCollection(collection).entry, "derived")).find(
-    (one) => memberOf(one, "name") === name,
-  );
+export const labelChoice = (scope: Scope, path: string[], choice: string): string =>
+  chooseLabel(listVersions(scope, path).map((one) => findChoice(one, choice))) ?? choice;
 
-/** Returns COLLECTION.COLUMN of the stored column that a lookup such as `meter.tariff` repeats. */
-export function findLookedUp(collection: string, formula: string, depth = 0): string {
-  const [first, ...rest] = formula.split(".");
-  const {schema} = describeCollection(collection);
-  if (rest.length > 0)
-    return findLookedUp(targetOf(propertyOf(schema, first)) ?? "", rest.join("."), depth);
-  const derived = findDerived(collection, first);
-  return derived && depth < LOOKUP_DEPTH_MAX
-    ? findLookedUp(collection, textOf(memberOf(derived, "formula")), depth + 1)
-    : `${collection}.${first}`;
-}
-
-export function labelChoice(scope: Scope, path: string[], choice: string): string {
-  const column = pathIn(scope, path);
-  const labels = givenLabels.value;
-  return (
-    labels.get(`${scope.name}.${column}=${choice}`) ??
-    labels.get(`${findLookedUp(scope.name, column)}=${choice}`) ??
-    choice
-  );
-}
-
-export function colourChoice(scope: Scope, path: string[], choice: string): Colour | undefined {
-  const owner = describeCollection(scope.name).contract;
-  const contract = contracts.value.find(({name}) => name === owner);
-  return findColour(contract, findLookedUp(scope.name, pathIn(scope, path)), choice);
-}
-
-/** Returns the comment of the source, unless the labels have one for the user's language. */
-const chooseComment = (name: string, written: unknown): string =>
-  givenLabels.value.get(`comment:${name}`) ?? textOf(written);
+export const colourChoice = (scope: Scope, path: string[], choice: string): Colour | undefined =>
+  colourOf(findChoice(findColumn(scope.name, pathIn(scope, path)), choice));
 
 export const commentOfCollection = (name: string): string =>
-  chooseComment(name, describeCollection(name).text);
-export const commentOfAction = ({name, description}: LedgerFunction): string =>
-  chooseComment(name, description);
+  describeCollection(name).comment.trim();
+export const commentOfAction = ({name, description = ""}: LedgerFunction): string =>
+  findRegisterAction(name)?.comment.trim() || description;
 
-export function hintIn(scope: Scope, path: string[]): string {
-  const column = pathIn(scope, path);
-  const written =
-    describeCollection(scope.name).hints.get(column) ??
-    memberOf(findDerived(scope.name, column), "hint");
-  return scope.isDescribed ? chooseComment(`${scope.name}.${column}`, written) : "";
-}
+export const hintIn = (scope: Scope, path: string[]): string =>
+  (scope.isDescribed && listVersions(scope, path).at(0)?.comment.trim()) || "";
 
 /** Names that the source does not list come last. */
 export function rankIn(scope: Scope, path: string[]): number {

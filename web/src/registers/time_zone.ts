@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The zone in which people type and read the times of a register.  A contract names it as a label
-// in a language for private use.  Without one, `zone` is undefined, and that of the user applies.
-import {partOf, textsIn} from "jotchain/certificate_kinds";
+// The zone in which people type and read the times of a register.  If its contract names none,
+// `zone` is undefined, and that of the user applies.
 import {keepByKey} from "../texts/locale_spelling";
 
 const MINUTE_MS = 60_000;
@@ -18,11 +17,9 @@ const findOffsetFormat = keepByKey((timeZone: string) => {
 
 export const findOwnZone = (): string => new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-export function readTimeZone(contract: unknown): string | undefined {
-  const labels: unknown = partOf(contract, "description", "labels", "x-zone");
-  const [name = ""] = textsIn(Object.values(Object(labels)));
-  return (name === "UTC" || name.includes("/")) && findOffsetFormat(name) ? name : undefined;
-}
+/** Returns the zone that a contract names, if the browser knows it. */
+export const readTimeZone = (name = ""): string | undefined =>
+  (name === "UTC" || name.includes("/")) && findOffsetFormat(name) ? name : undefined;
 
 /** Returns the whole minutes by which the zone is ahead of UTC.  Times count milliseconds. */
 export function findOffset(time: number, zone?: string): number {

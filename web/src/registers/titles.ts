@@ -3,7 +3,7 @@
 import {hasStatus} from "jotchain/errors";
 import {fileDetails, isFile} from "jotchain/file_values";
 import type {ListOptions, Row} from "jotchain/types";
-import {describeCollection, itemsOf, memberOf, textOf} from "../state/descriptions";
+import {describeCollection, isNumbered, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {nameOrganisation} from "../state/network";
 import {readRecords} from "../state/records";
 import {traitsOf} from "../state/template";
@@ -90,12 +90,12 @@ export function ignoreUnknown(error: unknown): undefined {
 
 /** Its running number exists only to keep the name private, so it means nothing to a reader. */
 function isTableOfNames(collection: string): boolean {
-  const {number, key, title} = describeCollection(collection);
+  const {key, title} = describeCollection(collection);
   const others = listMembers(collection).filter(
     (one) => !key.includes(one.name) && !isRevision(one),
   );
   return (
-    !!number &&
+    isNumbered(collection) &&
     others.length === 1 &&
     others[0].isPrivate &&
     title === `{${key[0]}} {${others[0].name}}`

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A reading right opens the values of an organisation only once its manager has accepted it.
+import type {RightsAcceptance} from "jotchain/api";
 import type {JSX} from "preact";
 import {nameMember} from "../members/common";
 import {reportFailure} from "../records/failure";
@@ -8,9 +9,15 @@ import {walletId} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
-import {type Acceptance, setAccepted, useRightsOf} from "./requests";
+import {setAccepted, useRightsOf} from "./requests";
 
-function AcceptanceNote({item, mayAccept}: {item: Acceptance; mayAccept: boolean}): JSX.Element {
+function AcceptanceNote({
+  item,
+  mayAccept,
+}: {
+  item: RightsAcceptance;
+  mayAccept: boolean;
+}): JSX.Element {
   const words = t.rights.acceptance;
   const {accepted, version, by} = item;
   const label = accepted ? words.withdraw : words.accept;

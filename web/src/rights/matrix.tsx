@@ -11,7 +11,7 @@ import {
   readTableRights,
   selectRights,
 } from "../members/table_rights";
-import {describeCollection} from "../state/descriptions";
+import {hasPrivate} from "../state/descriptions";
 import {hasRole, isManager, me} from "../state/network";
 import {linkTo} from "../state/router";
 import {t} from "../texts";
@@ -145,11 +145,7 @@ export function RightsMatrix(): JSX.Element {
             </th>
             {tables.map(({table}) => (
               <td data-name={labelOf(table)}>
-                {describeCollection(table).hasPrivate ? (
-                  <Holders role={`reads_${table}`} />
-                ) : (
-                  words.everyone
-                )}
+                {hasPrivate(table) ? <Holders role={`reads_${table}`} /> : words.everyone}
               </td>
             ))}
           </tr>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What one person can see and do, as the node decides it.
+import type {CollectionRights} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {describeRoles} from "../members/roles";
@@ -7,8 +8,8 @@ import {type TableRights, listDeclaredTables} from "../members/table_rights";
 import {makeColumns} from "../records/columns";
 import {withDerived} from "../registers/derived";
 import {listMembers} from "../registers/members";
-import {readRight, readStep} from "../registers/rights";
-import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {toRight, toStep} from "../registers/rights";
+import {hasPrivate, memberOf, textOf} from "../state/descriptions";
 import {type Member, mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
@@ -19,25 +20,25 @@ import {Button, Note} from "../ui/basics";
 import {Pager, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {Lines, listLines} from "./lines";
-import {RIGHTS_TOPICS, type TableAnswer, useRightsOf} from "./requests";
+import {RIGHTS_TOPICS, useRightsOf} from "./requests";
 import {PeopleWarnings} from "./warnings";
 
 const PAGE_ROWS = 10;
 
-type Props = {person: Member; table: string; answer: TableAnswer};
+type Props = {person: Member; table: string; answer: CollectionRights};
 
 const toTableRights = ({table, answer}: Props): TableRights => ({
-  read: answer.read.rules?.map(readRight) ?? [],
-  create: answer.create?.map(readRight) ?? [],
+  read: answer.read.rules?.map(toRight) ?? [],
+  create: answer.create?.map(toRight) ?? [],
   create_any: [],
-  update: answer.update?.map(readRight) ?? [],
-  delete: answer.delete?.map(readRight) ?? [],
-  erase: answer.erase?.map(readRight) ?? [],
-  steps: answer.steps?.map((step) => readStep(table, step)) ?? [],
+  update: answer.update?.map(toRight) ?? [],
+  delete: answer.delete?.map(toRight) ?? [],
+  erase: answer.erase?.map(toRight) ?? [],
+  steps: answer.steps?.map((step) => toStep(table, step)) ?? [],
 });
 
 const seesPrivate = ({table, answer}: Props): boolean =>
-  describeCollection(table).hasPrivate && answer.read.access !== "none";
+  hasPrivate(table) && answer.read.access !== "none";
 
 function Records(props: Props): JSX.Element {
   const {person, table} = props;

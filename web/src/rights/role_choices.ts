@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the dialog shows of one role in one table, and the edits for what the user has changed.
+import type {RegisterRight} from "jotchain/api";
+import {convertCondition} from "../designer/convert_condition";
 import type {Condition, Edit} from "../designer/requests";
 import type {TableRights} from "../members/table_rights";
-import type {Right} from "../registers/rights";
-import {memberOf, textOf} from "../state/descriptions";
 
 /** "all" also covers the columns that are added later. */
 export type Columns = string[] | "all";
@@ -17,23 +17,11 @@ export type RoleChoices = Record<"create" | "delete" | "erase", boolean> & {
   anyState: string[];
 };
 
-function toCondition(json: unknown): Condition {
-  const [member, op, variable] = ["member", "op", "variable"].map((name) =>
-    textOf(memberOf(json, name)),
-  );
-  const value = memberOf(json, "value");
-  if (op === "empty") return {member, op: value === false ? "not_empty" : "empty"};
-  const operand = variable
-    ? {variable, days: Number(memberOf(json, "days")) || 0}
-    : {values: [value].flat().map(String)};
-  return {member, op: op as Condition["op"], ...operand};
-}
-
-const joinColumns = (rights: Right[]): string[] => [
+const joinColumns = (rights: RegisterRight[]): string[] => [
   ...new Set(rights.flatMap(({columns}) => columns ?? [])),
 ];
 
-const hasReadingCondition = ({read}: TableRights, {condition}: Right): boolean =>
+const hasReadingCondition = ({read}: TableRights, {condition}: RegisterRight): boolean =>
   !!condition && read.some((one) => one.condition === condition);
 
 function isLimited(rights: TableRights): boolean {
@@ -50,7 +38,7 @@ export const hasOwnConditions = (rights: TableRights): boolean =>
 export const toRoleChoices = (rights: TableRights): RoleChoices => ({
   read: rights.read.map(({columns, where}) => ({
     columns: columns ?? "all",
-    where: where.map(toCondition),
+    where: where.map(convertCondition),
   })),
   update: rights.update.some(({columns}) => !columns) ? "all" : joinColumns(rights.update),
   isLimited: isLimited(rights),

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The dialogs that make a role, and say what it sees and does in one table.
+import type {RegisterCondition, RegisterRight} from "jotchain/api";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {type TypedColumn, hasRule, listColumns} from "../designer/columns";
+import {type TypedColumn, isInitial, listColumns} from "../designer/columns";
 import {Conditions, isCompleteCondition} from "../designer/conditions";
 import {SelectField, TextField, Tick} from "../designer/controls";
 import {toRoleName} from "../members/role_name";
@@ -15,10 +16,11 @@ import {
   readTableRights,
   selectRights,
 } from "../members/table_rights";
+import {isComputed, isReplaced} from "../registers/columns";
 import {type Member, isSignOff} from "../registers/members";
 import {listWithPaths} from "../registers/paths";
-import {type Right, listFirstStates, readRight} from "../registers/rights";
-import {describeCollection} from "../state/descriptions";
+import {listFirstStates, toRight} from "../registers/rights";
+import {describeCollection, hasPrivate} from "../state/descriptions";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
@@ -40,10 +42,10 @@ import {listSelfGrants} from "./warnings";
 
 const NO_READING: Reading = {columns: [], where: []};
 
-const toRight = ({columns, where}: Reading): Right =>
-  readRight({
+const toReadingRight = ({columns, where}: Reading): RegisterRight =>
+  toRight({
     columns: listChosen(columns),
-    where: where.map(({values, ...rest}) => ({...rest, value: values})),
+    where: where.map(({values, ...rest}) => ({...rest, value: values}) as RegisterCondition),
   });
 
 const hasPrivatePart = ({isPrivate, members}: Member): boolean =>
@@ -51,7 +53,7 @@ const hasPrivatePart = ({isPrivate, members}: Member): boolean =>
 
 const listStoredColumns = (table: string): TypedColumn[] =>
   listColumns(table).filter(
-    (one) => !one.isDerived && !isSignOff(one) && !describeCollection(table).replaced.has(one.name),
+    (one) => !one.isDerived && !isSignOff(one) && !isReplaced(table, one.name),
   );
 
 const covers = (columns: Columns, name: string): boolean =>
@@ -136,11 +138,12 @@ type WritingProps = FieldProps<RoleChoices> & {children: Children};
 
 function WritingFields({table, value, onChange, children}: WritingProps): JSX.Element {
   const words = t.rights;
-  const description = describeCollection(table);
+
   const stepped = [...listFirstStates(table).keys()];
-  const fixed = new Set([...description.key, ...description.computed.keys(), ...stepped]);
+  const fixed = new Set([...describeCollection(table).key, ...stepped]);
   const offered = listStoredColumns(table).filter(
-    ({name, isOwner}) => !fixed.has(name) && !isOwner && !hasRule(description, "initial", name),
+    ({name, isOwner}) =>
+      !fixed.has(name) && !isOwner && !isComputed(table, name) && !isInitial(table, name),
   );
   const unseen = offered
     .filter(hasPrivatePart)
@@ -197,7 +200,7 @@ function WritingFields({table, value, onChange, children}: WritingProps): JSX.El
           />
         )}
         {tick("delete")}
-        {description.hasPrivate && tick("erase")}
+        {hasPrivate(table) && tick("erase")}
       </fieldset>
     </>
   );
@@ -223,15 +226,15 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
     (before.isLimited || [...rights.update, ...rights.steps].every((one) => !one.condition));
   const selfGrants = listSelfGrants(table, [role], {
     ...rights,
-    read: isPlain && isComplete ? read.map(toRight) : [],
-    update: [readRight({columns: listChosen(chosen.update)})],
+    read: isPlain && isComplete ? read.map(toReadingRight) : [],
+    update: [toRight({columns: listChosen(chosen.update)})],
   });
   const isReady = isComplete && selfGrants.length === 0 && (!isLimited || canLimit(table, chosen));
   const edits = isReady ? planRoleEdits(table, role, before, {...chosen, isLimited}) : [];
   return (
     <ChangeSheet basis={basis} edits={edits}>
       <div class="rights-form">
-        {describeCollection(table).hasPrivate && role && !isPowerful(role) && (
+        {hasPrivate(table) && role && !isPowerful(role) && (
           <ReadingFields
             table={table}
             value={chosen.read}

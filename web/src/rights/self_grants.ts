@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {RegisterCondition, RegisterRight, RegisterStep} from "jotchain/api";
 import type {TableRights} from "../members/table_rights";
-import type {Right, StateStep} from "../registers/rights";
-import {memberOf, textOf} from "../state/descriptions";
 
 /** Whether the step takes a record that fails the comparison to a state that meets it. */
-function leadsInto({from, to}: StateStep, comparison: unknown): boolean {
-  const values = [memberOf(comparison, "value")].flat();
-  const meets = (state: string): boolean =>
-    values.includes(state) !== (memberOf(comparison, "op") === "ne");
+function leadsInto({from, to}: RegisterStep, comparison: RegisterCondition): boolean {
+  const values = [comparison.value].flat();
+  const meets = (state: string): boolean => values.includes(state) !== (comparison.op === "ne");
   return meets(to) && !from.every(meets);
 }
 
@@ -19,28 +17,22 @@ export type Writing = Pick<TableRights, "update" | "steps"> & {
   fixed: string[];
 };
 
-const identify = (member: unknown, comparison: unknown): string =>
-  JSON.stringify([
-    member,
-    ...["op", "variable"].map((part) => memberOf(comparison, part)),
-    memberOf(comparison, "days") || 0,
-    [memberOf(comparison, "value") ?? []].flat().map(String),
-  ]);
+const identify = ({member, op, variable, days = 0, value}: RegisterCondition): string =>
+  JSON.stringify([member, op, variable, days, [value ?? []].flat().map(String)]);
 
 /** `rest` is the path of the comparison from the written table on. */
 function mayMeet(
   writing: Writing,
   rest: string[],
-  comparison: unknown,
+  comparison: RegisterCondition,
   condition: string,
 ): boolean {
   const {update, steps, formulas, fixed} = writing;
-  const wanted = identify(rest.join("."), comparison);
+  const wanted = identify({...comparison, member: rest.join(".")});
   // A single `update` is described only by the source of its condition.
-  const reachesOthers = (right: Right): boolean =>
+  const reachesOthers = (right: RegisterRight): boolean =>
     !right.condition ||
-    (right.condition !== condition &&
-      !right.where.some((one) => identify(memberOf(one, "member"), one) === wanted));
+    (right.condition !== condition && !right.where.some((one) => identify(one) === wanted));
   const inputs = formulas.get(rest[0])?.match(/[a-z]\w*/g) ?? [rest[0]];
   return inputs.some((input) =>
     fixed.includes(input)
@@ -55,15 +47,18 @@ function mayMeet(
  * Returns the paths of the columns that a reader can change so as to see a further record.
  * `findWriting` takes such a path, and gives the rights in the table at its end.
  */
-export function findSelfGrants(read: Right[], findWriting: (path: string) => Writing): string[] {
-  const isNeedless = ({columns}: Right): boolean =>
+export function findSelfGrants(
+  read: RegisterRight[],
+  findWriting: (path: string) => Writing,
+): string[] {
+  const isNeedless = ({columns}: RegisterRight): boolean =>
     read.some(
       (other) =>
         other.where.length === 0 &&
         (!other.columns || columns?.every((name) => other.columns!.includes(name))),
     );
-  function listChangeable({condition}: Right, comparison: unknown): string[] {
-    const names = textOf(memberOf(comparison, "member")).split(".");
+  function listChangeable({condition}: RegisterRight, comparison: RegisterCondition): string[] {
+    const names = (comparison.member ?? "").split(".");
     const paths = names.map((_, index) => names.slice(0, index + 1).join("."));
     return paths.filter((path, index) => {
       const there = index === 0 ? condition : condition.replaceAll(`${paths[index - 1]}.`, "");

@@ -12,6 +12,7 @@ import type {Edit} from "../designer/requests";
 import {toRoleName} from "../members/role_name";
 import {isPowerful, listUsedRoles} from "../members/roles";
 import {labelState, readTableRights} from "../members/table_rights";
+import {findColumn, listReplaced} from "../registers/columns";
 import {describeCollection, textOf, textsOf} from "../state/descriptions";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
@@ -30,7 +31,7 @@ const hasSameStates = (a: Step, b: Step): boolean => a.from === b.from && a.to =
 function listSteps({scope, name}: TypedColumn): Step[] {
   const declared = readTableRights(scope.name)
     .steps.filter(({column}) => column === name)
-    .flatMap(({from, to, declaredLabel: label, roles, needsReason: reason}) =>
+    .flatMap(({from, to, name: label, roles, needs_reason: reason}) =>
       from.map((state) => ({from: state, to, label, roles, reason})),
     );
   const steps: Step[] = [];
@@ -99,9 +100,9 @@ function StepsSheet({basis, column}: ColumnProps): JSX.Element {
   const choices = textsOf(column.schema.enum);
   const [before] = useState(() => ({
     steps: listSteps(column),
-    first: textOf(describeCollection(table).createDefaults.get(column.name)) || choices[0],
+    first: textOf(findColumn(table, column.name)?.default) || choices[0],
   }));
-  const reason = readTableRights(table).update.some(({needsReason}) => needsReason);
+  const reason = readTableRights(table).update.some(({needs_reason}) => needs_reason);
   const startStep = (from: string): Step => ({from, to: "", label: "", roles: [], reason});
   const [first, setFirst] = useState(before.first);
   const [steps, setSteps] = useState(before.steps.length > 0 ? before.steps : [startStep(first)]);
@@ -195,7 +196,7 @@ export function StatusSheet({table}: {table: string}): JSX.Element {
   const [name, setName] = useState("");
   const column = columns.find((one) => one.name === name) ?? columns.at(0);
   const title = words.inTable(labelOf(table));
-  if (!column || describeCollection(table).replaced.size > 0)
+  if (!column || listReplaced(table).length > 0)
     return (
       <Sheet title={title}>
         <ConversionNote collection={table} />

@@ -8,9 +8,10 @@ import {
   readTableRights,
   selectRights,
 } from "../members/table_rights";
+import {listFormulas} from "../registers/columns";
 import {findPathEnd} from "../registers/paths";
 import {listFirstStates} from "../registers/rights";
-import {describeCollection, memberOf, textOf} from "../state/descriptions";
+import {describeCollection} from "../state/descriptions";
 import {type Member, status} from "../state/network";
 import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
@@ -18,8 +19,9 @@ import {Note} from "../ui/basics";
 import {type Writing, findSelfGrants} from "./self_grants";
 
 function describeWriting(table: string, held: TableRights): Writing {
-  const {computed, key} = describeCollection(table);
-  return {...held, formulas: computed, fixed: [...key, ...listFirstStates(table).keys(), "owner"]};
+  const formulas = new Map(listFormulas(table));
+  const {key} = describeCollection(table);
+  return {...held, formulas, fixed: [...key, ...listFirstStates(table).keys(), "owner"]};
 }
 
 /** Returns the labels of the columns.  `held` are the rights of the roles in this table. */
@@ -59,7 +61,7 @@ export function PeopleWarnings({people}: {people: Pick<Member, "id" | "roles">[]
 const listReadTables = (table: string): string[] =>
   readTableRights(table).read.flatMap(({where}) =>
     where
-      .map((one) => findPathEnd(table, textOf(memberOf(one, "member"))))
+      .map((one) => findPathEnd(table, one.member ?? ""))
       .flatMap(({isPrivate, scope}) => (isPrivate ? scope.name : []))
       .concat(table),
   );

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The service accounts of this node.  Only the answer that makes an API key contains it.
+import type {ApiKey, ServiceAccount, ServiceAccounts} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
-import type {Action} from "jotchain/types";
+import type {Action, With} from "jotchain/types";
 import {save} from "../state/changes";
 import {notify} from "../state/events";
 import {type Query, useQuery} from "../state/query";
@@ -9,30 +10,9 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_sharing";
 
-export type ApiKey = {
-  id: string;
-  created: number;
-  expires?: number;
-  last_used?: number;
-  state: "active" | "expired" | "unconfirmed";
-};
-export type Account = {
-  wallet: string;
-  name: string;
-  roles: string[];
-  state: "waiting" | "active" | "revoked" | "privileged";
-  /** They admit an account that waits. */
-  actions?: Action[];
-  keys: ApiKey[];
-};
-export type AccountWithKey = Account & {key: string; key_id: string};
-export type Accounts = {
-  problem?: string;
-  may_manage: boolean;
-  roles: string[];
-  default_roles: string[];
-  accounts: Account[];
-};
+export type Account = ServiceAccount;
+export type AccountWithKey = With<Account, "key" | "key_id">;
+export type Accounts = ServiceAccounts;
 
 export const ACCOUNTS_TOPIC = ":accounts";
 

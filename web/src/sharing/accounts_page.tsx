@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // #service-accounts
+import type {ApiKey} from "jotchain/api";
 import type {JSX} from "preact";
 import {useEffect} from "preact/hooks";
 import {TerminalNote, mayManage} from "../members/common";
@@ -22,7 +23,6 @@ import {
   ACCOUNTS_TOPIC,
   type Account,
   type Accounts,
-  type ApiKey,
   admitAccount,
   confirmKeys,
   needsConfirmation,

@@ -4,6 +4,7 @@ import type {LedgerFunction, Schema} from "jotchain/types";
 import {checkFirst} from "../bulk/check";
 import {REASON, findReason} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
+import {isReplaced, isRetiredChoice} from "../registers/columns";
 import {listMembers, withInnerReferences} from "../registers/members";
 import {plainSchema} from "../registers/plain_schema";
 import {propertiesOf, propertyOf} from "../registers/properties";
@@ -13,9 +14,9 @@ import {
   type Verb,
   describeAction,
   describeCollection,
+  isNumbered,
   memberOf,
   textOf,
-  textsOf,
 } from "../state/descriptions";
 import {functions, mayCall, me, organisations} from "../state/network";
 import {client} from "../state/session";
@@ -54,13 +55,15 @@ async function findSamples(table: string): Promise<Samples> {
 
 /** Returns the columns that an action takes, in the order of the table and without retired choices. */
 function listWritable(table: string, {params}: LedgerFunction): [string, Schema][] {
-  const {replaced, retired, order} = describeCollection(table);
+  const {order} = describeCollection(table);
   return [...propertiesOf(propertyOf(params, "record"))]
-    .filter(([name, schema]) => name !== REMOVE_FILES && !replaced.has(name) && !takesFiles(schema))
+    .filter(
+      ([name, schema]) => name !== REMOVE_FILES && !isReplaced(table, name) && !takesFiles(schema),
+    )
     .toSorted(([a], [b]) => order.indexOf(a) - order.indexOf(b))
     .map(([name, declared]) => {
       const schema = plainSchema(declared);
-      const choices = schema.enum?.filter((one) => !retired.get(name)?.includes(String(one)));
+      const choices = schema.enum?.filter((one) => !isRetiredChoice(table, name, one));
       return [name, Object.assign({}, schema, {enum: choices})];
     });
 }
@@ -69,10 +72,11 @@ const makeReason = (called: LedgerFunction, name: string): Values =>
   findReason(called) ? {[name]: t.programs.exampleReason} : {};
 
 function makeRecord(table: string, create: LedgerFunction, samples: Samples): Values {
-  const {number, key} = describeCollection(table);
+  const {key} = describeCollection(table);
   const {required = []} = propertyOf(create.params, "record");
   const isShown = ([name, {format}]: [string, Schema]): boolean =>
-    required.includes(name) || (!(number && key.includes(name)) && !samples.existing.has(format!));
+    required.includes(name) ||
+    (!(isNumbered(table) && key.includes(name)) && !samples.existing.has(format!));
   return Object.fromEntries(
     listWritable(table, create)
       .filter(isShown)
@@ -89,9 +93,9 @@ function makeRecord(table: string, create: LedgerFunction, samples: Samples): Va
 
 /** Checks read only public columns, and a stored record has passed them. */
 async function borrowPublicValues(table: string, create: LedgerFunction): Promise<Values> {
-  const {key, entry} = describeCollection(table);
+  const {columns} = describeCollection(table);
   const stored = (await client.list(table, {limit: 1})).records.at(0)?.value;
-  const distinct = [...key, ...textsOf(memberOf(entry, "unique"))];
+  const distinct = columns.filter(({key, unique}) => key || unique).map(({name}) => name);
   const record = propertyOf(create.params, "record");
   return Object.fromEntries(
     listWritable(table, create)
@@ -135,9 +139,11 @@ async function makeCreation(table: string, samples: Samples): Promise<Examples> 
 function makeChange(table: string, samples: Samples): Values | undefined {
   const update = findAction(table, "update");
   if (!update) return undefined;
-  const {key, entry} = describeCollection(table);
-  const fixed = [...key, ...textsOf(memberOf(entry, "initial"))];
-  const checked = textsOf(memberOf(entry, "checks")).flatMap((check) => check.split(/\W+/));
+  const {columns, checks} = describeCollection(table);
+  const fixed = columns
+    .filter(({key, origin}) => key || origin === "initial")
+    .map(({name}) => name);
+  const checked = checks.flatMap((check) => check.named_columns);
   const others = {...samples, text: `${samples.text}-2`, number: 2};
   const [best] = listWritable(table, update)
     .filter(([name]) => !fixed.includes(name) && !hasSteps(table, name))

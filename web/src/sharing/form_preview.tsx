@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The questions of a form, in the node's own texts.
 import {apiPath} from "jotchain/transport";
+import type * as Api from "jotchain/api";
 import type {JSX} from "preact";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
@@ -9,14 +10,8 @@ import {Loaded} from "../widgets/loaded";
 import {SwitchOn} from "./preview";
 import type {PublishedView} from "./published";
 
-type Field = {name: string; label: string; required: boolean; private: boolean; choices: string[]};
-type Form = {
-  version: number;
-  title: string;
-  introduction: string;
-  retention: string;
-  fields: Field[];
-};
+type Field = Api.FormField;
+type Form = Api.FormPreview;
 
 const Question = ({field: {label, required, choices}}: {field: Field}): JSX.Element => (
   <label class="field">

@@ -24,9 +24,7 @@ function FormSheet({basis, first}: {basis: ChangeBasis; first?: string}): JSX.El
   const {collection} = basis;
   const offers = usePublished();
   const blank = {name: words.usualName, columns: [] as string[], introduction: ""};
-  const [forms] = useState(() =>
-    listDeclaredForms().filter((one) => one.collection === collection),
-  );
+  const [forms] = useState(() => listDeclaredForms().filter((one) => one.table === collection));
   const [declared, setDeclared] = useState(forms.find(({name}) => !first || name === first));
   const [draft, setDraft] = useState<typeof blank>(declared ?? blank);
   const {columns} = draft;

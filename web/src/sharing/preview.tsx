@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What strangers will see, in the node's own texts.  Only a preview can switch it on.
+import type {PublishedPage} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
+import type {With} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
 import {reportFailure} from "../records/failure";
@@ -15,7 +17,7 @@ import {type PublishedView, switchView} from "./published";
 
 const PAGE_ROWS = 25;
 
-type PreviewPage = {version: number; columns: {label: string}[]; cells: string[][]; total: number};
+type PreviewPage = With<PublishedPage, "version" | "cells">;
 
 const Cells = ({page: {columns, cells}}: {page: PreviewPage}): JSX.Element => (
   <Table

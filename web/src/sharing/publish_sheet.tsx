@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Proposes the version of a register that declares a published view.  It publishes nothing yet.
+import type {RegisterView} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
@@ -10,9 +11,10 @@ import {type Option, SelectField, TextField} from "../designer/controls";
 import {isCompleteEdit} from "../designer/edit_forms";
 import {type ViewProposal, convertView} from "../designer/propose_view";
 import type {Edit} from "../designer/requests";
+import {isReplaced} from "../registers/columns";
 import {readsOtherRecords} from "../registers/derived";
 import {listWithPaths} from "../registers/paths";
-import {type SavedView, describeCollection, savedViews} from "../state/descriptions";
+import {savedViews} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_sharing";
 import {labelOf, labelOfView} from "../texts/format";
@@ -23,16 +25,13 @@ import {OfferSheet, OfferedColumns, showOfferSheet} from "./offer_sheet";
 /** The list as the user has arranged it. */
 type Start = Omit<ViewProposal, "name" | "group"> & {hasSearch?: boolean};
 
-const listViews = (table: string): SavedView[] =>
-  savedViews.value.filter(({collection}) => collection === table);
+const listViews = (table: string): RegisterView[] =>
+  savedViews.value.filter((view) => view.table === table);
 
 const listPublishable = (table: string): TypedColumn[] =>
   listColumns(table).filter(
     ({name, kind}) =>
-      kind &&
-      kind !== "wallet" &&
-      !readsOtherRecords(table, name) &&
-      !describeCollection(table).replaced.has(name),
+      kind && kind !== "wallet" && !readsOtherRecords(table, name) && !isReplaced(table, name),
   );
 
 /** Behind a reference, only stored columns can be published. */
@@ -42,7 +41,7 @@ const listWithReferenced = (table: string): TypedColumn[] =>
   );
 
 /** A private column is published only if the user ticks it. */
-function proposeColumns({collection, columns}: Start, view?: SavedView): string[] {
+function proposeColumns({collection, columns}: Start, view?: RegisterView): string[] {
   if (view?.published.length) return view.published;
   return listPublishable(collection)
     .filter(({name, isPrivate}) => !isPrivate && columns.includes(name))

@@ -1,28 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The views and forms that a register declares for anybody, and whether this node shows them.
+import type * as Api from "jotchain/api";
 import {notify} from "../state/events";
 import {type Query, useQuery} from "../state/query";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 
-export type PublishedView = {
-  collection: string;
-  view: string;
-  version: number;
-  columns: string[];
-  path: string;
-  /** An outdated view was on for an earlier version of its register, or before a restore. */
-  state: "on" | "off" | "outdated";
-  by?: string;
-  obstacle?: string;
-};
-export type PublishedViews = {
-  may_switch: boolean;
-  views: PublishedView[];
-  forms: PublishedView[];
-  /** By table: the columns for which a form can ask. */
-  askable: Record<string, string[] | undefined>;
-};
+export type PublishedView = Api.PublishedView;
+export type PublishedViews = Required<Api.PublishedViews>;
 
 export const listOffers = (all?: PublishedViews): PublishedView[] =>
   all ? [...all.views, ...all.forms] : [];

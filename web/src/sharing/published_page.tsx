@@ -90,9 +90,7 @@ function ViewFacts({
   item: PublishedView;
 }): JSX.Element {
   const words = t.publishing;
-  const declared = savedViews.value.find(
-    (one) => one.collection === collection && one.name === view,
-  );
+  const declared = savedViews.value.find((one) => one.table === collection && one.name === view);
   const rows: [string, JSX.Element | string | undefined][] = [
     [words.table, <a href={linkToList(collection)}>{labelOf(collection)}</a>],
   ];

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {labelOf, labelOfView} from "../texts/format";
-import {
-  certificateKinds, contracts, isDeclared, isOfCertificate, savedViews, titleOfKind,
-} from "./descriptions";
+import {certificateKinds, isOfCertificate, titleOfKind} from "./certificates";
+import {contracts, isDeclared, savedViews} from "./descriptions";
 import {isOfDocuments} from "./documents";
 import {collections} from "./network";
 import {concealedViews} from "./rights";
@@ -30,7 +29,7 @@ export const listCertificates = (collection: string) => certificateKinds.value
   .map((kind) => ({label: titleOfKind(kind), icon: "paper", to: ["certified", collection]}));
 
 export const listViews = (collection: string) => savedViews.value
-  .filter((view) => view.collection === collection)
+  .filter((view) => view.table === collection)
   .filter(({name}) => !concealedViews.value.includes(`${collection}/${name}`))
   .map(({name}) =>
     ({name, label: labelOfView(name), icon: "filter", to: ["views", collection, name]}));

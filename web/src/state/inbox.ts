@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // How many entries of forms wait for the user.
 import {computed, effect, signal, untracked} from "@preact/signals";
+import type {InboxForm} from "jotchain/api";
 import {hasStatus} from "jotchain/errors";
 import {t} from "../texts";
 import "../texts/en_inbox";
 import {formatNumber, labelOfView} from "../texts/format";
-import {contracts, memberOf} from "./descriptions";
+import {contracts} from "./descriptions";
 import {describeError} from "./errors";
 import {keepRunning, notify} from "./events";
 import {readableCollections, status} from "./network";
@@ -16,15 +17,12 @@ import type {Task} from "./template";
 /** No event reports an entry, because all members would get it. */
 const CHECK_MS = 20_000;
 
-export const waitingForms = signal<
-  {form: string; collection: string; count: number; full: boolean}[]
->([]);
+export const waitingForms = signal<InboxForm[]>([]);
 export const countEntries = (): number =>
   waitingForms.value.reduce((sum, {count}) => sum + count, 0);
 /** Entries outlast their form. */
 export const hasInbox = (): boolean =>
-  countEntries() > 0 ||
-  contracts.value.some((one) => memberOf(memberOf(one, "description"), "forms"));
+  countEntries() > 0 || contracts.value.some(({forms}) => forms.length > 0);
 
 /** The node then answers with 503, and the client would repeat each request for a minute. */
 const isBehind = computed(() => status.value?.private?.is_current === false);

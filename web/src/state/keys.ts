@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the stored keys that a user may mean.
+import type {KeyList} from "jotchain/api";
 import {cleanText} from "../texts/unicode";
 import {client} from "./session";
 
 /** A key that is `text` or looks like it.  If it does not exist, its record was deleted. */
-export type KeyMatch = {text: string; collection: string; key: string; exists: boolean};
+export type KeyMatch = KeyList["keys"][number];
 
 const KEY_CHARACTERS_MAX = 256;
 

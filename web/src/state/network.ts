@@ -1,14 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // What all pages need to know about the network.  These signals follow the events of the node.
 import {batch, computed, effect, signal, untracked} from "@preact/signals";
+import type * as Api from "jotchain/api";
 import {NetworkError} from "jotchain/errors";
-import type {Attention, JoinRequest, LedgerFunction, Organisation, Welcome} from "jotchain/types";
+import type {
+  Attention, JoinRequest, LedgerFunction, Organisation, Welcome, With,
+} from "jotchain/types";
+import {findLanguage} from "../texts";
+import {isOfCertificate} from "./certificates";
 import {
   contracts, describeAction, hasDeclaredRights, hasDividedUpdate, isHiddenCollection,
-  isOfCertificate,
 } from "./descriptions";
 import {isOfDocuments} from "./documents";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
+import "./labels";
 import {sortTables} from "./registers";
 import {listReadRules, loadRights, rights} from "./rights";
 import {client, walletId} from "./session";
@@ -24,35 +29,11 @@ export type Member = {
   /** The node of the organisation holds the key. */
   held?: true;
 };
-type Network = {
-  id: string; name: string; magnet: string; params: Record<string, number>;
-  contract_notices: string[]; unguarded_roles: string[]; protocol_version: number;
-};
-type Status = {
-  advice: string[]; connected_nodes: number; wallet: string; organisation?: string;
-  cut_off?: boolean;
-  head: string; height: number; finality: {final: {height: number}}; leader?: object;
-  private?: {
-    is_current: boolean; reads: string[]; values: number; only_here: number; missing: number;
-    cleared: number; backup?: Backup;
-  };
-  cannot_save?: {cause: "no_miner" | "disk" | "clock"; miners: string[]};
-  attachments?: {only_here: number};
-  restore?: {began: number; ended: number};
-  sign_on?: {waiting: number};
-  backups?: {has_place: boolean; last?: number; problem?: string};
-  listens_locally: boolean; survival?: Survival;
-};
+type Network = With<Api.Network, "contract_notices" | "unguarded_roles">;
+export type Status = With<Api.Status, "protocol_version" | "failed_leaders">;
 
-export type NextStep = {
-  step: "start" | "invite" | "promote" | "grant" | "read" | "backup" | "files" | "admins" | "alone";
-  wallets: string[]; roles: string[]; organisation?: string; opens?: Record<string, string[]>;
-};
-type Survival = {
-  founder: string; witnesses: number; next?: NextStep; backed_up?: true;
-  gaps: ("mining" | "finality" | "values" | "files" | "admins")[];
-};
-export type Backup = {time: number; values_since: number};
+export type NextStep = NonNullable<Api.Survival["next"]>;
+export type Backup = NonNullable<Api.PrivateStatus["backup"]>;
 
 export const NETWORK_ROLES = ["admin", "miner", "witness"];
 const NO_ATTENTION: Attention =
@@ -147,6 +128,9 @@ export const mayReadAny = (collection: string) =>
 export const readableCollections = computed(() => wholeCollections.value + [...rights.value]
   .map(([name, {read}]) => read.rules?.length ? JSON.stringify([name, read]) : "").join(""));
 
+/** The language in which the page asks for labels, and that in which it has them. */
+export const labelLanguage = {wanted: findLanguage().code, loaded: signal("")};
+
 const RETRY_MS = 3000;
 const DELETION_MS = 15_000;
 
@@ -195,14 +179,22 @@ async function loadMembers() {
   });
 }
 
+/** Returns the contracts in the order of `contracts`, with the labels of this language. */
+export async function requestContracts(language: string, signal?: AbortSignal) {
+  const list: Api.RegisterList = await client.request("/v1/registers", {query: {language}, signal});
+  return list.registers.toSorted((a, b) => b.height - a.height);
+}
+
 async function loadFunctions(loadTemplate: TemplateLoader) {
+  const code = labelLanguage.wanted;
   // A page that sees a new version of a contract must also have its functions, so it asks in turn.
-  const renewed = isLoaded.peek() ? await client.contracts() : undefined;
-  const [all, listed] = await Promise.all([client.functions(), renewed ?? client.contracts()]);
+  const renewed = isLoaded.peek() ? await requestContracts(code) : undefined;
+  const [all, listed] = await Promise.all([client.functions(), renewed ?? requestContracts(code)]);
   // If the script of a template does not arrive, the pages for any register show its records.
   const found = await loadTemplate(all, listed).catch(() => template.peek());
   batch(() => {
-    contracts.value = listed.toSorted((a, b) => b.height - a.height);
+    contracts.value = listed;
+    labelLanguage.loaded.value = code;
     functions.value = all.map((one) =>
       ({...one, collections: one.collections.filter((name) => !isHiddenCollection(name))}));
     template.value = found ?? NO_TEMPLATE;
@@ -219,7 +211,7 @@ function followNetwork(loadTemplate: TemplateLoader) {
     follow(["params", "functions"], signal,
       async () => network.value = await client.request("/v1/network")),
     follow([":status", ":block", ":final"], signal, loadStatus),
-    follow(["functions", "epochs"], signal, () => loadFunctions(loadTemplate)),
+    follow([":language", "functions", "epochs"], signal, () => loadFunctions(loadTemplate)),
     follow(["wallets", "roles"], signal, loadMembers),
     follow([":rights", "wallets", "roles", "functions", "epochs"], signal, loadRights),
   ]).then(() => isLoaded.value = !signal.aborted);

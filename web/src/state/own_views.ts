@@ -2,20 +2,16 @@
 // The views that the user has saved.  The node keeps those with a filter of a private column, so
 // that an erasure reaches them.  This browser keeps the others.
 import {signal} from "@preact/signals";
+import type * as Api from "jotchain/api";
 import {t} from "../texts";
 import {itemsOf, memberOf, textOf} from "./descriptions";
 import {network} from "./network";
 import {walletId} from "./session";
 
-export type PrivateFilter = {member: string; op: string; values: unknown[]};
+export type PrivateFilter = Api.OwnFilter;
 
 /** `base` names a view of the contract, or is empty.  `query` is that of an address. */
-export type OwnView = {
-  id: string;
-  collection: string;
-  name: string;
-  base: string;
-  query: string;
+export type OwnView = Omit<Api.OwnView, "filters"> & {
   /** Only the views on the node have this. */
   filters?: PrivateFilter[];
 };

@@ -34,7 +34,7 @@ export const listRecords = <V>(collection: string, options: ListOptions = {}) =>
   client.list<V>(collection,
     {...readerOptions(collection),
       emptied: true,
-      sign_offs: describeCollection(collection).signs.length > 0 || undefined, ...options})
+      sign_offs: describeCollection(collection).sign_offs.length > 0 || undefined, ...options})
     .then(noteMissing);
 
 /** Finds one version in the list of records, which does not say who has written it. */

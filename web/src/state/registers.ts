@@ -1,30 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// A register can consist of several contracts.  Each one describes the whole.
-import type {Contract} from "jotchain/types";
-import {contracts, describeCollection, memberOf, textOf, textsOf} from "./descriptions";
+// A register can consist of several contracts.  The group of each one describes the whole.
+import type {Register} from "jotchain/api";
+import {currentContracts, describeCollection, findContract} from "./descriptions";
 
-type Outline = {name: string; tables: string[]};
+export const nameRegister = (contract: string): string =>
+  findContract(contract)?.group?.name || contract;
 
-/** Reads a contract or the payload of its token.  Without an outline, both members are empty. */
-export function readOutline(contract: unknown): Outline {
-  const outline = memberOf(memberOf(contract, "description"), "register");
-  return {name: textOf(memberOf(outline, "name")), tables: textsOf(memberOf(outline, "tables"))};
-}
+export const listParts = (contract: string): Register[] =>
+  currentContracts.value.filter(({name}) => nameRegister(name) === nameRegister(contract));
 
-const findOutline = (contract: string): Outline =>
-  readOutline(contracts.value.find(({name}) => name === contract));
-
-export const nameRegister = (contract: string): string => findOutline(contract).name || contract;
-
-export const listParts = (contract: string): Contract[] =>
-  contracts.value.filter(
-    ({name, retired}) => !retired && nameRegister(name) === nameRegister(contract),
-  );
-
-/** Sorts by name, but the tables of an outline stand together in its order, before later ones. */
+/** Sorts by name, but the tables of a group stand together in its order, before later ones. */
 export function sortTables(names: string[]): string[] {
   const places = names.toSorted().map((table) => {
-    const {name, tables} = findOutline(describeCollection(table).contract);
+    const {name, tables = []} = findContract(describeCollection(table).contract)?.group ?? {};
     return {table, group: name || table, index: [...tables, table].indexOf(table)};
   });
   return places

@@ -1,17 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user may read and change in each table.  The node works it out from the contracts.
 import {computed, signal} from "@preact/signals";
+import type {ReadingRule, WalletRights} from "jotchain/api";
 import {client, walletId} from "./session";
 
-/** `where` has conditions as in a view.  Without any, the rule holds for all records. */
-export type ReadRule = {columns: string[]; where: unknown[]};
-type TableRights = {
-  read: {access: "all" | "part" | "none"; rules?: ReadRule[]; why?: string};
-  /** Only a declared collection has these. */
-  update?: {columns: string[]; reason?: boolean}[];
-  steps?: unknown[];
-};
-type Answer = {wallet?: string; collections: Record<string, TableRights>};
+type Answer = Partial<Pick<WalletRights, "wallet" | "collections">>;
 
 /** A text, so that it changes only with its content. */
 const answer = signal("{}");
@@ -30,7 +23,7 @@ export async function loadRights(): Promise<void> {
 }
 
 /** Is empty unless the user reads only a part of the private values. */
-export const listReadRules = (collection: string): ReadRule[] =>
+export const listReadRules = (collection: string): ReadingRule[] =>
   rights.value.get(collection)?.read.rules ?? [];
 
 export const readsSomeRows = (collection: string): boolean =>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A template can bring its own pages.  This is all that the rest of the application knows of them.
 import {signal} from "@preact/signals";
-import type {Contract, LedgerFunction, TransactionSummary} from "jotchain/types";
+import type {Register} from "jotchain/api";
+import type {LedgerFunction, TransactionSummary} from "jotchain/types";
 import type {ComponentType} from "preact";
 import type {Page} from "./router";
 
@@ -48,7 +49,7 @@ export type Template = {
 /** Returns the template that these functions belong to, if any. */
 export type TemplateLoader = (
   functions: LedgerFunction[],
-  contracts: Contract[],
+  contracts: Register[],
 ) => Promise<Template | undefined>;
 
 export const NO_TEMPLATE: Template = {

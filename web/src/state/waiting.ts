@@ -5,7 +5,7 @@ import {sleep} from "jotchain/time";
 import type {WaitingView} from "jotchain/types";
 import {t} from "../texts";
 import {formatNumber, writeToday} from "../texts/format";
-import {contracts, memberOf, savedViews} from "./descriptions";
+import {contracts, listTableNames, savedViews} from "./descriptions";
 import {keepRunning, notify} from "./events";
 import type * as Inbox from "./inbox";
 import {readableCollections} from "./network";
@@ -30,7 +30,7 @@ export function showWaiting(views = waitingViews.value): string {
 
 const hasDeadlines = (): boolean =>
   savedViews.value.some(
-    ({attention, where}) => attention && where.some((one) => memberOf(one, "variable") === "now"),
+    ({attention, where}) => attention && where.some(({variable}) => variable === "now"),
   );
 
 function followCounts(collections: string[]): () => void {
@@ -64,10 +64,8 @@ effect(() => {
   void readableCollections.value; // A view can have a condition for a private member.
   // A derived column can read each collection of its contract.
   const collections = contracts.value
-    .map((contract) => Object.keys(contract.collections))
-    .filter((names) =>
-      savedViews.value.some((one) => one.attention && names.includes(one.collection)),
-    )
+    .map(listTableNames)
+    .filter((names) => savedViews.value.some((one) => one.attention && names.includes(one.table)))
     .flat();
   if (walletId.value && collections.length > 0) return untracked(() => followCounts(collections));
   waitingViews.value = [];

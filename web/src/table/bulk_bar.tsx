@@ -7,7 +7,8 @@ import {reportFailure} from "../records/failure";
 import {readMatches} from "../records/matches";
 import {type Offer, listOffers, listStepOffers} from "../records/offers";
 import {type TickedAction, TickedButton, type TickedRows} from "../records/ticked";
-import {findCertificateKind, isDeclared} from "../state/descriptions";
+import {findCertificateKind} from "../state/certificates";
+import {isDeclared} from "../state/descriptions";
 import {hasDocuments, openDocuments} from "../state/documents";
 import {mayCall, me} from "../state/network";
 import {VALUES_ONLY} from "../state/records";
@@ -66,7 +67,7 @@ function findIssuing(collection: string): TickedAction | undefined {
   const kind = findCertificateKind(collection);
   if (!kind || !mayCall(kind.actions.issue)) return undefined;
   const run = async (keys: string[]): Promise<void> =>
-    (await import("../certificates/issue_ticked")).showIssueSheet(kind, keys);
+    (await import("../certificates/issue_ticked")).showIssueSheet(collection, keys);
   return {label: t.grid.issueCertificates, icon: "paper", run};
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The table of a collection, or of one of its views.
+import type {RegisterView} from "jotchain/api";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
 import {ConversionNote} from "../designer/conversion_note";
@@ -22,7 +23,7 @@ import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
 import {type Member, withInnerReferences} from "../registers/members";
 import {commentOfCollection, labelIn, scopeOfCollection} from "../registers/scope";
 import {PublishingPrompt} from "../sharing/prompts";
-import {type SavedView, contracts, describeCollection} from "../state/descriptions";
+import {contracts, describeCollection} from "../state/descriptions";
 import {describeError} from "../state/errors";
 import type {Topic} from "../state/events";
 import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
@@ -58,7 +59,7 @@ type Props = {
   collection: string;
   members: Member[];
   added: ListAdditions;
-  view?: SavedView;
+  view?: RegisterView;
   own?: OwnView;
 };
 type Change = (part: Partial<View>) => void;

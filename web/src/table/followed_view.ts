@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A saved view or a link can be older than a change of the register.
 import {listConditions} from "../records/filters";
-import {columnOf} from "../registers/columns";
+import {columnOf, isReplaced} from "../registers/columns";
 import {type Member, withInnerReferences} from "../registers/members";
-import {describeCollection} from "../state/descriptions";
 import type {Filter, View} from "../state/list_views";
 
 /** Returns undefined unless the type of the member clearly has this value. */
@@ -35,11 +34,10 @@ function convertFilter(filter: Filter, member: Member): Filter | undefined {
 
 /** Returns the view with the present names of its columns, and the filters that cannot follow. */
 export function followColumns(collection: string, view: View, members: Member[]): [View, Filter[]] {
-  const {replaced} = describeCollection(collection);
   const follow = (name: string): string => columnOf(collection, name);
   // The list has both members of a column whose type is changing.
   const followPart = (text: string): string =>
-    text.replace(/\w+$/, (name) => (replaced.has(name) ? name : follow(name)));
+    text.replace(/\w+$/, (name) => (isReplaced(collection, name) ? name : follow(name)));
   const filterable = withInnerReferences(members).filter((one) => listConditions(one).length > 0);
   const filters = view.filters.map((filter) => {
     if (filter.isErased) return undefined;

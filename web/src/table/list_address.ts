@@ -5,7 +5,7 @@
 // can be any value.
 import {useLayoutEffect, useMemo} from "preact/hooks";
 import {listConditions} from "../records/filters";
-import {columnOf} from "../registers/columns";
+import {columnOf, listFormerNames} from "../registers/columns";
 import {type Member, findMember, withInnerReferences} from "../registers/members";
 import {describeCollection, itemsOf} from "../state/descriptions";
 import {FIRST_VIEW, type Filter, type View, setView, views} from "../state/list_views";
@@ -73,8 +73,8 @@ function readFilter({name: member, schema}: Member, query: URLSearchParams): Fil
 function listFormerMembers(members: Member[]): Member[] {
   const scope = members.at(0)?.scope;
   if (!scope) return [];
-  const {was, removed} = describeCollection(scope.name);
-  return [...removed, ...was.values()].flat().map((name) => findMember([], scope, [name]));
+  const {removed} = describeCollection(scope.name);
+  return [...removed, ...listFormerNames(scope.name)].map((name) => findMember([], scope, [name]));
 }
 
 /** Anyone can write an address.  The page ignores an order, a group or a column that it lacks. */

@@ -2,8 +2,8 @@
 // The lines of the grid that are no records: the header, the headings of groups, and the totals.
 import type {Totals} from "jotchain/types";
 import type {VNode} from "preact";
+import {isComputed} from "../registers/columns";
 import type {Member} from "../registers/members";
-import {describeCollection} from "../state/descriptions";
 import type {TotalKind} from "../state/list_views";
 import type {Query} from "../state/query";
 import {t} from "../texts";
@@ -31,7 +31,7 @@ export function HeaderLine({sorting, onFilter, onHide, ...props}: LineProps & He
     active,
   } = props;
   const isTicked = isAllTicked(sheet);
-  const {computed} = describeCollection(sheet.collection);
+
   return (
     <tr {...describeLine(props)}>
       <td class="tick" {...describeCell(TICKS, active === TICKS)}>
@@ -60,9 +60,8 @@ export function HeaderLine({sorting, onFilter, onHide, ...props}: LineProps & He
           }}
         >
           {column.member?.isPrivate && <Icon name="lock" />}
-          {(column.member?.isDerived || computed.has(column.member?.name ?? "")) && (
-            <Icon name="function" />
-          )}
+          {(column.member?.isDerived ||
+            isComputed(sheet.collection, column.member?.name ?? "")) && <Icon name="function" />}
           {hasColumnMenu(sheet.list, index) && (
             <ColumnMenu
               member={column.member!}

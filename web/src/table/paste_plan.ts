@@ -6,6 +6,7 @@ import {findCreate, findUpdate} from "../forms/revisions";
 import {type Field, listFields} from "../import/field";
 import {type Finding, asText, isChange} from "../import/row";
 import {listGivenSignOffs} from "../records/offers";
+import {isComputed, isReplaced, listFormulas} from "../registers/columns";
 import type {Member} from "../registers/members";
 import {propertyOf} from "../registers/properties";
 import {listFirstStates, mayChange} from "../registers/rights";
@@ -38,7 +39,7 @@ export class PastePlan {
 
   /** `keys` are those of the records below the first pasted rows, which `known` must have. */
   constructor({list, column}: GridRange, cells: string[][], keys: string[], known: Records) {
-    const {key, replaced, computed} = describeCollection(list.collection);
+    const {key} = describeCollection(list.collection);
     const [create, update] = [findCreate(list.collection), findUpdate(list.collection)];
     if (!create && !update)
       throw new Error(
@@ -72,10 +73,16 @@ export class PastePlan {
       this.#notes.add(t.clipboard.otherKeys(this.#label(key)));
 
     const paths = new Set(listFields((create ?? update)!).map(({path}) => path));
-    const isSettable = ({name}: Member): boolean => paths.has(pathOf(name)) && !replaced.has(name);
-    this.#computed = [...computed.keys()].filter((name) => this.#isPasted(name));
+    const isSettable = ({name}: Member): boolean =>
+      paths.has(pathOf(name)) && !isReplaced(list.collection, name);
+    this.#computed = listFormulas(list.collection)
+      .map(([name]) => name)
+      .filter((name) => this.#isPasted(name));
     const fixed = members.filter(
-      (member) => this.#isPasted(member.name) && !computed.has(member.name) && !isSettable(member),
+      (member) =>
+        this.#isPasted(member.name) &&
+        !isComputed(list.collection, member.name) &&
+        !isSettable(member),
     );
     const isEmpty = this.isEmpty;
     for (const {texts} of this.#lines) for (const {name} of fixed) texts.delete(name);

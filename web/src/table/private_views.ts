@@ -34,7 +34,7 @@ async function requestNodeViews(path = "", body?: object): Promise<void> {
 function writePrivateFilter({member, from, to, oneOf, isEmpty, isErased}: Filter): PrivateFilter[] {
   return Object.entries({ge: from, le: to, in: isErased ? [] : oneOf, empty: isEmpty})
     .filter(([, value]) => value !== undefined)
-    .map(([op, value]) => ({member, op, values: [value].flat()}));
+    .map(([op, value]) => ({member, op: op as PrivateFilter["op"], values: [value].flat()}));
 }
 
 function readPrivateFilter(member: string, all: PrivateFilter[]): Filter {

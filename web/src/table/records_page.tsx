@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // #records/COLLECTION, #records/COLLECTION/KEY and #views/COLLECTION/NAME show the records of any
 // contract.  #views/COLLECTION//ID is a view that the user has saved.
+import type {RegisterView} from "jotchain/api";
 import type {Row} from "jotchain/types";
 import {useLayoutEffect} from "preact/hooks";
 import type {ListAdditions, RecordAdditions} from "../records/additions";
@@ -9,7 +10,7 @@ import {ReadingNote} from "../records/reading_note";
 import {RecordPage} from "../records/record_page";
 import {withDerived} from "../registers/derived";
 import {listMembers} from "../registers/members";
-import {type SavedView, isHiddenCollection, memberOf, savedViews} from "../state/descriptions";
+import {isHiddenCollection, savedViews} from "../state/descriptions";
 import {lastTable} from "../state/last_table";
 import {collections} from "../state/network";
 import {type OwnView, listOwnViews} from "../state/own_views";
@@ -26,7 +27,7 @@ import {Loaded} from "../widgets/loaded";
 import {CollectionPage} from "./collection_page";
 
 type RecordsProps<V> = {
-  collection: string; id?: string; view?: SavedView; own?: OwnView;
+  collection: string; id?: string; view?: RegisterView; own?: OwnView;
   /** A template knows the type of its records. */
   list?: ListAdditions<V>; record?: (row: Row<V>) => RecordAdditions;
 };
@@ -41,7 +42,7 @@ export function Records<V>(props: RecordsProps<V>) {
       collections.value.includes(collection) || listed.some(({name}) => name === collection);
     if (isHiddenCollection(collection) || (!isKnown && id === undefined)) return <NotFound/>;
     const members = withDerived(collection, listMembers(collection, listed));
-    if (view?.where.some((one) => isHiddenColumn(members, memberOf(one, "member")))) return <>
+    if (view?.where.some((one) => isHiddenColumn(members, one.member))) return <>
       <Heading title={labelOfView(view.name)} back={[linkToList(collection), labelOf(collection)]}
         under={t.grid.views.needsPrivate}/>
       <ReadingNote collection={collection}/>
@@ -57,6 +58,6 @@ export const RecordsPage = ({args: [collection, ...key]}: PageProps) => !collect
 export function ViewPage({args: [collection, name, id]}: PageProps) {
   const own = listOwnViews().find((one) => one.collection === collection && one.id === id);
   const view = savedViews.value
-    .find((one) => one.collection === collection && one.name === (own?.base ?? name));
+    .find((one) => one.table === collection && one.name === (own?.base ?? name));
   return view || own?.base === "" ? <Records {...{collection, view, own}}/> : <NotFound/>;
 }

@@ -21,7 +21,7 @@ import {listFirstStates} from "../registers/rights";
 import {scopeOf} from "../registers/scope";
 import {makeTitle, readTitles, showValue} from "../registers/titles";
 import {type Change, findChange, save} from "../state/changes";
-import {describeCollection, memberOf} from "../state/descriptions";
+import {hasPrivate, memberOf} from "../state/descriptions";
 import {findFunction} from "../state/network";
 import {readRecord} from "../state/records";
 import {linkToRecord} from "../state/router";
@@ -112,7 +112,7 @@ async function create(edit: RowEdit, addReason: AddReason): Promise<number> {
 async function readBothForms(collection: string, key: string): Promise<BothForms> {
   const [stored, shown = stored] = await Promise.all([
     readRecord(collection, key, {private: false}),
-    describeCollection(collection).hasPrivate ? readRecord(collection, key) : undefined,
+    hasPrivate(collection) ? readRecord(collection, key) : undefined,
   ]);
   if (!stored || !shown) throw new Error(t.forms.deletedMeanwhile);
   if (stored.height !== shown.height) throw new RefusedError({code: "record_changed"});

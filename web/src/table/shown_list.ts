@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // A list as the user has arranged it.  The grid, the clipboard, print and export all work from it.
 import {signal} from "@preact/signals";
+import type {RegisterView} from "jotchain/api";
 import type {ListOptions, Row} from "jotchain/types";
 import type {VNode} from "preact";
 import type {TableColumn, TitledRow} from "../records/columns";
 import type {Member} from "../registers/members";
-import type {SavedView} from "../state/descriptions";
 import type {Filter, TotalKind} from "../state/list_views";
 import {route} from "../state/router";
 import {walletId} from "../state/session";
@@ -13,7 +13,7 @@ import {walletId} from "../state/session";
 export type ShownList = {
   collection: string;
   title: string;
-  view?: SavedView;
+  view?: RegisterView;
   members: Member[];
   /** The visible columns, in their order. */
   columns: TableColumn[];

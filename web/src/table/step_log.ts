@@ -4,7 +4,7 @@
 import type {LoggedChange} from "jotchain/types";
 import {revisionOf} from "../forms/revisions";
 import type {Write} from "../records/undo_stacks";
-import {describeAction, describeCollection} from "../state/descriptions";
+import {describeAction, hasHistory} from "../state/descriptions";
 import {listChangeLog} from "../state/records";
 
 const PAGE_SIZE = 1000;
@@ -13,7 +13,7 @@ const RECORDS_PER_PAGE = 10;
 
 /** Without a history, a deletion also erases. */
 function mayErase({collection, erased, actions}: LoggedChange): boolean {
-  const verbs = ["create", "update", ...(describeCollection(collection).history ? ["delete"] : [])];
+  const verbs = ["create", "update", ...(hasHistory(collection) ? ["delete"] : [])];
   return !!erased || actions.some(({name}) => !verbs.includes(describeAction(name)?.verb ?? ""));
 }
 

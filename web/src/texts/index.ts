@@ -50,7 +50,7 @@ export const language = signal("en");
 
 const additions = new Set<(language: string) => Promise<object>>();
 
-function findLanguage() {
+export function findLanguage() {
   const wanted = localStorage.getItem("language") ?? navigator.language.slice(0, 2);
   return LANGUAGES.find((one) => one.code === wanted) ?? LANGUAGES[0];
 }

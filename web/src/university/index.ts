@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Only a network with functions of the university loads anything else from this folder.
-import type {Contract, LedgerFunction} from "jotchain/types";
-import {isDeclaredIn} from "../state/descriptions";
+import type {Register} from "jotchain/api";
+import type {LedgerFunction} from "jotchain/types";
+import {findTable} from "../state/descriptions";
 import type {Template} from "../state/template";
 
 /** The functions that show that a collection is that of the university.  Its name does not. */
@@ -15,12 +16,12 @@ const MARKS = {
 
 export async function loadUniversity(
   functions: LedgerFunction[],
-  contracts: Contract[],
+  contracts: Register[],
 ): Promise<Template | undefined> {
   const parts = Object.entries(MARKS)
     .filter(
       ([collection, marks]) =>
-        !isDeclaredIn(contracts, collection) &&
+        !contracts.some((one) => findTable(one, collection)?.declared) &&
         functions.some((one) => marks.includes(one.name) && one.collections.includes(collection)),
     )
     .map(([collection]) => collection)

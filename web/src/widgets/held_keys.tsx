@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Marks the people and programs for whom the node of their organisation signs.
 import type {VNode} from "preact";
-import {contracts, memberOf} from "../state/descriptions";
+import {findRegisterAction} from "../state/descriptions";
 import {me} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_forms";
@@ -34,13 +34,7 @@ export const markSigner = (name: string, held?: boolean): string =>
   held ? `${name} (${t.held.signed})` : name;
 
 /** Whether an action refuses a caller whose key a node holds. */
-export const needsOwnKey = (action: string): boolean =>
-  contracts.value.some(
-    (contract) =>
-      contract.retired === undefined &&
-      contract.functions.includes(action) &&
-      ["description", "actions", action, "own_key"].reduce<unknown>(memberOf, contract) === true,
-  );
+export const needsOwnKey = (action: string): boolean => !!findRegisterAction(action)?.needs_own_key;
 
 export const lacksOwnKey = (action: string): boolean => !!me.value?.held && needsOwnKey(action);
 

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a certificate needs before anyone can issue and check it, and whether that is in place.
 import type {JSX} from "preact";
+import {requestKind} from "../../certificates/declared";
 import {readSiteAt} from "../../certificates/site";
 import {placeOf} from "../../certificates/status";
 import {nameMember, sortedMembers} from "../../members/common";
 import {listMembers} from "../../registers/members";
 import {findPathEnd} from "../../registers/paths";
 import {propertiesOf} from "../../registers/properties";
-import {describeCollection, findCertificateKind} from "../../state/descriptions";
+import {hasPrivate} from "../../state/descriptions";
 import {members, status, welcome} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {t} from "../../texts";
@@ -19,13 +20,14 @@ const listUsedTables = ({collection, columns = []}: Edit): string[] => [
   ...new Set([collection, ...columns.map((path) => findPathEnd(collection, path).scope.name)]),
 ];
 
-export const listPrivateTables = (edit: Edit): string[] =>
-  listUsedTables(edit).filter((table) => describeCollection(table).hasPrivate);
+export const listPrivateTables = (edit: Edit): string[] => listUsedTables(edit).filter(hasPrivate);
 
 function SiteNeed({table}: {table: string}): JSX.Element | null {
   const texts = t.certified;
-  const kind = findCertificateKind(table);
-  const {data} = useQuery([], async () => (kind ? readSiteAt(placeOf(kind)) : null));
+  const {data} = useQuery([], async (signal) => {
+    const kind = await requestKind(table, signal);
+    return kind && readSiteAt(placeOf(kind));
+  });
   if (data === undefined) return null;
   const {url, published} = data?.value ?? {};
   if (published)

@@ -6,9 +6,11 @@ import {loadCertifiedTexts} from "../../certificates/texts";
 import {describeDuties, isPowerful, listUsedRoles} from "../../members/roles";
 import {readTableRights} from "../../members/table_rights";
 import {reportFailure} from "../../records/failure";
+import {isReplaced} from "../../registers/columns";
 import {isSignOff} from "../../registers/members";
 import {listWithPaths} from "../../registers/paths";
-import {describeCollection, findCertificateKind, singularOf} from "../../state/descriptions";
+import {findCertificateKind} from "../../state/certificates";
+import {singularOf} from "../../state/labels";
 import {t} from "../../texts";
 import {labelOf} from "../../texts/format";
 import {Button, Note} from "../../ui/basics";
@@ -19,15 +21,13 @@ import {type TypedColumn, listColumns} from "../columns";
 import {Conditions, isCompleteCondition} from "../conditions";
 import {type Option, SelectField, TextField, Tick} from "../controls";
 import type {EditProps} from "../edit_forms";
-import {convertCondition} from "../propose_view";
+import {convertCondition} from "../convert_condition";
 import type {Edit} from "../requests";
 import {Needs, listPrivateTables} from "./needs";
 
 /** A proof has only stored values. */
 const listStored = (table: string): TypedColumn[] =>
-  listColumns(table).filter(
-    ({name, isDerived}) => !isDerived && !describeCollection(table).replaced.has(name),
-  );
+  listColumns(table).filter(({name, isDerived}) => !isDerived && !isReplaced(table, name));
 
 /** A new certificate needs all sign-offs of its table, and those who add records issue it. */
 function startEdit(collection: string): Edit {
@@ -37,7 +37,7 @@ function startEdit(collection: string): Edit {
     verb: "set_certificate",
     collection,
     value: kind?.title ?? t.certified.design.usualTitle(singularOf(collection)),
-    columns: kind?.members ?? [],
+    columns: kind?.shown ?? [],
     roles: kind?.roles ?? readTableRights(collection).create.flatMap(({roles}) => roles),
     member: kind?.until ?? "",
     where:

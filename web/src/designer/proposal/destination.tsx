@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the tables become a new register, or join one that exists.
 import type {JSX} from "preact";
-import {contracts, isDeclared} from "../../state/descriptions";
+import {currentContracts, isDeclared, listTableNames} from "../../state/descriptions";
 import {isOfDocuments} from "../../state/documents";
 import {nameRegister} from "../../state/registers";
 import {t} from "../../texts";
@@ -13,8 +13,8 @@ export const labelRegister = (contract: string): string => labelOf(nameRegister(
 /** Returns one contract of each register that can get further tables. */
 const listExtensible = (): string[] => [
   ...new Map(
-    contracts.value
-      .filter(({retired, collections}) => !retired && Object.keys(collections).some(isDeclared))
+    currentContracts.value
+      .filter((contract) => listTableNames(contract).some(isDeclared))
       .filter(({name}) => !isOfDocuments(name))
       .map(({name}) => [nameRegister(name), name]),
   ).values(),

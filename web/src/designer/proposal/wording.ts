@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Says in the user's words what the node proposes for a sheet.
-import {FileError, type NodeRemark} from "../../import/preview";
+import {type NodeRemark, FileError, valuesOf} from "../../import/preview";
 import {describeFailure, describeRemark} from "../../import/remarks";
 import {t} from "../../texts";
 import {formatNumber, labelOf} from "../../texts/format";
@@ -25,10 +25,10 @@ export const isReference = (type: string): boolean => /^(ref|table)/.test(type);
 
 /** Says whether the register computes a formula, or why it keeps only its values. */
 export function describeFormula({code, params}: NodeRemark): string {
-  const texts: Record<string, (values: NodeRemark["params"]) => string> =
+  const texts: Record<string, (values: ReturnType<typeof valuesOf>) => string> =
     t.designer.workbookFormulas;
   return [code, ...["today", "decimals", "total", "count"].filter((name) => name in params)]
-    .map((name) => texts[name](params))
+    .map((name) => texts[name](valuesOf({params})))
     .join(" ");
 }
 

@@ -3,8 +3,7 @@
 import type {JSX} from "preact";
 import {RecordCounts} from "../../records/erasure_summary";
 import {deletionDay} from "../../records/history";
-import {findContract} from "../../registers/contract_words";
-import {describeCollection, itemsOf, memberOf, savedViews, textOf} from "../../state/descriptions";
+import {describeCollection, findContract, savedViews} from "../../state/descriptions";
 import {t} from "../../texts";
 import {formatList, labelOf, labelOfView} from "../../texts/format";
 import {Note} from "../../ui/basics";
@@ -18,11 +17,11 @@ const listPublicLabels = (table: string): string[] =>
 
 /** Returns the titles of the published views and the forms of a table. */
 function listOffers(table: string): string[] {
-  const description = memberOf(findContract(describeCollection(table).contract), "description");
+  const {forms = []} = findContract(describeCollection(table).contract) ?? {};
   const views = savedViews.value.filter(({published}) => published.length > 0);
-  return [...views, ...itemsOf(memberOf(description, "forms"))]
-    .filter((one) => memberOf(one, "collection") === table)
-    .map((one) => labelOfView(textOf(memberOf(one, "name"))));
+  return [...views, ...forms]
+    .filter((one) => one.table === table)
+    .map(({name}) => labelOfView(name));
 }
 
 export function Effects({tables, records}: {tables: string[]; records: Unerased[]}): JSX.Element {

@@ -1,24 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 // Closes tables, erases their private values, and retires them.  Each step can be repeated.
 /* oxlint-disable no-await-in-loop -- each request needs the last one, or would flood the node */
+import type {UnerasedRecords} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
-import type {Action, LedgerFunction, Page, RecordName} from "jotchain/types";
+import type {Action, LedgerFunction, RecordName} from "jotchain/types";
 import type {Monitor} from "../../bulk/progress";
 import {awaitRefusals, saveEach} from "../../bulk/save_each";
 import {poll} from "../../bulk/sender";
 import {neededApprovals} from "../../members/common";
 import {keyArguments, listAllErasable, nameGenerated} from "../../records/actions";
 import type {KeptRecord} from "../../records/erasure_summary";
-import {findContract} from "../../registers/contract_words";
 import {toCurrentForm} from "../../registers/members";
 import {save} from "../../state/changes";
+import {describeCollection, findContract} from "../../state/descriptions";
 import {findFunction, functions, mayCall} from "../../state/network";
 import {client} from "../../state/session";
 import {t} from "../../texts";
 import {formatList, labelOf} from "../../texts/format";
 import {type Compiled, type Edit, compile, requestSource} from "../requests";
 import {requireNoObstacle, submitEdit} from "../submit";
-import {CLOSING_CHECK, type RetiredPart, isClosed} from "./tables";
+import {type RetiredPart, isClosed} from "./tables";
 
 const NAMES_PER_ERASURE = 64;
 
@@ -29,6 +30,11 @@ export const findErase = (table: string): LedgerFunction | undefined =>
   findFunction(nameGenerated(table, "erase") ?? "");
 
 export const isOpenPart = ({tables}: RetiredPart): boolean => !tables.every(isClosed);
+
+const makeReopening = (collection: string): Edit[] =>
+  describeCollection(collection)
+    .checks.filter(({purpose}) => purpose === "closes")
+    .map(({source}) => ({verb: "remove_check", collection, value: source}));
 
 const makeClosing = ({isWhole, tables}: RetiredPart): Edit => ({
   verb: isWhole ? "close_contract" : "close_collection",
@@ -67,10 +73,10 @@ export async function readUnerased(parts: RetiredPart[], signal: AbortSignal): P
   for (const collection of parts.flatMap(({collections}) => collections)) {
     let after: string | undefined;
     do {
-      const page: Page & {records: Unerased[]; begins_at?: number} = await client.request(
-        apiPath("unerased", collection),
-        {query: {after}, signal},
-      );
+      const page: UnerasedRecords = await client.request(apiPath("unerased", collection), {
+        query: {after},
+        signal,
+      });
       if (page.begins_at) throw new Error(t.records.lacksHistory);
       records.push(...page.records.map(({key, value}) => ({collection, key, value})));
       after = page.next;
@@ -104,14 +110,7 @@ export const closeTables = (parts: RetiredPart[], signal: AbortSignal): Promise<
 
 export const reopenTables = (parts: RetiredPart[], signal: AbortSignal): Promise<boolean> =>
   changeEach(parts, signal, ({contract, tables}) =>
-    submitEdit(
-      contract.name,
-      ...tables.map((collection): Edit => ({
-        verb: "remove_check",
-        collection,
-        value: CLOSING_CHECK,
-      })),
-    ),
+    submitEdit(contract.name, ...tables.flatMap(makeReopening)),
   );
 
 export const removeTables = (parts: RetiredPart[], signal: AbortSignal): Promise<boolean> =>

@@ -1,27 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // The state of a retirement follows from the contracts.  src/tasks/design/retiring has its steps.
-import type {Contract} from "jotchain/types";
+import type {Register} from "jotchain/api";
 import {
   contracts,
   describeCollection,
   isDeclared,
   isHiddenCollection,
-  memberOf,
-  textsOf,
+  listTableNames,
 } from "../../state/descriptions";
 import {listParts} from "../../state/registers";
 
-export const CLOSING_CHECK = "false";
-
-export const isClosed = (table: string): boolean =>
-  textsOf(memberOf(describeCollection(table).entry, "checks")).includes(CLOSING_CHECK);
+export const isClosed = (table: string): boolean => describeCollection(table).closed;
 
 export const listRegisterTables = (contract: string): string[] =>
-  listParts(contract).flatMap(({collections}) => Object.keys(collections).filter(isDeclared));
+  listParts(contract).flatMap(listTableNames).filter(isDeclared);
 
 /** What is retired of one contract. */
 export type RetiredPart = {
-  contract: Contract;
+  contract: Register;
   tables: string[];
   /** No declared table remains, so the contract ends. */
   isWhole: boolean;
@@ -32,7 +28,7 @@ export type RetiredPart = {
 /** It leaves out what is retired already. */
 export const listRetiredParts = (chosen: string[]): RetiredPart[] =>
   contracts.value.flatMap((contract) => {
-    const all = Object.keys(contract.collections).filter((name) => !isHiddenCollection(name));
+    const all = listTableNames(contract).filter((name) => !isHiddenCollection(name));
     const tables = all.filter((name) => chosen.includes(name));
     const isWhole = tables.length === all.filter(isDeclared).length;
     return contract.retired || tables.length === 0
