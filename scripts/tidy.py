@@ -39,6 +39,13 @@ LAYERS = {"src/app/node": "files auth peers storage vouching serving snapshot lo
 WEB_LAYERS = ("texts ui state widgets files registers forms bulk records certificates members audit account sign_on "
               "import designer rights sharing inbox table documents notary network guide home university shell "
               "setup verify").split()
+# The page gets contracts as the node has parsed them.  Only its offline verifiers read a stored description.
+WEB_VERIFIERS = ("verify/", "certificates/check/", "certificates/rows.ts", "registers/places.ts")
+WEB_DESCRIPTION = re.compile(
+    r'\b(memberOf|partOf)\(([^()]|\([^()]*\))*"(actions|certificate|checks|collections|computed|defaults|derived|'
+    r'description|forms|initial|labels|member|powerful_roles|predecessors|replaced|rights|schema|signs|singular|'
+    r'unique|variable|views|was)"|client\.contracts\(|/v1/contracts|\bcontract\??\.collections\b|\)\.entry\b|'
+    r'\bContract\b[^;]*"jotchain/types"|"jotchain/(sign_offs|collection_description)|exists\(\$\{|revision > 1')
 PRINTS = re.compile(r"\b(stdout|stderr|std::c(out|err|log)|(fmt|std)::print(ln)?|(?<![.>])(printf|puts)(?=\())\b")
 MAY_PRINT = "log store/system_disk"  # the second one ends the process with a message
 # Only the module os may close descriptors, sync files and start processes.  Classes have their own `close` and `fork`,
@@ -174,6 +181,15 @@ def check_web_layers(root: pathlib.Path) -> Iterator[str]:
                 yield f"{path.relative_to(root)}: {own} is below {used} and cannot import {target}"
 
 
+def check_web_descriptions(root: pathlib.Path) -> Iterator[str]:
+    for path in sorted((root / "web/src").rglob("*.ts*")):
+        name = str(path.relative_to(root))
+        if not name.removeprefix("web/src/").startswith(WEB_VERIFIERS) and (
+                found := WEB_DESCRIPTION.search(path.read_text())):
+            yield (f"{name}: do not read the stored description of a contract, as in {' '.join(found[0].split())}. "
+                   "Use the types of state/descriptions.ts, and let the node add what they lack.")
+
+
 def check_folders(root):
     for folder in sorted({path.parent for path in sources(root)}):
         topics = {re.sub(r"_(test|fixture)$", "", path.stem) for path in folder.iterdir()}
@@ -198,7 +214,7 @@ def sources(root):
 
 
 def check(root):
-    out, used = [*check_folders(root), *check_web_layers(root)], set()
+    out, used = [*check_folders(root), *check_web_layers(root), *check_web_descriptions(root)], set()
     (modules, layer_of), reserved = read_modules(root, out), template_names(root)
     for path in sources(root):
         name = str(path.relative_to(root))
@@ -302,6 +318,8 @@ def self_test():
         "programs/jotchain/forks.cpp": ["if (fork() == 0) return;", "only os may call fork"],
         "web/src/ui/s.tsx": ['import type {Query} from "../state/query";', "ui is below state"],
         "web/src/state/deep/t.ts": ['await import("../../home/page");', "state is below home"],
+        "web/src/table/w.ts": ['memberOf(find(name),\n  "checks");', "do not read the stored description"],
+        "web/src/table/x.ts": ["await client.contracts();", "do not read the stored description"],
         "web/src/unlisted/u.ts": ["export {};", "add the folder unlisted"],
         "src/foundation/CMakeLists.txt": ["jot_module(base PURE USES node)", "because app is a higher layer"],
         "src/protocol/CMakeLists.txt": ["jot_module(rules PURE USES base)\njot_module(clock)", "clock must be PURE"],
