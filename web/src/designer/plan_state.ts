@@ -65,7 +65,6 @@ export function findTableChange(sheet: PlannedSheet): "retired" | "changed" | un
   const called = findFunction(sheet.action);
   if (!called || isClosed(sheet.collection)) return "retired";
   const fields = listFields(called);
-
   const fits = (followRenames(sheet).maps ?? []).map(parseAssignment).every(([[column], path]) => {
     const field = fields.find((one) => one.path === path);
     if (!field) return !path;

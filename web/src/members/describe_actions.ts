@@ -28,7 +28,7 @@ export type ActionText = {
   hasProgram?: boolean;
   /** The node's account of a contract, and whether its source gives the proposed functions. */
   sentences?: CodedText[]; isVerified?: boolean;
-  /** The payload of the contract's token. */
+  /** The contract that the action registers. */
   proposed?: Register;
   details?: [title: string, text: string][];
 };

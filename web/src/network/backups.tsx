@@ -7,7 +7,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {describeError} from "../state/errors";
 import {notify} from "../state/events";
-import {type Status, hasRole, isManager, status} from "../state/network";
+import {hasRole, isManager, status} from "../state/network";
 import {client} from "../state/session";
 import {rethrow, upload} from "../state/upload";
 import {t} from "../texts";
@@ -53,7 +53,7 @@ function CopyWarning({count}: {count: number}): VNode {
 /** With `isQuiet`, it shows nothing while all is well. */
 export function Backups({isQuiet}: {isQuiet?: boolean}): VNode | null {
   const [outcome, setOutcome] = useState<Outcome>(undefined);
-  const {backups} = status.value as Status;
+  const {backups} = status.value;
   const uncopied = useValuesWithoutCopy();
   const warning = uncopied > 0 ? <CopyWarning count={uncopied} /> : null;
   if (!backups) return warning;

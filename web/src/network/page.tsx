@@ -2,7 +2,7 @@
 // The pages for auditors and operators: #network, and #network/block/HEIGHT or ID.
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
-import {type Status, status} from "../state/network";
+import {status} from "../state/network";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
@@ -39,7 +39,7 @@ function Overview() {
     const timer = setInterval(refresh, STATUS_MS);
     return () => clearInterval(timer);
   }, []);
-  const node = status.value as Status;
+  const node = status.value;
   return <>
     <Heading title={t.navigation.network} under={t.network.audience}>
       <Button icon="plus" onClick={() => showDialog(<ConnectSheet/>)}>{t.network.connect}</Button>

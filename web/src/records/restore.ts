@@ -148,7 +148,6 @@ function describeRemoved(collection: string, name: string, value: unknown): stri
 /** Returns why the earlier value of a member cannot come back, or "". */
 function findLoss(member: Member, {called, earlier, present, titles}: Task): string {
   const {name, label, isOwner, scope} = member;
-
   const value = valueIn(earlier.shown, member);
   const isTaken = propertiesOf(propertyOf(called.params, "record")).has(name);
   const isRequired = isAlwaysStored(scope.name, name) && !member.isPrivate;

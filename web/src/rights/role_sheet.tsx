@@ -138,7 +138,6 @@ type WritingProps = FieldProps<RoleChoices> & {children: Children};
 
 function WritingFields({table, value, onChange, children}: WritingProps): JSX.Element {
   const words = t.rights;
-
   const stepped = [...listFirstStates(table).keys()];
   const fixed = new Set([...describeCollection(table).key, ...stepped]);
   const offered = listStoredColumns(table).filter(

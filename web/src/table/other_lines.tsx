@@ -31,7 +31,6 @@ export function HeaderLine({sorting, onFilter, onHide, ...props}: LineProps & He
     active,
   } = props;
   const isTicked = isAllTicked(sheet);
-
   return (
     <tr {...describeLine(props)}>
       <td class="tick" {...describeCell(TICKS, active === TICKS)}>
