@@ -116,6 +116,8 @@ export class Draft {
 
   #isRequiredByCheck(): boolean {
     const {verb, name} = this.scope;
+    if (findColumn(name, this.place)?.presence === "required_in_new_records")
+      return verb === "create";
     if ((verb !== "create" && verb !== "update") || !isRequiredByCheck(name, this.place))
       return false;
     return verb === "create" || this.initial !== undefined || !mayStayEmpty(name, this.place);

@@ -105,16 +105,16 @@ export const listConverted = (collection: string, older: unknown, newer: unknown
     .map(({column}) => column)
     .filter((column) => !describeCollection(collection).removed.includes(column));
 
-export const isRequiredColumn = (collection: string, column: string): boolean =>
-  (findColumn(collection, column)?.presence ?? "optional") !== "optional";
-
 /** Whether no stored record lacks the column. */
 export const isAlwaysStored = (collection: string, column: string): boolean =>
   findColumn(collection, column)?.presence === "always_stored";
 
 /** A check demands a column that has become required, or has changed its type. */
 export const isRequiredByCheck = (collection: string, column: string): boolean =>
-  isRequiredColumn(collection, column) && !isAlwaysStored(collection, column);
+  findColumn(collection, column)?.presence === "required";
+
+export const isRequiredColumn = (collection: string, column: string): boolean =>
+  isAlwaysStored(collection, column) || isRequiredByCheck(collection, column);
 
 /** After a change of type, a record that lacks a required value can go on without it. */
 export const mayStayEmpty = (collection: string, column: string): boolean =>
