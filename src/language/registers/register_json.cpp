@@ -2,6 +2,7 @@
 #include "registers/register_json.hpp"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "registers/parser/parser.hpp"
@@ -71,6 +72,17 @@ const char* name_reason(Reason reason) {
         case Reason::required: return "required";
     }
     std::unreachable();
+}
+
+bool has_word(std::string_view text, std::string_view word) {
+    constexpr std::string_view kLetters =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
+    for (auto start = text.find_first_of(kLetters); start != std::string_view::npos;) {
+        const auto end = text.find_first_not_of(kLetters, start);
+        if (text.substr(start, end - start) == word) return true;
+        start = text.find_first_of(kLetters, end);
+    }
+    return false;
 }
 
 class RegisterWriter {
@@ -151,8 +163,12 @@ class RegisterWriter {
         return json;
     }
 
-    [[nodiscard]] static Json write(const Check& check) {
+    [[nodiscard]] static Json write(const Check& check, const Table& table) {
+        Json::Array named;
+        for (const auto& column : table.columns)
+            if (has_word(check.source, column.name)) named.emplace_back(column.name);
         return Json::object({{"column", check.column},
+                             {"named_columns", std::move(named)},
                              {"purpose", name_purpose(check.purpose)},
                              {"source", check.source}});
     }
@@ -225,7 +241,7 @@ class RegisterWriter {
     }
 
     [[nodiscard]] Json write(const Table& table) const {
-        auto json = Json::object({{"checks", write(table.checks)},
+        auto json = Json::object({{"checks", write(table.checks, table)},
                                   {"closed", table.is_closed()},
                                   {"columns", write(table.with_derived().columns, table)},
                                   {"comment", table.comments.choose(language_, table.comment)},
