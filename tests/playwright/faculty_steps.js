@@ -93,6 +93,14 @@ async function importRows(page, table, text) {
   await see(page, "3 rows are saved");
 }
 
+async function addColumn(admin, table, name) {
+  await openTable(admin, table);
+  await click(admin, "Add a column");
+  await dialogOf(admin).getByLabel("Name of the column").fill(name);
+  await click(dialogOf(admin), "Apply the change");
+  await expect(admin.locator("thead")).toContainText(name);
+}
+
 async function openVote({ivo, node}, subject, majority, candidates = []) {
   await openTable(ivo, "Votes");
   await click(ivo, "Open vote");
@@ -173,11 +181,15 @@ export const STEPS = {
   },
 
   async "an admin adds a column"({admin}) {
-    await openTable(admin, "Students");
-    await click(admin, "Add a column");
-    await dialogOf(admin).getByLabel("Name of the column").fill("Phone");
-    await click(dialogOf(admin), "Apply the change");
-    await expect(admin.locator("thead")).toContainText("Phone");
+    await addColumn(admin, "Students", "Phone");
+  },
+
+  async "a private column that no transcript shows leaves them open"({admin, registrar}) {
+    await addColumn(admin, "Courses", "Room");
+    await openTable(registrar, "Courses");
+    await see(registrar, "Room");
+    await go(registrar, "certified/students");
+    await expect(registrar.locator(".segments")).toBeVisible();
   },
 
   async "an admin sees the conditions under which a teacher grades"({admin}) {
@@ -311,6 +323,14 @@ export const STEPS = {
     await illustrate(zoe, "faculty_student", 820);
     await click(zoe, "Show the formulas");
     await expect(fact(zoe, "Average")).toContainText(/= average/i);
+  },
+
+  async "her data calls only those values hidden that she cannot read"({zoe}) {
+    await go(zoe, "data/students/S2");
+    await see(zoe, "Students: private values are hidden from you.");
+    await go(zoe, "data/students/S1");
+    await see(zoe, `All data about ${ZOE}`);
+    await expect(zoe.locator("main")).not.toContainText("private values are hidden from you");
   },
 
   async "a lost key does not make her publish her name"({admin, openPage}) {

@@ -9,9 +9,16 @@ import {findDigests} from "./disclosures.js";
 import {isObject, randomBytes, toBase64url} from "./encoding.js";
 import {InputError} from "./errors.js";
 import {LINKED_ROWS_MAX, fitsOneProof, hasValidRows} from "./linked_rows.js";
+import {hasPrivatePart} from "./private_parts.js";
 import {endOfDay} from "./record_credential.js";
 import {computeShownFormulas} from "./shown_formulas.js";
-import {hashShownValues, listSources, readShownValues} from "./shown_values.js";
+import {
+  hashShownValues,
+  kindOfRows,
+  listSources,
+  readShownValues,
+  resolveShown,
+} from "./shown_values.js";
 import {nowSeconds} from "./time.js";
 import {apiPath} from "./transport.js";
 
@@ -28,6 +35,19 @@ const OBSTACLES = {
 /** @param {T.CertificateKind} kind @param {string} collection */
 export const hasPrivateValues = ({contract}, collection) =>
   !!partOf(contract, "collections", collection, "private");
+
+/**
+ * Returns the columns that a certificate shows, and the references that lead to them.
+ * @param {T.CertificateKind} kind
+ * @param {{members: string[], rows?: {collection: string, members: string[]}}} shown
+ * @returns {T.ShownMember[]}
+ */
+export const listShownColumns = (kind, {members, rows}) => [
+  ...members
+    .map((path) => resolveShown(kind, path))
+    .flatMap((column) => (column.via ? [column.via, column] : [column])),
+  ...(rows ? listShownColumns(kindOfRows(kind, rows), rows) : []),
+];
 
 /** In a closed network, a file that is not private has its key in the record.
  * @param {unknown} value @returns {boolean} */
@@ -68,6 +88,12 @@ async function readSources(client, kind, requests) {
   const records = new Map();
   /** @param {string} collection @param {string} key */
   const find = (collection, key) => records.get(`${collection}/${key}`);
+  const withPrivate = new Set(
+    requests
+      .flatMap((request) => listShownColumns(kind, request))
+      .filter(({schema}) => hasPrivatePart(schema))
+      .map(({collection}) => collection),
+  );
   function readMissing() {
     const names = requests
       .flatMap((request) => listSources(kind, request, find))
@@ -75,7 +101,7 @@ async function readSources(client, kind, requests) {
     return Promise.all(
       [...new Set(names.map((one) => one.collection))].map(async (collection) => {
         const keys = names.flatMap((one) => (one.collection === collection ? one.key : []));
-        const rows = await readRows(client, collection, keys, hasPrivateValues(kind, collection));
+        const rows = await readRows(client, collection, keys, withPrivate.has(collection));
         for (const [key, {value}] of rows) records.set(`${collection}/${key}`, value);
       }),
     );
@@ -104,7 +130,7 @@ async function readConditions(client, kind, requests) {
 
 /**
  * Returns what certificates would show now, and why they could not be issued.  The user must be a
- * reader of each collection with private values from which they show a member.
+ * reader of each private column that they show.
  * @param {Client} client @param {T.CertificateKind} kind
  * @param {T.ShownSelection[]} requests @returns {Promise<T.CertifiedContent[]>}
  */

@@ -8,13 +8,13 @@ import {addTitles, makeColumns} from "../records/columns";
 import {AsOfButton, findOffset, linkToDay, nameZone} from "../records/days";
 import {MemberFacts} from "../records/member_facts";
 import {Printout, readPrintedRows} from "../records/printout";
+import {ReadingNote} from "../records/reading_note";
 import {ExportButtons, PrintButton} from "../records/record_table";
 import {SignOffs} from "../records/sign_offs";
 import {withDerived} from "../registers/derived";
 import {type Member, listMembers} from "../registers/members";
 import {makeTitle, showKey} from "../registers/titles";
 import {formatDate} from "../registers/types/date";
-import {describeCollection} from "../state/descriptions";
 import {useQuery} from "../state/query";
 import {listRecords, readRecord} from "../state/records";
 import {type PageProps, linkToList, linkToRecord} from "../state/router";
@@ -25,7 +25,6 @@ import {formatNumber, labelOf} from "../texts/format";
 import {isExistingDay} from "../texts/locale_spelling";
 import {Button, Empty, Heading, NotFound, Note} from "../ui/basics";
 import {Table} from "../ui/table";
-import {HiddenNote} from "../widgets/hidden_note";
 import {Loaded} from "../widgets/loaded";
 
 const PAGE_SIZE = 50;
@@ -52,12 +51,7 @@ function Head({found, title}: {found: Found; title: string}): VNode {
       >
         {time >= Date.now() / 1000 && t.audit.notOver}
       </Note>
-      {members.some(({isPrivate}) => isPrivate) && (
-        <HiddenNote
-          collection={collection}
-          isForOwners={describeCollection(collection).privacy === "owner"}
-        />
-      )}
+      {members.some(({isPrivate}) => isPrivate) && <ReadingNote collection={collection} />}
     </>
   );
 }

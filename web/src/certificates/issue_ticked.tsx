@@ -10,7 +10,6 @@ import {findPathEnd} from "../registers/paths";
 import {labelChoice} from "../registers/scope";
 import {titleOfKind} from "../state/certificates";
 import {memberOf, textOf} from "../state/descriptions";
-import {mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -25,8 +24,8 @@ import {
   type KindProps,
   describeObstacle,
   findEqual,
+  findHiddenTable,
   linkToCertified,
-  listPrivateTopics,
   mayReadIssued,
   placeOf,
   readIssuedFor,
@@ -205,7 +204,7 @@ export async function showIssueSheet(table: string, keys: string[]): Promise<voi
   if (!kind) throw new Error(t.certified.lacks.undeclared);
   if (keys.length > RECORDS_MAX) throw new Error(t.batches.tooMany(formatNumber(RECORDS_MAX)));
   if (mayReadIssued(kind)) return showDialog(<IssueSheet kind={kind} keys={keys} />);
-  const hidden = listPrivateTopics(kind).find((one) => !mayRead(one));
+  const hidden = findHiddenTable(kind);
   showDialog(
     <Sheet title={titleOfKind(kind)}>
       {hidden ? (

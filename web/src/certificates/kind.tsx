@@ -46,9 +46,10 @@ export type Kind<R = unknown> = {
   /** The collections of the certificates and of the certified records. */
   issued: string;
   certified: string;
-  /** The collections that the pages read, and those whose private values they need. */
+  /** The collections that the pages read. */
   topics: string[];
-  privateTopics: string[];
+  /** Returns a collection in which the user may not read a value that the pages need. */
+  findHidden(): string | undefined;
   /** Whether each organisation has its own certificates, and the user's organisation if so. */
   isOwned?: boolean;
   owner?: string;

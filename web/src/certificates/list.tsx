@@ -5,7 +5,6 @@ import type {Row} from "jotchain/types";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
 import {RecordTable} from "../records/record_table";
-import {mayRead} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {linkToList, navigate} from "../state/router";
@@ -146,14 +145,11 @@ function List({kind, state}: {kind: Kind; state?: string}): VNode {
   );
 }
 
-export const findHidden = (kind: Kind): string | undefined =>
-  kind.privateTopics.find((one) => !mayRead(one));
-
 type LockedProps = {kind: Kind; reason?: string; children?: Children};
 
 /** The page for a user who may not read these certificates, or who has another `reason`. */
 export function Locked({kind, reason, children}: LockedProps): VNode {
-  const hidden = findHidden(kind);
+  const hidden = kind.findHidden();
   return (
     <>
       <Heading title={kind.title} />
@@ -170,7 +166,7 @@ export function CertificatePages({kind, args}: {kind: Kind; args: string[]}): VN
     place,
     place: {texts},
   } = kind;
-  if (findHidden(kind)) return <Locked kind={kind} />;
+  if (kind.findHidden()) return <Locked kind={kind} />;
   const view = VIEWS.find((name) => name === (args[0] || "all"));
   if (!view) return <IssuedPage kind={kind} ids={[...new Set(args)]} />;
   return (

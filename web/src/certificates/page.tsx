@@ -23,7 +23,7 @@ import {Loaded} from "../widgets/loaded";
 import {requestKind} from "./declared";
 import {type Accepted, DraftPage, IssueButton} from "./issue";
 import type {Kind, Opened} from "./kind";
-import {CertificatePages, Locked, findHidden} from "./list";
+import {CertificatePages, Locked} from "./list";
 import {RecordPaper, wordingOf} from "./record_paper";
 import {numberOf} from "./rows";
 import {readSiteAt} from "./site";
@@ -32,10 +32,10 @@ import {
   addStatus,
   describeObstacle,
   findEqual,
+  findHiddenTable,
   findIssuer,
   findLink,
   linkToCertified,
-  listPrivateTopics,
   listTopics,
   placeOf,
   readIssuedFor,
@@ -194,7 +194,7 @@ const describeKind = (kind: CertificateKind): Kind<IssuedRecord> => ({
   certified: kind.collection,
   withdraw: kind.actions.withdraw,
   topics: listTopics(kind),
-  privateTopics: listPrivateTopics(kind),
+  findHidden: () => findHiddenTable(kind),
   isOwned: kind.isOwned,
   owner: findIssuer(kind),
   labels: {holder: singularOf(kind.collection)},
@@ -211,7 +211,7 @@ function KindPages({declared, args}: {declared: CertificateKind; args: string[]}
         {t.certified.signInAsStaff}
       </Locked>
     );
-  if (args[0] === "new" && args.length > 1 && !findHidden(kind))
+  if (args[0] === "new" && args.length > 1 && !kind.findHidden())
     return <IssuePage kind={declared} record={args.slice(1).join("/")} />;
   return <CertificatePages key={declared.members.join()} kind={kind} args={args} />;
 }

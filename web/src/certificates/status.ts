@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the certificates of records still agree with them, and who is their issuer.
+import {hasPrivatePart} from "jotchain/private_parts";
 import {
   hasPrivateValues,
   isOutOfDate,
+  listShownColumns,
   readCertified,
   writeRecordLink,
 } from "jotchain/record_certificates";
 import {endOfDay} from "jotchain/record_credential";
-import {kindOfRows, resolveShown} from "jotchain/shown_values";
 import {nowSeconds} from "jotchain/time";
 import type {
   CertificateKind,
@@ -15,10 +16,12 @@ import type {
   CertifiedContent,
   IssuedRecord,
   Row,
+  ShownMember,
 } from "jotchain/types";
 import {mayRead, me, nameOrganisation, network} from "../state/network";
 import {divideForFilters} from "../state/filter_batches";
 import {listAllRecords} from "../state/records";
+import {listReadRules} from "../state/rights";
 import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -50,26 +53,29 @@ export function placeOf(kind: CertificateKind): SitePlace {
   };
 }
 
-const listShownCollections = (kind: CertificateKind, members: string[]): string[] => [
-  kind.collection,
-  ...members.map((path) => resolveShown(kind, path).collection),
-];
-
 /** The collections that the pages read. */
 export const listTopics = (kind: CertificateKind): string[] => [
   ...new Set([
     kind.issued,
     kind.sites,
-    ...listShownCollections(kind, kind.members),
-    ...(kind.rows ? listShownCollections(kindOfRows(kind, kind.rows), kind.rows.members) : []),
+    kind.collection,
+    ...listShownColumns(kind, kind).map(({collection}) => collection),
   ]),
 ];
 
-export const listPrivateTopics = (kind: CertificateKind): string[] =>
-  listTopics(kind).filter((collection) => hasPrivateValues(kind, collection));
+/** A right to only some records is not enough: the other certificates would look out of date. */
+const isHiddenColumn = ({collection, name, schema}: ShownMember): boolean =>
+  hasPrivatePart(schema) &&
+  !mayRead(collection) &&
+  !listReadRules(collection).some(({columns, where}) => !where.length && columns.includes(name));
+
+/** Returns the first collection in which the user may not read a value that the pages need. */
+export const findHiddenTable = (kind: CertificateKind): string | undefined =>
+  [kind.issued, kind.sites].find((one) => hasPrivateValues(kind, one) && !mayRead(one)) ??
+  listShownColumns(kind, kind).find(isHiddenColumn)?.collection;
 
 export const mayReadIssued = (kind: CertificateKind): boolean =>
-  (!kind.isOwned || !!findIssuer(kind)) && listPrivateTopics(kind).every(mayRead);
+  (!kind.isOwned || !!findIssuer(kind)) && !findHiddenTable(kind);
 
 export async function addStatus(
   kind: CertificateKind,
@@ -87,9 +93,11 @@ export async function addStatus(
   const contentOf = new Map(issued.map((row, index) => [row, contents[index]]));
   return rows.map((row) => {
     const content = contentOf.get(row);
+    // An older certificate can show a column that the user may not read, and so cannot compare.
+    const isHidden = listShownColumns(kind, row.value).some(isHiddenColumn);
     const status = !content
       ? "withdrawn"
-      : isOutOfDate(row.value, content)
+      : isOutOfDate(isHidden ? {...row.value, shows: []} : row.value, content)
         ? "outdated"
         : site?.value.published?.left_out.includes(row.key)
           ? "rejected"

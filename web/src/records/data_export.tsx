@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Exports all data about a person as a ZIP file.  It has a page to read, the same as JSON, and the
 // attached files.  It leaves the office, so it has no key of a file, and no erased value.
+import {findDigests} from "jotchain/disclosures";
 import {isObject} from "jotchain/encoding";
 import {FILE_ROOT, fileDetails, isFile} from "jotchain/file_values";
 import {downloadFile as fetchFile} from "jotchain/files";
@@ -42,6 +43,12 @@ const STYLE =
   "th{text-align:left;vertical-align:top;padding-right:2em}td{white-space:pre-wrap}";
 
 const nameRecord = ({collection, key}: Related): string => `${labelOf(collection)} ${key}`;
+
+/** Whether a private value or reason that the nodes keep has not been revealed to the user. */
+function hasUnreadValue({value, actions, fates = []}: Version<unknown>): boolean {
+  const unread = findDigests([value, actions]);
+  return fates.some(({digest, fate}) => fate === "kept" && unread.includes(digest));
+}
 
 function findFiles(value: unknown): StoredFile[] {
   if (isFile(value)) return [value];
@@ -126,7 +133,7 @@ class DataExport {
       this.search.isAboutPerson(record, stored ?? all[index + 1]?.stored),
     );
     if (own.length < all.length) this.leftOut.add(t.records.versionsLeftOut(nameRecord(record)));
-    if (all.some(({fates}) => fates) && !mayRead(collection))
+    if (own.some(hasUnreadValue) && !mayRead(collection))
       this.leftOut.add(t.allowed.hiddenTitle(labelOf(collection)));
     const defaults = Object.fromEntries(listStoredDefaults(collection));
     const versions = own.map((version) => {

@@ -5,7 +5,7 @@ import type {Collection, RecordName} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {isEmptyList} from "../registers/schema";
 import {makeTitle} from "../registers/titles";
-import {isDeclared, isHiddenCollection} from "../state/descriptions";
+import {isHiddenCollection} from "../state/descriptions";
 import {mayCall, me, network} from "../state/network";
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo, linkToRecord} from "../state/router";
@@ -29,7 +29,7 @@ import {MissingRecord} from "./missing_record";
 import {ReadsSection} from "./reads";
 import {ExportButton} from "./record_table";
 import type {ReferenceSearch} from "./references";
-import {type Related, findRelated} from "./related";
+import {type Related, findRelated, isSearchedByText} from "./related";
 
 /** The data of nearly every person fits on one page, so that it can be printed at once. */
 const PAGE_SIZE = 1000;
@@ -126,7 +126,8 @@ function PersonData({search, records, collections}: Found & {search: ReferenceSe
     </Heading>
     {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
     {collections.filter(({members}) => members.some((member) => member.private))
-      .filter(({name}) => !isDeclared(name) || records.some((one) => one.collection === name))
+      .filter(({name}) => isSearchedByText(name) ||
+        records.some((one) => one.collection === name && findDigests(one.value).length > 0))
       .map((one) => <HiddenNote collection={one.name}/>)}
     <div class="split">
       <div>

@@ -64,7 +64,10 @@ async function hasValues({collection, key, stored, isDeleted}: Referrer): Promis
     keepsPrivateValues(await readVersions(collection, key, Infinity, {private: false}));
 }
 
-/** A collection that does not declare its members can have the id anywhere. */
+/** A collection that does not declare its columns can have the id anywhere, also in a hidden one. */
+export const isSearchedByText = (collection: string) =>
+  !isDeclared(collection) && !isOfCertificate(collection);
+
 async function searchCollection(person: RecordName, collection: string, signal: AbortSignal) {
   const isOwn = (row: Row<unknown>) => collection === person.collection && row.key === person.key;
   // The search ignores case and punctuation, so it finds too much.  It does not index the ids of
@@ -167,7 +170,7 @@ export async function findRelated(persons: RecordName[], signal: AbortSignal) {
   const collections = (await client.collections())
     .filter(({name, protocol}) => !protocol && !isHiddenCollection(name))
     .sort((a, b) => Number(b.name === person.collection) - Number(a.name === person.collection));
-  const undeclared = collections.filter(({name}) => !isDeclared(name) && !isOfCertificate(name));
+  const undeclared = collections.filter(({name}) => isSearchedByText(name));
   const guessed: Referrer[][] = [];
   for (const one of persons)
     guessed.push(

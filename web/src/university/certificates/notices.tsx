@@ -10,8 +10,9 @@ import {Button, Note} from "../../ui/basics";
 
 /** The collections whose private values a certificate needs. */
 export const SOURCES = ["certificates", "students", "grades"];
+export const findHiddenSource = () => SOURCES.find((one) => !mayRead(one));
 export const mayReadCertificates = () =>
-  template.value.collections.has("certificates") && SOURCES.every(mayRead);
+  template.value.collections.has("certificates") && !findHiddenSource();
 export const mayIssue = () => mayReadCertificates() && mayCall("issue_certificate");
 
 export type Scope = {student?: string; course?: string};

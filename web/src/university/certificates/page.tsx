@@ -18,7 +18,7 @@ import {Button, NotFound, Note} from "../../ui/basics";
 import "../texts/en_pages";
 import {saveFile, savePicture} from "./files";
 import {describeDelay, issue, useSources} from "./issuing";
-import {SOURCES, mayIssue} from "./notices";
+import {SOURCES, findHiddenSource, mayIssue} from "./notices";
 import {Paper, type Verified} from "./paper";
 import {type Certificate, SITE, addStatus, findPlace, readSite} from "./status";
 
@@ -81,7 +81,7 @@ async function open(ids: string[], signal: AbortSignal) {
 export const describeKind = (): Kind<CertificateRecord> => ({
   place: findPlace(), title: labelOf("certificates"), howToIssue: t.certificates.howToIssue,
   issued: "certificates", certified: "students", withdraw: "withdraw_certificate",
-  topics: [...SOURCES, SITE], privateTopics: SOURCES, hasPublicStatus: true,
+  topics: [...SOURCES, SITE], findHidden: findHiddenSource, hasPublicStatus: true,
   labels: {holder: labelOf("name"), subject: t.certificates.what}, sorts: {issued: "issued_at"},
   addStatus, open,
 });
