@@ -4,9 +4,11 @@
 /** @import {Client} from "./client.js" */
 /** @import {Members} from "./generated_update.js" */
 /** @import {Action, FollowOptions, Schema, SubmitOptions} from "./types.js" */
-import {ArgumentError, InputError} from "./errors.js";
+import {ApiError, ArgumentError, InputError} from "./errors.js";
 import {fileLimits} from "./file_values.js";
 import {GeneratedUpdate} from "./generated_update.js";
+import {hasPrivatePart} from "./private_parts.js";
+import {isEmptyCell} from "./private_value.js";
 import {privateSchema} from "./schema.js";
 import {apiPath} from "./transport.js";
 
@@ -22,10 +24,6 @@ async function findAction(client, collection) {
   );
 }
 
-/** @param {Schema} schema @returns {boolean} */
-const hasPrivatePart = ({items, properties = {}}) =>
-  "..." in properties || (items ? [items] : Object.values(properties)).some(hasPrivatePart);
-
 /** @param {Schema} schema */
 const isKept = (schema) => hasPrivatePart(schema) || !!fileLimits(schema.items ?? schema);
 
@@ -38,6 +36,53 @@ function emptyMember({entry, members}, record, name) {
   else if (isOptional && !isKept(schema) && !(name in entry.defaults)) delete record[name];
   else if (schema.type === "array" && (isOptional || !privateSchema(schema))) record[name] = [];
   else throw new ArgumentError(["record", name], "cannot be empty");
+}
+
+/** @typedef {{name: string, presence: string, replaces: string, successor: string}} Column */
+
+/**
+ * Returns no columns if the node is too old to describe them.
+ * @param {Client} client @param {string} contract @param {string} collection
+ * @returns {Promise<Map<string, Column>>}
+ */
+async function requestColumns(client, contract, collection) {
+  /** @type {{tables: {name: string, columns: Column[]}[]}} */
+  const {tables} = await client.request(apiPath("registers", contract)).catch((error) => {
+    if (!(error instanceof ApiError && error.status === 404)) throw error;
+    return {tables: []};
+  });
+  const columns = tables.find(({name}) => name === collection)?.columns ?? [];
+  return new Map(columns.map((column) => [column.name, column]));
+}
+
+/** `[]` empties a private value too, unless it only repeats the stored one.
+ * @param {Schema} schema @param {unknown} value @param {unknown} stored */
+function isEmptying(schema, value, stored) {
+  if (value === null) return true;
+  const isRepeated = Array.isArray(stored) && isEmptyCell(stored);
+  return isEmptyCell(value) && !isRepeated && (privateSchema(schema)?.type ?? "array") !== "array";
+}
+
+/**
+ * While the type of a column changes, its value can be in the column that it replaces.  So emptying
+ * includes that one, and a required column needs a value in one of the two.
+ * @param {GeneratedUpdate} update @param {Map<string, Column>} columns @param {Members} present
+ * @param {Members} record @param {string} name
+ */
+function emptyColumn(update, columns, present, record, name) {
+  const {replaces = "", successor = ""} = columns.get(name) ?? {};
+  const isChecked = (/** @type {string} */ one) =>
+    columns.get(one)?.presence.startsWith("required");
+  const isNeeded =
+    isChecked(name) ||
+    (isChecked(successor) && isEmptyCell(record[successor] ?? present[successor]));
+  const hasOld = !isEmptyCell(present[replaces]);
+  if (isNeeded && (hasOld || !isEmptyCell(present[name])))
+    throw new ArgumentError(["record", name], "cannot be empty");
+  if (hasOld && !update.members.has(replaces))
+    throw new ArgumentError(["record", name], `has a value in ${replaces} that no update removes`);
+  if (hasOld) emptyMember(update, record, replaces);
+  if (name in present || name in update.entry.defaults) emptyMember(update, record, name);
 }
 
 /**
@@ -71,13 +116,19 @@ export async function prepareUpdate(client, collection, key, changes, {reason} =
     changes.revision === undefined
       ? followRenames(update, changes)
       : await update.stripRecord(client, {...keys, ...changes});
+  const emptied = [];
   for (const [name, value] of Object.entries(given)) {
     if (value === undefined) continue;
-    if (!update.members.has(name) || (Object.hasOwn(keys, name) && value !== keys[name]))
+    const schema = update.members.get(name);
+    if (!schema || (Object.hasOwn(keys, name) && value !== keys[name]))
       throw new ArgumentError(["record", name], `is not a member that ${action} can change`);
-    if (value !== null) record[name] = value;
-    else if (name in present || name in update.entry.defaults) emptyMember(update, record, name);
+    if (isEmptying(schema, value, present[name])) emptied.push(name);
+    else record[name] = value;
   }
+  const columns = emptied.length
+    ? await requestColumns(client, contract.name, collection)
+    : new Map();
+  for (const name of emptied) emptyColumn(update, columns, present, record, name);
   const revision = changes.revision ?? present.revision;
   return {action, record, revision, ...(reason !== undefined && {reason})};
 }

@@ -78,4 +78,17 @@ await Promise.all(
 );
 await assert.rejects(update("none", {}), /has no record/);
 await assert.rejects(jot.updateRecord(client, "wallets", "none", {}), /generated update/);
+
+// A required column cannot be emptied, and any other one loses its unconverted value.
+const updateRoom = (changes) => jot.updateRecord(client, "rooms", "js", changes);
+await Promise.all(
+  ["host", "size", "size_2"]
+    .flatMap((name) => [null, []].map((empty) => [name, empty]))
+    .map(([name, empty]) => assert.rejects(updateRoom({[name]: empty}), {path: ["record", name]})),
+);
+await assert.rejects(update("M034", {name: []}), {path: ["record", "name"]});
+await updateRoom({floor_2: null, size: null, size_2: 30});
+await updateRoom({...(await client.record("rooms", "js")), rent_2: null});
+const {floor, rent, size} = await client.record("rooms", "js");
+assert.deepEqual([floor, rent, size], [undefined, [], []]);
 await client.signOut();

@@ -1,6 +1,8 @@
 """Both libraries change parts of records in the usual register, write back what they have read, and pad decimals."""
+import itertools
 import json
 import pathlib
+import re
 import time
 from datetime import date, datetime
 from decimal import Decimal
@@ -24,6 +26,18 @@ collection tools {
     create, update by clerk;
 }
 """
+# The table is in the middle of three changes of type, and a check requires two of its columns.
+ROOMS = """contract rooms version 2;
+collection rooms keep history {
+    key id: string(1..9);
+    host?: private string(1..9); floor?: string(1..9) replaced by floor_2; floor_2?: int;
+    rent?: private string(1..9) replaced by rent_2; rent_2?: private int;
+    size?: private string(1..9) replaced by size_2; size_2?: private int;
+    check exists(host); check exists(size_2) || exists(size);
+    create, update, erase by clerk;
+}
+"""
+EARLIER_ROOMS = re.sub(r" replaced by \w+; [^;]+|exists\(size_2\) \|\| ", "", ROOMS.replace("version 2", "version 1"))
 PADDED = {"4.5": "4.50", "4": "4.00", "-4.5000": "-4.50", "-0.0": "0.00", "9" * 16 + ".9": "9" * 16 + ".90"}
 REFUSED = ["4.567", "4.5001", "-0.001", "4,5", "1e2", "4.", "", "4.5\n", "04.5", "9" * 17]
 
@@ -40,6 +54,16 @@ def client(register: Node) -> Client:
     signed_in = Client(register.api, timeout_seconds=300)
     signed_in.sign_in(Wallet.open(register.home / "wallet.jwe", ENV["JOTCHAIN_PASSPHRASE"]))
     return signed_in
+
+
+@pytest.fixture(scope="module")
+def rooms(register: Node, client: Client) -> None:
+    """Each way of writing has its own record, with unconverted values."""
+    register_contract(register, EARLIER_ROOMS)
+    values = {"host": "Ada", "floor": "attic", "rent": "free", "size": "large"}
+    client.submit_and_follow(*({"action": "create_room", "record": values | {"id": key}}
+                               for key in ("python", "js", "submit")))
+    register_contract(register, ROOMS)
 
 
 def list_changed(client: Client, before: dict[str, Any]) -> set[str]:
@@ -134,6 +158,35 @@ def test_a_change_that_cannot_be_saved_is_named(client: Client) -> None:
             client.update(collection, "none", {})
 
 
+def list_filled(client: Client, key: str) -> set[str]:
+    return {name for name, value in client.record("rooms", key).items() if value != []} - {"id", "revision"}
+
+
+@pytest.mark.usefixtures("rooms")
+def test_a_required_column_cannot_be_emptied(client: Client) -> None:
+    for name, empty in itertools.product(("host", "size", "size_2"), (None, [])):
+        with pytest.raises(ArgumentError, match=f"record.{name} cannot be empty"):
+            client.prepare_update("rooms", "python", {name: empty})
+    with pytest.raises(ArgumentError, match="record.name cannot be empty"):
+        client.prepare_update("members", "M028", {"name": []})
+
+
+@pytest.mark.usefixtures("rooms")
+def test_an_emptied_column_loses_its_unconverted_value(client: Client) -> None:
+    client.update("rooms", "python", {"floor_2": None, "size": None, "size_2": 30})
+    client.update("rooms", "python", client.record("rooms", "python") | {"rent_2": None})
+    assert list_filled(client, "python") == {"host", "size_2"}
+
+
+@pytest.mark.usefixtures("rooms")
+def test_submit_empties_columns_in_the_same_way(register: Node, client: Client) -> None:
+    for name in "host", "size", "size_2":
+        assert "cannot be removed" in register.cli("submit", "update_room", "id=submit", f"{name}=", code=1)
+    register.cli("submit", "update_room", "id=submit", "floor_2=", "rent_2=")
+    assert list_filled(client, "submit") == {"host", "size"}
+
+
+@pytest.mark.usefixtures("rooms")
 def test_javascript_does_the_same(register: Node) -> None:
     run("node", CLIENTS / "js/test/updates.js", json.dumps({
         "url": register.api, "passphrase": ENV["JOTCHAIN_PASSPHRASE"], "file": str(register.home / "wallet.jwe"),
