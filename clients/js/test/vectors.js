@@ -1,7 +1,8 @@
 // The library accepts exactly the valid test vectors.
 import assert from "node:assert/strict";
 import {readFileSync} from "node:fs";
-import {Sealer, VerificationError, verifyProof} from "jotchain";
+import {ArgumentError, Sealer, VerificationError, verifyProof} from "jotchain";
+import {padDecimals} from "../src/decimals.js";
 import {splitSdJwt} from "../src/disclosures.js";
 import {canonicalJson, fromBase64url, fromHex, parseJson, toHex} from "../src/encoding.js";
 
@@ -30,3 +31,14 @@ const toPointer = ({path}) =>
 for (const {name, schema, values = []} of read("schemas"))
   for (const {value, pointer} of values)
     assert.equal(await new Sealer().seal(schema, value).then(() => null, toPointer), pointer, name);
+
+const {cases, schemas} = read("../value_cases");
+const makePrivate = (plain) => ({type: "array", items: {properties: {"...": {}}},
+  description: `private ${JSON.stringify(plain)}`});
+for (const one of cases.filter(({locale}) => locale === "program")) {
+  const schema = one.private ? makePrivate(schemas[one.schema]) : schemas[one.schema];
+  const value = padDecimals(schema, one.text.repeat(one.repeat ?? 1));
+  const sealing = new Sealer().seal(schema, value);
+  if (one.mistake) await assert.rejects(sealing, ArgumentError, JSON.stringify(one));
+  else assert.equal(await sealing.then(() => value), one.value.repeat(one.repeat ?? 1));
+}

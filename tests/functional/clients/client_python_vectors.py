@@ -4,6 +4,7 @@ import json
 
 from harness import TESTS
 from jotchain import ArgumentError, VerificationError, verify_proof
+from jotchain.decimals import pad_decimals
 from jotchain.disclosures import split_sd_jwt
 from jotchain.encoding import canonical_json, from_base64url, parse_json
 from jotchain.schema import Sealer
@@ -44,3 +45,11 @@ check_all(read("encodings"), is_decoded)
 for schema in read("schemas"):
     for case in schema.get("values", ()):
         assert find_pointer(schema["schema"], case["value"]) == case["pointer"], (schema["name"], case)
+
+values = read("../value_cases")
+for case in (one for one in values["cases"] if one["locale"] == "program"):
+    schema, repeat = values["schemas"][case["schema"]], case.get("repeat", 1)
+    if case.get("private"):
+        schema = {"type": "array", "items": {"properties": {"...": {}}}, "description": "private " + json.dumps(schema)}
+    value = pad_decimals(schema, case["text"] * repeat)
+    assert (value if find_pointer(schema, value) is None else "") == case.get("value", "") * repeat, case

@@ -15,6 +15,7 @@ import {hasSteps, listFirstStates, mayChange} from "../registers/rights";
 import {findTarget, isEmptyList, isShownAsPrivate, orderMembers} from "../registers/schema";
 import {NO_SCOPE, type Scope, labelIn, pathIn} from "../registers/scope";
 import {typeOf} from "../registers/types";
+import {findEntryFault} from "../registers/types/entry_limits";
 import {
   type ValueType, describeLength, findLengthFault, rangeOf,
 } from "../registers/types/value_type";
@@ -286,6 +287,9 @@ export class Draft {
     const {value, label, limits} = this;
     if (this.kind === "array") return findLengthFault(this.schema, value, label, limits);
     const fault = this.type.findFault(value, label, limits);
-    return fault && targetOf(this.schema) ? t.register.refersToNothing(label) : fault;
+    if (fault) return targetOf(this.schema) ? t.register.refersToNothing(label) : fault;
+    // A stored value must not prevent the correction of another one.
+    const isStored = value === this.initial && this.scope.verb !== "create";
+    return isStored ? "" : findEntryFault(this.type, value, this);
   }
 }

@@ -31,6 +31,8 @@ export function describeRemark(remark: NodeRemark, source?: Source): string {
   if (refusal && findRefusedMember(refusal)) return describeRefusal(refusal);
   if (code === "missing") return t.forms.missing(label);
   if (code === "no_such_day") return t.forms.noSuchDay(label);
+  if (code === "early_year") return t.forms.earlyYear(label);
+  if (code === "too_many_bytes") return t.forms.tooManyBytes(label);
   const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;
   if (!Object.hasOwn(texts, code)) return describeMessage(message);
   const values = {...params, label, key: keyOf(params.record), other: keyOf(params.other)};

@@ -4,6 +4,7 @@ import {signal} from "@preact/signals";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {DATE_TYPE} from "../registers/types/date";
+import {findEntryFault} from "../registers/types/entry_limits";
 import {linkTo, navigate} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_audit";
@@ -44,7 +45,9 @@ export const ZoneField = (): VNode => (
 /** Returns the typed day as YYYY-MM-DD, or why it is none. */
 export function readDay(text: string, label: string): {day?: string; fault: string} {
   const day = String(DATE_TYPE.read(text.trim()));
-  const fault = DATE_TYPE.findFault(day, label, DATE_TYPE.describeLimits());
+  const fault =
+    DATE_TYPE.findFault(day, label, DATE_TYPE.describeLimits()) ||
+    findEntryFault(DATE_TYPE, day, {label});
   return {day: fault ? undefined : day, fault};
 }
 

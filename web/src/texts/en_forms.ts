@@ -38,6 +38,10 @@ const texts = {
     date: "a date as year-month-day, such as 2004-02-29",
     noSuchDay: (label: string) =>
       `${label} is a day that does not exist. Check the month and the day.`,
+    earlyYear: (label: string) =>
+      `${label} has a year before 1000. Write the whole year, such as 1985.`,
+    tooManyBytes: (label: string) =>
+      `${label} is too long. A private value has at most 12,000 bytes, and a letter can need several.`,
     number: (range: string) => (range ? `a whole number (${range})` : "a whole number"),
     characters: (range: string) => `${range} characters`,
     entries: (range: string) => `${range} entries`,

@@ -6,6 +6,7 @@ import {t} from "../../texts";
 import "../../texts/en_register";
 import {formatDateIn, isExistingDay, looksLikeDate} from "../../texts/locale_spelling";
 import {Button} from "../../ui/basics";
+import {FIRST_TYPED_DAY} from "./entry_limits";
 import {type InputProps, type ValueType, makeAttributes} from "./value_type";
 
 export const formatDate = (date: string): string => formatDateIn(t.locale, date);
@@ -84,6 +85,7 @@ function DateInput({control, label, value, onChange}: InputProps): VNode {
       <input
         ref={calendar}
         type="date"
+        min={FIRST_TYPED_DAY}
         tabIndex={-1}
         aria-hidden="true"
         value={isValid ? date : ""}
@@ -99,6 +101,7 @@ function findFault(value: unknown, label: string, limits: string): string {
 }
 
 export const DATE_TYPE: ValueType = {
+  hasYear: true,
   show: formatDate,
   edit: formatDate,
   read: parseDate,
@@ -111,6 +114,7 @@ export const DATE_TYPE: ValueType = {
 
 /** A date that is not declared is a text to the contract, so it keeps its stored spelling. */
 export const PRESUMED_DATE_TYPE: ValueType = {
+  hasYear: true,
   read: (text) => text,
   findFault,
   describeLimits: () => t.forms.date,

@@ -69,6 +69,7 @@ function makeInstantType(zone?: string): ValueType {
     return <input {...makeAttributes(props)} onBlur={respell} />;
   }
   return {
+    hasYear: true,
     edit: (stored) => edit(stored, zone),
     read: (text) => read(text, zone),
     Input,

@@ -18,6 +18,8 @@ export type InputProps = {
 export type ValueType = {
   /** Only a text can be empty, can look like a key, or can be joined from several columns. */
   isText?: boolean;
+  /** Its values begin with a year of four digits. */
+  hasYear?: boolean;
   /** Returns a stored text in the user's spelling.  Without this, it is shown as it is stored. */
   show?: (stored: string) => string;
   /** The same for a field, in a form that `read` accepts. */
