@@ -98,7 +98,7 @@ async function addColumn(admin, table, name) {
   await click(admin, "Add a column");
   await dialogOf(admin).getByLabel("Name of the column").fill(name);
   await click(dialogOf(admin), "Apply the change");
-  await expect(admin.locator("thead")).toContainText(name);
+  await expect(admin.getByRole("grid")).toContainText(name);
 }
 
 async function openVote({ivo, node}, subject, majority, candidates = []) {
@@ -182,14 +182,6 @@ export const STEPS = {
 
   async "an admin adds a column"({admin}) {
     await addColumn(admin, "Students", "Phone");
-  },
-
-  async "a private column that no transcript shows leaves them open"({admin, registrar}) {
-    await addColumn(admin, "Courses", "Room");
-    await openTable(registrar, "Courses");
-    await see(registrar, "Room");
-    await go(registrar, "certified/students");
-    await expect(registrar.locator(".segments")).toBeVisible();
   },
 
   async "an admin sees the conditions under which a teacher grades"({admin}) {
@@ -353,6 +345,16 @@ export const STEPS = {
   async "the admin names the website of transcripts"({admin, node}) {
     const Address = await readFile(`${node.folder}/site_url`, "utf8");
     await act(admin, "certified/students", "Set the address", {Address});
+  },
+
+  async "a private column that no transcript shows leaves them open"({admin, registrar}) {
+    await addColumn(admin, "Courses", "Room");
+    await expect(dialogOf(admin)).toContainText("The register is changed.");
+    await admin.keyboard.press("Escape");
+    await openTable(registrar, "Courses");
+    await see(registrar, "Courses: private values are hidden from you.");
+    await go(registrar, "certified/students");
+    await expect(registrar.locator(".segments")).toBeVisible();
   },
 
   async "an outsider checks a transcript, and sees its withdrawal"(term) {

@@ -88,6 +88,12 @@ export function updateRecord(client: Client, collection: string, key: string, ch
 } & {
     proposed?: true;
 }>;
+export type Column = {
+    name: string;
+    presence: string;
+    replaces: string;
+    successor: string;
+};
 import type { Client } from "./client.js";
 import type { Members } from "./generated_update.js";
 import type { Action } from "./types.js";

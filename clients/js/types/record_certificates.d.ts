@@ -1,6 +1,6 @@
 /**
  * Returns what certificates would show now, and why they could not be issued.  The user must be a
- * reader of each collection with private values from which they show a member.
+ * reader of each private column that they show.
  * @param {Client} client @param {T.CertificateKind} kind
  * @param {T.ShownSelection[]} requests @returns {Promise<T.CertifiedContent[]>}
  */
@@ -40,6 +40,13 @@ export function createRecordCertificate(client: Client, collection: string, reco
     link: string;
 }>;
 export function hasPrivateValues({ contract }: T.CertificateKind, collection: string): boolean;
+export function listShownColumns(kind: T.CertificateKind, { members, rows }: {
+    members: string[];
+    rows?: {
+        collection: string;
+        members: string[];
+    };
+}): T.ShownMember[];
 export function isOutOfDate(issued: T.IssuedRecord, { obstacle, owner, shows }: T.CertifiedContent): boolean;
 export function writeRecordLink({ url }: {
     url: string;
