@@ -175,6 +175,26 @@ Json DeclaredCertificate::show_record(const ledger::RecordKey& own,
     return values;
 }
 
+std::set<std::string> DeclaredCertificate::list_private_tables(const Json& issued) const {
+    std::set<std::string> tables;
+    const auto add = [&](std::string collection, std::string path) {
+        if (const auto dot = path.find('.'); dot != std::string::npos) {
+            const auto& own = contract_->table(collection);
+            collection = own.type_of(own.lineage.current_name(path.substr(0, dot))).target;
+            path.erase(0, dot + 1);
+        }
+        // Any column of a table that the contract does not describe can be private.
+        const auto* table = contract_->find_table(collection);
+        if (table == nullptr || table->column(table->lineage.current_name(path)).has_private_part())
+            tables.insert(std::move(collection));
+    };
+    for (const auto& path : texts_of(issued, "members")) add(collection_, path);
+    const Json& rows = loose::member_or_null(issued, "rows");
+    for (const auto& path : loose::list_texts(rows, "members"))
+        add(loose::text_or_empty(rows, "collection"), path);
+    return tables;
+}
+
 Json DeclaredCertificate::current_form(const std::string& collection, Json stored) const {
     return contract_->table(collection).lineage.current_form(std::move(stored));
 }

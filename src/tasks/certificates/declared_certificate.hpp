@@ -61,6 +61,8 @@ class DeclaredCertificate {
     [[nodiscard]] std::string find_row_parent(const base::Json& stored) const;
     /// `issued` is the record of a certificate.  It can name members by their former names.
     [[nodiscard]] ShownContent show(const base::Json& issued, const SourceRecords& records) const;
+    /// Returns the tables of which this certificate shows a private column.
+    [[nodiscard]] std::set<std::string> list_private_tables(const base::Json& issued) const;
     [[nodiscard]] base::Json current_form(const std::string& collection, base::Json stored) const;
 
   private:

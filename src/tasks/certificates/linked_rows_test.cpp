@@ -23,7 +23,7 @@ std::string write_logbook(const std::string& body, const std::string& formula = 
                           const std::string& after_hours = "") {
     return fmt::format(R"(contract club version 1;
 collection notes: int;
-collection planes {{ key id: int; name: string(1..9); create, update by clerk; }}
+collection planes {{ key id: int; name: string(1..9); hangar?: private int; create, update by clerk; }}
 collection pilots {{
     key id: int; born?: date; trainer?: ref pilots; derived total = {}; create by clerk;
 }}
@@ -48,6 +48,7 @@ std::string compile_logbook(const std::string& source) {
 }
 
 /// The pilots 1 and 2 each have the flight with their number.  All flights show the same values.
+/// The clerk may not read the private column of `planes`, which no certificate shows.
 struct FlyingClub {
     test_node::TestNode node{
         {write_logbook(kFlownRows),
@@ -58,7 +59,7 @@ struct FlyingClub {
     FlyingClub() {
         node.user("founder").submit(
             R"([{"action":"set_pilot_site","url":"https://a.example","name":"A"}])");
-        clerk.submit(R"([{"action":"create_plane","record":{"id":1,"name":"Cub"}},
+        clerk.submit(R"([{"action":"create_plane","record":{"id":1,"name":"Cub","hangar":2}},
             {"action":"create_pilot","record":{"id":1}},
             {"action":"create_pilot","record":{"id":2}}])");
         for (const int id : {1, 2}) write_flight(id, id);

@@ -145,16 +145,22 @@ void RecordPublisher::require_own_node() const {
 }
 
 void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
+    std::set<std::string> with_private;
+    for (const auto& one : issued) with_private.merge(declared_.list_private_tables(one.stored));
     // The second round reads the records that those of the first one refer to.
     for (int round = 0; round < 2; ++round) {
         std::map<std::string, RecordSelection> missing;  // by collection
         for (const auto& one : issued)
             for (const auto& [key, digests] : declared_.show(one.stored, records_).sources)
                 if (!records_.contains(key)) missing[key.collection].keys.push_back(key.key);
-        for (const auto& one : missing)
-            publication_.read(one.first, one.second, [&](const ListedRecord& record) {
+        for (const auto& one : missing) {
+            const auto keep = [&](const ListedRecord& record) {
                 records_[{one.first, record.key}] = record;
-            });
+            };
+            using enum Publication::Values;
+            publication_.read(one.first, one.second, keep,
+                              with_private.contains(one.first) ? all : only_public);
+        }
     }
     RecordSelection selection{.conditions =
                                   declared_.conditions(publication_.node().clock().now())};
