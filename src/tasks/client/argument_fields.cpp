@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <chrono>
 #include <set>
 #include <span>
 
@@ -15,7 +14,6 @@
 #include "client/lists/collections.hpp"
 #include "client/user_files.hpp"
 #include "contract/contract.hpp"
-#include "contract/decimal_range.hpp"
 #include "contract/disclosure.hpp"
 #include "contract/file_schema.hpp"
 #include "registers/schema.hpp"
@@ -25,6 +23,7 @@
 namespace client {
 
 using base::Json;
+using registers::Mistake;
 using FormatKind = contract::Format::Kind;
 
 namespace {
@@ -64,8 +63,33 @@ std::string describe_unknown_field(const std::string& path, const std::vector<st
            (meant.empty() ? "" : " Did you mean " + meant + '?');
 }
 
+std::string describe_value_mistake(Mistake mistake, const Json& schema, const std::string& path) {
+    switch (mistake) {
+        case Mistake::bad_characters: return path + " is not valid text in UTF-8.";
+        case Mistake::not_of_type:
+            return path + " must be a date, written as YYYY-MM-DD. For example, 3 April 2004 is "
+                          "2004-04-03.";
+        case Mistake::no_such_day:
+            return path + " is a day that does not exist. Check the month and the day.";
+        case Mistake::early_year: return path + ' ' + kEarlyYearAdvice;
+        case Mistake::too_many_bytes:
+            return path + " is too long. A private value has at most 12,000 bytes as JSON in "
+                          "UTF-8, where a letter can need several bytes.";
+        case Mistake::skipped_time:
+        case Mistake::outside_schema: break;
+    }
+    return path + " must be " + registers::describe_type(schema) + '.';
+}
+
 std::optional<std::string> find_value_mistake(const Json& schema, const Json& value,
                                               const std::string& path);
+
+std::optional<std::string> find_private_mistake(const Json& plain, const Json& value,
+                                                const std::string& path) {
+    auto mistake = find_value_mistake(plain, value, path);
+    if (mistake || registers::fits_disclosure(value)) return mistake;
+    return describe_value_mistake(Mistake::too_many_bytes, plain, path);
+}
 
 /// Reports unknown members first, because a member that is mistyped is also missing.
 std::optional<std::string> find_member_mistake(const Json& schema, const Json& object,
@@ -94,7 +118,7 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
         contract::plain_schema(schema))
         return std::nullopt;
     if (const auto plain = checked_plain_schema(schema))
-        return find_value_mistake(*plain, value, path);
+        return find_private_mistake(*plain, value, path);
     const auto type = text_of(schema, "type");
     if (type == "object" && value.members()) return find_member_mistake(schema, value, path);
     if (type == "array" && value.array()) {
@@ -106,8 +130,7 @@ std::optional<std::string> find_value_mistake(const Json& schema, const Json& va
         if (count >= schema_limit(schema, "minItems", 0) &&
             count <= schema_limit(schema, "maxItems", count))
             return std::nullopt;
-    } else if (contract::Schema::parse(schema)->check(value) &&
-               contract::check_decimal_ranges(schema, value)) {
+    } else if (registers::fits_schema(*contract::Schema::parse(schema), value)) {
         return std::nullopt;
     }
     const bool lacks_quotes = schema.find("format") && !value.string();
@@ -142,19 +165,33 @@ std::string_view find_meant_choice(const ArgumentField& field, std::string_view 
     return meant.size() == 1 ? *meant.begin() : text;
 }
 
-bool has_date_form(std::string_view text) {
-    const auto fits = [](char c, char form) {
-        return form == '-' ? c == '-' : c >= '0' && c <= '9';
-    };
-    return std::ranges::equal(text, std::string_view{"YYYY-MM-DD"}, fits);
-}
-
-/// The text must have the form of a date.
-bool is_calendar_date(std::string_view text) {
-    const auto number_at = [text](std::size_t at) {
-        return std::stoi(std::string{text.substr(at)});
-    };
-    return (std::chrono::year{number_at(0)} / number_at(5) / number_at(8)).ok();
+/// Without `checks_limits`, the caller must check the value together with the others.
+std::expected<Json, std::string> read_field_text(const ArgumentField& field, std::string_view text,
+                                                 const registers::Locale& locale,
+                                                 bool checks_limits) {
+    auto type = registers::read_column_type(field.schema);
+    type.is_private = field.is_private;
+    if (field.is_date()) type.kind = &registers::kDateType;
+    const bool is_json = (type.is(registers::kListType) && text.starts_with('[')) ||
+                         (type.is(registers::kObjectType) && text.starts_with('{'));
+    const std::string meant{find_meant_choice(field, text)};
+    auto value =
+        checks_limits && !is_json
+            ? registers::read_value(type, *contract::Schema::parse(field.schema), meant, locale)
+            : registers::convert_text(type, meant, locale);
+    if (!value)
+        return std::unexpected{describe_value_mistake(value.error(), field.schema, field.path)};
+    if (!is_json) return std::move(*value);
+    try {
+        value = registers::rewrite_value({field.schema}, parse_user_json(text, field.path),
+                                         respell_part);
+    } catch (const RefusedError& why) {
+        return std::unexpected{std::string{why.what()} + '.'};
+    }
+    const auto find = field.is_private ? find_private_mistake : find_value_mistake;
+    if (auto mistake = checks_limits ? find(field.schema, *value, field.path) : std::nullopt)
+        return std::unexpected{std::move(*mistake)};
+    return std::move(*value);
 }
 
 void set_field_value(Json& object, std::span<const std::string> steps, Json value) {
@@ -226,33 +263,9 @@ std::string ArgumentField::describe() const {
     return is_date() ? "a date as YYYY-MM-DD" : registers::describe_type(schema);
 }
 
-std::expected<Json, std::string> ArgumentField::parse(std::string_view text) const {
-    auto value = convert(text);
-    if (auto mistake = value ? find_value_mistake(schema, *value, path) : std::nullopt)
-        return std::unexpected{std::move(*mistake)};
-    return value;
-}
-
-std::expected<Json, std::string> ArgumentField::convert(std::string_view text) const {
-    if (!base::is_utf8(text) || text.contains('\0'))
-        return std::unexpected{path + " is not valid text in UTF-8."};
-    if (is_date() && !has_date_form(text))
-        return std::unexpected{path + " must be a date, written as YYYY-MM-DD. For "
-                                      "example, 3 April 2004 is 2004-04-03."};
-    if (is_date() && !is_calendar_date(text))
-        return std::unexpected{path +
-                               " is a day that does not exist. Check the month and the day."};
-    const auto type = registers::read_column_type(schema);
-    const std::string meant{find_meant_choice(*this, text)};
-    auto value = type.kind->read != nullptr ? type.kind->read(meant, type) : Json{meant};
-    try {
-        if ((type.is(registers::kListType) && text.starts_with('[')) ||
-            (type.is(registers::kObjectType) && text.starts_with('{')))
-            value = registers::rewrite_value({schema}, parse_user_json(text, path), respell_part);
-    } catch (const RefusedError& why) {
-        return std::unexpected{std::string{why.what()} + '.'};
-    }
-    return value;
+std::expected<Json, std::string> ArgumentField::parse(std::string_view text,
+                                                      const registers::Locale& locale) const {
+    return read_field_text(*this, text, locale, true);
 }
 
 const Json* ArgumentField::find_in(const Json& action) const {
@@ -334,22 +347,22 @@ const ArgumentField* ArgumentFields::find(std::string_view path) const {
 
 std::expected<Json, std::string> ArgumentFields::make_action(const Texts& texts) const {
     // Checking single fields parses their schemas, so it only serves to name the first mistake.
-    if (auto action = join_fields(texts, &ArgumentField::convert);
-        action && fits_plain_schema(*action))
+    if (auto action = join_fields(texts, false); action && fits_plain_schema(*action))
         return action;
-    auto action = join_fields(texts, &ArgumentField::parse);
+    auto action = join_fields(texts, true);
     if (auto mistake = action ? find_mistake(*action) : std::nullopt)
         return std::unexpected{std::move(*mistake)};
     return action;
 }
 
 bool ArgumentFields::fits_plain_schema(const Json& action) const {
-    return plain_schema_ && plain_schema_->check(action, "action") &&
-           contract::check_decimal_ranges(plain_schema_->document(), action);
+    // If the whole action could be a private value, each of its parts can.
+    return plain_schema_ && registers::fits_schema(*plain_schema_, action, "action") &&
+           registers::fits_disclosure(action);
 }
 
-std::expected<Json, std::string> ArgumentFields::join_fields(
-    const Texts& texts, decltype(&ArgumentField::parse) read) const {
+std::expected<Json, std::string> ArgumentFields::join_fields(const Texts& texts,
+                                                             bool checks_limits) const {
     auto action = Json::object();
     std::set<const ArgumentField*> given;
     for (const auto& [path, text] : texts) {
@@ -360,7 +373,7 @@ std::expected<Json, std::string> ArgumentFields::join_fields(
             return std::unexpected{describe_unknown_field(path, known)};
         }
         if (!given.insert(field).second) return std::unexpected{path + " is given twice."};
-        auto value = (field->*read)(text);
+        auto value = read_field_text(*field, text, registers::make_program_locale(), checks_limits);
         if (!value) return value;
         set_field_value(action, field->steps, std::move(*value));
     }

@@ -13,11 +13,16 @@
 #include "contract/formats.hpp"
 #include "contract/schema.hpp"
 #include "registers/action_description.hpp"
+#include "registers/read_value.hpp"
 
 namespace client {
 
 /// The argument that says why an action is called.
 inline constexpr const char* kReasonArgument = "reason";
+
+/// It follows the name of a field.
+inline constexpr const char* kEarlyYearAdvice =
+    "has a year before 1000. Write the whole year, such as 1985.";
 
 /// An argument, or a member of one, that the user gives as one text.
 struct ArgumentField {
@@ -35,11 +40,11 @@ struct ArgumentField {
     [[nodiscard]] bool is_date() const;
     /// Returns, for example, "text of 1 to 32 characters".
     [[nodiscard]] std::string describe() const;
-    /// Converts the text to the type of the field, and checks its limits.  A list is JSON.  A
-    /// decimal gets its missing zeros, and the label of a choice becomes its value.
-    [[nodiscard]] std::expected<base::Json, std::string> parse(std::string_view text) const;
-    /// Does the same, but checks no limit.
-    [[nodiscard]] std::expected<base::Json, std::string> convert(std::string_view text) const;
+    /// Words the result of `registers::read_value`.  A list is JSON, and the label of a choice
+    /// becomes its value.
+    [[nodiscard]] std::expected<base::Json, std::string> parse(
+        std::string_view text,
+        const registers::Locale& locale = registers::make_program_locale()) const;
     /// Returns null if the action lacks the field.
     [[nodiscard]] const base::Json* find_in(const base::Json& action) const;
     /// Sets the field in an action, without checking the value.
@@ -77,8 +82,8 @@ class ArgumentFields {
   private:
     void add_fields(const ArgumentField& parent);
     [[nodiscard]] bool fits_plain_schema(const base::Json& action) const;
-    [[nodiscard]] std::expected<base::Json, std::string> join_fields(
-        const Texts& texts, decltype(&ArgumentField::parse) read) const;
+    [[nodiscard]] std::expected<base::Json, std::string> join_fields(const Texts& texts,
+                                                                     bool checks_limits) const;
 
     std::string action_;
     registers::ActionDescription description_;

@@ -179,7 +179,8 @@ CheckedCells check_cells(const std::string& name, const Json& schema,
             checked.remarks.push_back(
                 {index, reader.make_remark("invalid", "must be " + field.describe() + '.'), true});
         else if (!warnings.empty() && !reader.is_text())
-            checked.remarks.push_back({index, std::move(warnings.front())});
+            checked.remarks.push_back(
+                {index, warnings.front(), warnings.front().code == tables::kEarlyYearCode});
     }
     return checked;
 }

@@ -185,6 +185,14 @@ TEST(PlainApi, keeps_a_column_required_while_its_type_changes) {
     EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"name":null,"name_2":7})")["name_2"], "7");
 }
 
+TEST(PlainApi, takes_every_date_that_the_ledger_takes) {
+    const Office office;
+    office.expect(201, "POST", kPeople, kPerson);
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"born":"0001-01-01"})")["born"],
+              "0001-01-01");
+    EXPECT_EQ(office.expect(200, "PATCH", kFirst, R"({"town":"Ulm"})")["born"], "0001-01-01");
+}
+
 TEST(PlainApi, reads_numbers_as_programs_write_their_floats) {
     const Office office;
     office.expect(201, "POST", kPeople, kPerson);

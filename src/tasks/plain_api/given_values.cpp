@@ -50,7 +50,9 @@ Json parse_body(std::string_view body) try {
 }
 
 Json read_value(const std::string& name, const Json& schema, const Json& given) {
-    client::ArgumentField field{name, {name}, contract::plain_schema(schema).value_or(schema)};
+    const auto plain = contract::plain_schema(schema);
+    client::ArgumentField field{name, {name}, plain.value_or(schema)};
+    field.is_private = plain.has_value();
     field.about.is_generated = true;  // only its schema makes it a date
     const auto type = loose::text_or_empty(field.schema, "type");
     if (type == "string" && given.string() == nullptr && given.integer() == nullptr)
@@ -81,21 +83,10 @@ Json read_members(const Json& schema, const Json& given) {
     return values;
 }
 
-void check_private_size(const std::string& name, const Json& schema, const Json& value) {
-    if (base::write_json(value).size() < contract::kDisclosureBytesMax / 2) return;
-    std::vector<contract::Disclosure> trial;
-    const auto make_salt = [](std::size_t bytes) { return std::string(bytes, '0'); };
-    if (!contract::seal(schema, value, make_salt, trial))
-        refuse_field(name, name + " is too long. A private value has at most 12,000 bytes as JSON "
-                                  "in UTF-8, where a letter can need several bytes.");
-}
-
 void check_normalised(const Json& schema, const Json& given, const Json& normal) {
-    for (const auto& [name, value] : loose::members_or_none(normal)) {
-        const Json& member = registers::find_member_schema(schema, name);
-        if (value != loose::member_or_null(given, name)) read_value(name, member, value);
-        check_private_size(name, member, value);
-    }
+    for (const auto& [name, value] : loose::members_or_none(normal))
+        if (value != loose::member_or_null(given, name))
+            read_value(name, registers::find_member_schema(schema, name), value);
 }
 
 }  // namespace plain_api

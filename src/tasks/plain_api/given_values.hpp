@@ -17,10 +17,7 @@ base::Json parse_body(std::string_view body);
 base::Json read_value(const std::string& name, const base::Json& schema, const base::Json& given);
 /// Does the same for each member of an object, and refuses unknown and missing ones.
 base::Json read_members(const base::Json& schema, const base::Json& given);
-/// Refuses a valid value with a private part that has too many bytes.  Schemas count characters.
-void check_private_size(const std::string& name, const base::Json& schema, const base::Json& value);
-/// Checks the sizes, and the members that normalising has changed.  For example, a blank text has
-/// become empty.
+/// Checks the members that normalising has changed.  For example, a blank text has become empty.
 void check_normalised(const base::Json& schema, const base::Json& given, const base::Json& normal);
 
 }  // namespace plain_api

@@ -45,7 +45,6 @@ Json begin_action(const RecordWrite& write) {
         if (!reason.is_null()) refuse_field(kReasonMember, "This change takes no _reason.");
     } else if (!reason.is_null() && !(reason.string() && text::clean(*reason.string()).empty())) {
         action.set(kReasonArgument, read_value(kReasonMember, schema, reason));
-        check_private_size(kReasonMember, schema, reason);
     } else if (registers::requires_member(write.fields.schema().document(), kReasonArgument)) {
         refuse_field(kReasonMember, "This change needs a reason. Add _reason to the body.");
     }

@@ -5,6 +5,7 @@
 
 #include "base/loose_json.hpp"
 #include "client/clock.hpp"
+#include "registers/read_value.hpp"
 #include "registers/types/value_type.hpp"
 #include "tables/registers/local_times.hpp"
 #include "tables/truth_values.hpp"
@@ -300,6 +301,9 @@ std::expected<std::string, Remark> FieldReader::read_time(const sheets::Cell& ce
 
 void FieldReader::check_date(const LocalDate& date, std::vector<Remark>& warnings) const {
     const auto age = this_year_ - date.year;
+    const auto value = registers::convert_text({&registers::kDateType}, date.iso, {});
+    if (!value && value.error() == registers::Mistake::early_year)
+        return warnings.push_back(make_remark(kEarlyYearCode, client::kEarlyYearAdvice));
     // Spreadsheet programs add this year to a date without one, and show 0 as a day around 1900.
     // The years of the Persian and the Islamic calendar are around 1400.
     if (is_birth_ && (age <= 0 || age > kAgeMax))
@@ -421,7 +425,10 @@ std::string read_local_spelling(const client::ArgumentField& field, const std::s
     std::vector<Remark> warnings;
     const auto read = reader.read(cell, warnings);
     // The caller knows that the field is one time, and earlier releases took such an offset.
-    std::erase_if(warnings, [](const Remark& one) { return one.code == "may_be_range"; });
+    // It also decides about an early year.
+    std::erase_if(warnings, [](const Remark& one) {
+        return one.code == "may_be_range" || one.code == kEarlyYearCode;
+    });
     return read && warnings.empty() ? *read : text;
 }
 

@@ -11,6 +11,7 @@
 #include "client/files/file_arguments.hpp"
 #include "contract/disclosure.hpp"
 #include "registers/cell.hpp"
+#include "registers/read_value.hpp"
 #include "registers/schema.hpp"
 #include "tables/layout/link_columns.hpp"
 #include "tables/layout/odd_rows.hpp"
@@ -64,8 +65,12 @@ std::optional<Enum> parse_import_choice(const char* option, const std::string& v
     return static_cast<Enum>(found - names.begin());
 }
 
-Remark describe_invalid_cell(const FieldReader& reader, bool is_blank, std::string message) {
+Remark describe_invalid_cell(const FieldReader& reader, const std::string& text,
+                             std::string message) {
+    const bool is_blank = text.empty();
     auto remark = reader.make_remark(is_blank ? "missing" : "invalid", {});
+    if (reader.field().is_private && !registers::fits_disclosure(text))
+        remark.code = "too_many_bytes";
     remark.message = is_blank ? "A value is missing: " + message : std::move(message);
     remark.params.set("expected", reader.field().describe());
     return remark;
@@ -362,7 +367,7 @@ std::optional<Remark> ImportFile::make_action(sheets::Row source_row, client::No
     if (!action) {
         for (std::size_t i = 0; i < values.size(); ++i)
             if (const auto& value = values[i].second; !readers[i]->field().parse(value))
-                return describe_invalid_cell(*readers[i], value.empty(), std::move(action.error()));
+                return describe_invalid_cell(*readers[i], value, std::move(action.error()));
         return Remark{"invalid_row", std::move(action.error())};
     }
     row.action = std::move(*action);

@@ -286,7 +286,7 @@ TEST(DateColumn, reads_local_spellings) {
                           {"31.12.98", "1998-12-31"},
                           {"2004-02-28T23:00:00Z", "2004-02-28 ~time_zone"},
                           {"2964-02-29", "2964-02-29 ~unlikely_birth"},
-                          {"0204-02-29", "0204-02-29 ~unlikely_birth"},
+                          {"0204-02-29", "0204-02-29 ~early_year"},
                           {"1899-12-30", "1899-12-30 ~unlikely_birth"}});
 }
 

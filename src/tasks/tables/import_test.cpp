@@ -102,6 +102,19 @@ TEST_F(UsualTable, saves_the_new_and_corrected_rows_beside_faulty_ones) {
                 EndsWith("name,town\nPerson 1,Kiel\nZoë,Kiel\nIda,\n"));
 }
 
+TEST_F(UsualTable, takes_a_year_before_1000_only_if_the_record_has_it_already) {
+    import_people(make_people_csv(1));
+    clerk.submit(R"([{"action":"create_people",
+        "record":{"id":"P0002","section":"rowing","name":"Ida","born":"0085-04-03"}}])");
+    const auto rows = clerk.import_table("people", "id,section,name,born\n"
+                                                   "P0001,rowing,Person 1,0085-04-03\n"
+                                                   "P0002,sailing,Ida,0085-04-03\n"
+                                                   "P0003,rowing,Max,23.04.0085\n");
+    EXPECT_EQ(rows.at(0).fault.value().code, "early_year");
+    EXPECT_EQ(rows.at(1).status, corrected);
+    EXPECT_EQ(rows.at(2).fault.value().code, "early_year");
+}
+
 TEST_F(UsualTable, needs_roles_for_an_import_and_for_private_columns) {
     const auto& guest = node.user("carol");
     EXPECT_THAT([&] { guest.import_table("people", make_people_csv(1)); },

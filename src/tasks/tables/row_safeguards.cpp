@@ -14,6 +14,7 @@
 #include "client/errors.hpp"
 #include "client/similar_keys.hpp"
 #include "registers/cell.hpp"
+#include "tables/field_reader.hpp"
 #include "text/normal_form.hpp"
 
 namespace tables {
@@ -226,6 +227,25 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
                            "history, or use another node with --node."};
     if (is_outdated && row.is_unsaved()) refuse_conflict(exported.value_or(Json{}), changes, row);
     if (row.exported_revision.empty() && row.is_unsaved()) warn_of_earlier_values(returning, row);
+}
+
+void refuse_early_year(const client::ArgumentFields& fields, ImportRow& row) {
+    const auto is_saved = [&](const Remark& warning) {
+        if (warning.code != kEarlyYearCode) return false;
+        const auto* field = fields.find(base::loose::text_or_empty(warning.params, "field"));
+        const base::Json* date = field != nullptr ? field->find_in(row.action) : nullptr;
+        const auto adds_date = [date](const ValueChange& change) {
+            const auto text = base::write_json(*date);
+            return base::write_json(change.after).contains(text) &&
+                   !base::write_json(change.before).contains(text);
+        };
+        return date != nullptr &&
+               (row.status == RowStatus::added || std::ranges::any_of(row.changes, adds_date));
+    };
+    const auto found = std::ranges::find_if(row.warnings, is_saved);
+    if (!row.is_unsaved() || found == row.warnings.end()) return;
+    row.refuse(std::move(*found));
+    row.warnings.erase(found);
 }
 
 void warn_of_similar_keys(const Node& node, const std::string& collection, const RowList& rows) {

@@ -37,13 +37,14 @@ collection people keep history 10 years {
     insured?: bool;
     visit?: time;
     story?: text(1..40000);
+    wish?: private text(1..10000);
     desk?: string(1..20);
     check exists(name);
     create, update, erase by clerk;
 }
 collection stalls owned { key id: string(1..9); create by clerk; }
-form "Apply" = people ask id, plate, trade, name, born, fee, mark, seats, insured, visit, story
-    introduction "<b>Welcome {}";
+form "Apply" = people ask id, plate, trade, name, born, fee, mark, seats, insured, visit, story,
+    wish introduction "<b>Welcome {}";
 form "Stall" = stalls ask id;
 labels "de" { "Apply": "Antrag", "Willkommen"; people.name: "Inhaber"; people.trade."bus": "Car"; }
 )";
@@ -98,7 +99,7 @@ TEST_F(PublishedForms, put_the_answers_into_the_inbox_as_values_of_their_columns
     EXPECT_THAT(ask("GET", "Apply?lang=de&utm_source=x").body,
                 AllOf(HasSubstr(">Antrag<"), HasSubstr("Willkommen"), HasSubstr(">Inhaber</label>"),
                       HasSubstr(R"("bus">Car<)"), HasSubstr("90 Tage"), Not(HasSubstr(">cab<")),
-                      Not(HasSubstr("Desk<"))));
+                      Not(HasSubstr("Desk<")), HasSubstr(R"(min="1000-01-01")")));
     const auto receipt =
         post("id=+K1+&plate=&trade=bus&name=Zoe%CC%88+%2B&born=1.2.1990&fee=12,5&mark=1,250&"
              "seats=%D9%A3&insured=false&visit=2027-03-01T09:30&story=a%0D%0Ab",
@@ -113,6 +114,8 @@ TEST_F(PublishedForms, put_the_answers_into_the_inbox_as_values_of_their_columns
 }
 
 TEST_F(PublishedForms, say_beside_a_field_what_is_wrong_and_keep_the_other_answers) {
+    std::string chinese;
+    for (int count = 0; count < 4'200; ++count) chinese += "字";
     const std::vector<std::tuple<std::string, std::string, std::string>> cases{
         {"name=+", "en", "Fill in"},
         {"name=%FF", "en", "cannot be stored"},
@@ -123,6 +126,9 @@ TEST_F(PublishedForms, say_beside_a_field_what_is_wrong_and_keep_the_other_answe
         {"born=2027-02-30", "de", "Datum"},
         {"born=1/2/1990", "en", "date"},
         {"born=1.2.90", "en", "date"},
+        {"born=0085-04-03", "en", "before 1000"},
+        {"born=3.4.0085", "de", "vor 1000"},
+        {"wish=" + chinese, "en", "shorter"},
         {"fee=1.000", "en", "places is 2"},
         {"mark=1,250", "en", "thousands"},
         {"mark=1.250", "de", "Tausender"},

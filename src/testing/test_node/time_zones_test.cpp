@@ -102,6 +102,21 @@ TEST_F(RegisterInBerlin, reads_the_time_of_a_form_with_the_offset_of_its_day) {
                 HasSubstr("clocks are put forward"));
 }
 
+TEST_F(RegisterInBerlin, takes_a_year_before_1000_only_from_a_program) {
+    EXPECT_THAT(visit("GET", "Book"), HasSubstr(R"(min="1000-01-01T00:00")"));
+    EXPECT_THAT(visit("POST", "Book", "id=A&begins=0085-04-03T09:30"), HasSubstr("before 1000"));
+    const auto read = [this](bool is_verbatim) {
+        std::optional<tables::PartialUpdate> update;
+        client::FileArguments files{false};
+        return tables::read_named_action(clerk.node, "create_visit",
+                                         {"id=A", "begins=0085-04-03T09:30:00Z"}, is_verbatim,
+                                         update, files);
+    };
+    EXPECT_THAT([&] { read(false); },
+                testing::ThrowsMessage<std::exception>(HasSubstr("before 1000")));
+    EXPECT_THAT(base::write_json(read(true)), HasSubstr("0085-04-03T09:30:00Z"));
+}
+
 TEST_F(RegisterInBerlin, has_its_fixed_offset_again_without_the_zone) {
     admin.change_register("clinic", {make_zone_edit("")});
     EXPECT_THAT(visit("GET", "Book"), HasSubstr("(UTC+01:00)"));

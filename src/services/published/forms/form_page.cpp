@@ -16,10 +16,10 @@ namespace {
 std::string_view write_input_type(const Field& field, const std::string& answer) {
     const bool has_sign = registers::read_limits(field.schema.document()).first < 0;
     if (field.control == Control::date && (answer.empty() || contract::parse_date(answer)))
-        return R"( type="date" max="9999-12-31")";
+        return R"( type="date" min="1000-01-01" max="9999-12-31")";
     if (field.control == Control::time &&
         (answer.empty() || contract::parse_instant(answer + ":00Z")))
-        return R"( type="datetime-local")";
+        return R"( type="datetime-local" min="1000-01-01T00:00")";
     if (field.control == Control::integer && !has_sign) return R"( inputmode="numeric")";
     if (field.control == Control::decimal && !has_sign) return R"( inputmode="decimal")";
     return R"( dir="auto")";

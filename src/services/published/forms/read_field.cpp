@@ -6,13 +6,10 @@
 #include <cstddef>
 #include <utility>
 
-#include "contract/decimal_range.hpp"
 #include "contract/formats.hpp"
 #include "published/forms/fields.hpp"
-#include "registers/table.hpp"
-#include "registers/types/instant.hpp"
+#include "registers/read_value.hpp"
 #include "text/normal_form.hpp"
-#include "text/spellings.hpp"
 
 namespace published {
 
@@ -20,59 +17,10 @@ using base::Json;
 
 namespace {
 
-/// Converts between the English spelling of a number and that of the page.
-std::string exchange_marks(std::string number, const FormWords& words) {
-    for (char& c : number)
-        if (words.has_decimal_comma && (c == '.' || c == ',')) c = c == '.' ? ',' : '.';
-    return number;
-}
-
-/// A date with dots begins with the day.  One with slashes is ambiguous, and stays as it is.
-std::string respell_date(const std::string& date) {
-    const auto first = date.find('.');
-    const auto last = date.rfind('.');
-    if (first == last) return date;
-    return fmt::format("{}-{:0>2}-{:0>2}", date.substr(last + 1),
-                       date.substr(first + 1, last - first - 1), date.substr(0, first));
-}
-
-/// A browser sends a time without its zone.  If the clocks show it twice, it means the earlier one,
-/// as in an import.  If they skip it, it stays as it is.
-std::string complete_time(const std::string& time, const text::TimeZone& zone) {
-    const auto local = registers::parse_local_time(time);
-    if (!local) return time;
-    const auto instants = text::list_instants(zone, *local);
-    return instants.empty() ? time : contract::write_instant(instants.front()).value_or(time);
-}
-
-std::string advise_time(const Field& field, const std::string& answer, const FormWords& words) {
-    const auto local = registers::parse_local_time(answer);
-    const bool is_skipped = local && text::list_instants(field.zone, *local).empty();
-    return std::string{is_skipped ? words.skipped_time : words.bad_time};
-}
-
-/// Returns null, or something else that the schema refuses, if the answer is no value of the type.
-Json read_value(const Field& field, const std::string& answer, const FormWords& words) {
-    const auto& type = field.type;
-    const auto read = [&](const std::string& spelt) {
-        return type.kind->read != nullptr ? type.kind->read(spelt, type) : Json{spelt};
-    };
-    switch (field.control) {
-        case Control::line:
-        case Control::lines: return answer;
-        case Control::choice:
-            return std::ranges::count(field.choices, answer, &Field::Choice::value) > 0
-                       ? read(answer)
-                       : Json{};
-        case Control::integer: return read(text::to_ascii_numerals(answer));
-        case Control::decimal:
-            return registers::read_in_type(exchange_marks(text::to_ascii_numerals(answer), words),
-                                           type)
-                .value_or(Json{});
-        case Control::date: return respell_date(text::to_ascii_numerals(answer));
-        case Control::time: return read(complete_time(answer, field.zone));
-    }
-    std::unreachable();
+registers::Locale make_form_locale(const Field& field, const FormWords& words) {
+    using enum registers::Locale::Spelling;
+    return {.spelling = words.has_decimal_comma ? decimal_comma : decimal_point,
+            .zone = field.zone};
 }
 
 std::string advise_number(const Field& field, const FormWords& words) {
@@ -82,7 +30,8 @@ std::string advise_number(const Field& field, const FormWords& words) {
         if (units <= -base::kJsonIntegerMax || units >= base::kJsonIntegerMax) return {};
         const auto number =
             contract::write_decimal(units, decimals).value_or(std::to_string(units));
-        return ' ' + fmt::format(fmt::runtime(sentence), exchange_marks(number, words));
+        return ' ' + fmt::format(fmt::runtime(sentence),
+                                 registers::exchange_marks(number, make_form_locale(field, words)));
     };
     return fmt::format(fmt::runtime(decimals == 0 ? words.bad_integer : words.bad_decimal),
                        decimals) +
@@ -95,10 +44,13 @@ std::string advise_length(const Field& field, const std::string& answer, const F
     if (std::cmp_less(length, low)) return fmt::format(fmt::runtime(words.too_short), low);
     if (std::cmp_greater(length, high))
         return fmt::format(fmt::runtime(words.too_long), high, length);
-    return std::string{words.too_many_bytes};  // for a key
+    return std::string{words.too_many_bytes};  // for a key or a private value
 }
 
-std::string advise(const Field& field, const std::string& answer, const FormWords& words) {
+std::string advise(const Field& field, const std::string& answer, registers::Mistake mistake,
+                   const FormWords& words) {
+    if (mistake == registers::Mistake::early_year) return std::string{words.early_year};
+    if (mistake == registers::Mistake::skipped_time) return std::string{words.skipped_time};
     switch (field.control) {
         case Control::line:
         case Control::lines: return advise_length(field, answer, words);
@@ -106,7 +58,7 @@ std::string advise(const Field& field, const std::string& answer, const FormWord
         case Control::integer:
         case Control::decimal: return advise_number(field, words);
         case Control::date: return std::string{words.bad_date};
-        case Control::time: return advise_time(field, answer, words);
+        case Control::time: return std::string{words.bad_time};
     }
     std::unreachable();
 }
@@ -134,10 +86,11 @@ std::expected<Json, std::string> Field::read(const std::string& typed,
         return std::unexpected{std::string{words.bad_characters}};
     if (answer.empty() && is_required) return std::unexpected{std::string{words.missing}};
     if (answer.empty()) return Json{};
-    auto value = read_value(*this, answer, words);
-    if (!schema.check(value) || !contract::check_decimal_ranges(schema.document(), value))
-        return std::unexpected{advise(*this, answer, words)};
-    return value;
+    if (control == Control::choice && std::ranges::count(choices, answer, &Choice::value) == 0)
+        return std::unexpected{std::string{words.bad_choice}};
+    auto value = registers::read_value(type, schema, answer, make_form_locale(*this, words));
+    if (!value) return std::unexpected{advise(*this, answer, value.error(), words)};
+    return std::move(*value);
 }
 
 }  // namespace published

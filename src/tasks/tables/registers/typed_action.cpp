@@ -64,6 +64,14 @@ std::string identify_typed_party(const ArgumentField& field, const std::string& 
     return *id;
 }
 
+/// The key of a stored record can have any date.
+void refuse_typing_mistake(const ArgumentFields& fields, const ArgumentField& field,
+                           const std::string& text) {
+    if (field.about.is_key && fields.description().verb() != registers::Verb::create) return;
+    if (const auto value = field.parse(text, registers::Locale{}); !value && field.parse(text))
+        refuse_arguments(fields.action(), value.error());
+}
+
 }  // namespace
 
 RemovalError::RemovalError(const std::string& action, const std::string& path)
@@ -100,7 +108,10 @@ Json read_named_action(const Node& node, const std::string& name,
         // A text that fits its field as it is may be a stored key, so it is normalised later.
         if (field && !is_verbatim && !field->parse(text))
             text = read_local_spelling(*field, normal_text(*field, text), node.clock());
-        if (field && !is_verbatim) text = identify_typed_party(*field, text, parties, node.clock());
+        if (field && !is_verbatim) {
+            text = identify_typed_party(*field, text, parties, node.clock());
+            refuse_typing_mistake(fields, *field, text);
+        }
         values.emplace_back(path, text);
     }
     auto action = require_only_key(fields).make_action(values);
