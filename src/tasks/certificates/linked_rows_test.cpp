@@ -23,7 +23,9 @@ std::string write_logbook(const std::string& body, const std::string& formula = 
                           const std::string& after_hours = "") {
     return fmt::format(R"(contract club version 1;
 collection notes: int;
-collection planes {{ key id: int; name: string(1..9); hangar?: private int; create, update by clerk; }}
+collection planes {{
+    key id: int; name: string(1..9); hangar?: private int; create, update by clerk;
+}}
 collection pilots {{
     key id: int; born?: date; trainer?: ref pilots; derived total = {}; create by clerk;
 }}
