@@ -11,13 +11,23 @@ import {downloadExample} from "./downloads";
 import {type ChosenFile, FileDrop} from "./file_drop";
 import {describeFailure} from "./remarks";
 import {Source} from "./source";
-import {listOtherActions, listTables, readForFittingTable} from "./targets";
+import {type Placement, type TableTarget, countFitting, listOtherActions, listTables, placeByHeadings, placeInOrigin} from "./targets";
 
 type TargetProps = {target?: LedgerFunction; onTarget: (target?: LedgerFunction) => void};
 
-function TargetField(props: TargetProps & {noTarget: string; isDisabled: boolean}): VNode {
-  const {target, onTarget} = props;
-  const tables = listTables();
+function labelFits(compared: Source[]): TableTarget[] {
+  const labels = new Map(listTables().map(({label, called}) => [called.name, label]));
+  return compared.map((one) => ({
+    called: one.target,
+    label: t.import.fit(labels.get(one.target.name) ?? "", countFitting(one), one.layout.value!.columns.length),
+  }));
+}
+
+type FieldProps = TargetProps & {noTarget: string; isDisabled: boolean; compared?: Source[]};
+
+function TargetField(props: FieldProps): VNode {
+  const {target, onTarget, compared = []} = props;
+  const tables = compared.length > 0 ? labelFits(compared) : listTables();
   const others = listOtherActions(tables, target);
   return (
     <div class="field short">
@@ -49,10 +59,12 @@ function TargetField(props: TargetProps & {noTarget: string; isDisabled: boolean
 }
 
 export function FileStep(props: TargetProps & {onRead: (source: Source) => void}): VNode {
-  const {target, onRead} = props;
+  const {target, onTarget, onRead} = props;
+  // Until the user chooses, the target is only the table from which she came.
+  const [isChosen, setChosen] = useState(false);
   const [isReading, setReading] = useState(false);
   // This file waits until the user has said where it goes.
-  const [unplaced, setUnplaced] = useState<ChosenFile>();
+  const [unplaced, setUnplaced] = useState<ChosenFile & {compared: Source[]}>();
   const [refusal, setRefusal] = useState("");
   const reading = useRef<Source | undefined>(undefined);
   useLayoutEffect(() => () => reading.current?.stop(), []);
@@ -66,13 +78,21 @@ export function FileStep(props: TargetProps & {onRead: (source: Source) => void}
     reading.current = undefined;
     if (source.error.value) throw source.error.value;
   }
+  async function findPlace(file: ChosenFile): Promise<Placement> {
+    if (!target) return placeByHeadings(file, read);
+    const source = new Source(target, file.name, file.bytes);
+    await read(source);
+    return isChosen ? {source, compared: []} : placeInOrigin(source, read);
+  }
   async function place(file: ChosenFile): Promise<void> {
-    const source = target
-      ? new Source(target, file.name, file.bytes)
-      : await readForFittingTable(file, read);
-    if (!source) return setUnplaced(file);
-    if (target) await read(source);
-    onRead(source);
+    const {source, compared} = await findPlace(file);
+    if (source) return onRead(source);
+    onTarget(undefined);
+    setUnplaced({...file, compared});
+  }
+  function choose(chosen?: LedgerFunction): void {
+    setChosen(true);
+    onTarget(chosen);
   }
   const goOn = (): Promise<void> =>
     place(unplaced!).catch((error) => setRefusal(describeFailure(error)));
@@ -90,7 +110,9 @@ export function FileStep(props: TargetProps & {onRead: (source: Source) => void}
         )}
       </div>
       <TargetField
-        {...props}
+        target={target}
+        onTarget={choose}
+        compared={unplaced?.compared}
         noTarget={unplaced ? "" : t.import.byHeadings}
         isDisabled={isReading}
       />

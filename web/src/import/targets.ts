@@ -37,20 +37,50 @@ export const listOtherActions = (tables: TableTarget[], given?: LedgerFunction):
     .filter((one) => mayImport(one) || one.name === given?.name)
     .filter((one) => tables.every(({called}) => called.name !== one.name));
 
+type Read = (source: Source) => Promise<void>;
+/** Without `source`, the user must choose.  `compared` has the best fit first. */
+export type Placement = {source?: Source; compared: Source[]};
+
+export const countFitting = ({layout}: Source): number =>
+  layout.value!.columns.filter(({field}) => field).length;
+
+const rank = (sources: Source[]): Source[] =>
+  sources.toSorted((a, b) => countFitting(b) - countFitting(a));
+
 /**
- * Returns the file as the node reads it for the only table that its headings fit.  The node gets it
- * once for each table.  So it gets none that is large, or that may have values which it must not see.
+ * Returns the file as the node reads it for each table but `skipped`.  The node gets it once for
+ * each table.  So it gets none that is large, or that may have values which it must not see.
  */
-export async function readForFittingTable(
+async function readForTables(
   {name, bytes}: ChosenFile,
-  read: (source: Source) => Promise<void>,
-): Promise<Source | undefined> {
-  const tables = listTables().map(({called}) => called);
-  if (tables.length * bytes.size > FILE_MIB_MAX << 20 || tables.some((one) => findObstacle(one)))
+  read: Read,
+  skipped?: LedgerFunction,
+): Promise<Source[] | undefined> {
+  const all = listTables().map(({called}) => called);
+  const tables = all.filter((one) => one.name !== skipped?.name);
+  if (all.length * bytes.size > FILE_MIB_MAX << 20 || tables.some((one) => findObstacle(one)))
     return undefined;
   const sources = tables.map((called) => new Source(called, name, bytes));
   // oxlint-disable-next-line no-await-in-loop -- the node takes one file of a wallet at a time
   for (const source of sources) await read(source);
-  const fitting = sources.filter(({layout}) => layout.value!.fits);
-  return fitting.length === 1 ? fitting[0] : undefined;
+  return sources;
+}
+
+/** Takes the only table that the headings fit. */
+export async function placeByHeadings(file: ChosenFile, read: Read): Promise<Placement> {
+  const compared = rank((await readForTables(file, read)) ?? []);
+  const fitting = compared.filter(({layout}) => layout.value!.fits);
+  return {source: fitting.length === 1 ? fitting[0] : undefined, compared};
+}
+
+/** Takes the table from which the user came, unless another one may fit more of the headings. */
+export async function placeInOrigin(own: Source, read: Read): Promise<Placement> {
+  const {fits, columns} = own.layout.value!;
+  const isTable = listTables().some(({called}) => called.name === own.target.name);
+  if (!isTable || fits || countFitting(own) === columns.length) return {source: own, compared: []};
+  const file = {name: own.name, bytes: own.file};
+  // If the node cannot read the file for another table, the user can still choose her own.
+  const others = await readForTables(file, read, own.target).catch(() => undefined);
+  const compared = others ? rank([own, ...others]) : [];
+  return {source: compared[0] === own ? own : undefined, compared};
 }

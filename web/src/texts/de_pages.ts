@@ -19,6 +19,7 @@ const texts: PageTexts = {
     whichTable: (file: string) => `Für welche Tabelle ist ${file} bestimmt?`,
     whichTableAdvice:
       "Die Überschriften entscheiden das nicht. In einer falschen Tabelle können Werte öffentlich werden.",
+    fit: (table, count, all) => `${table} (Überschriften: ${count} von ${all})`,
     goOn: "Weiter",
     becomePublic: "Diese Texte werden öffentlich.",
     drop: "Legen Sie hier eine CSV-Datei oder Arbeitsmappe ab",

@@ -24,6 +24,7 @@ const texts = {
     whichTable: (file: string) => `Which table is ${file} for?`,
     whichTableAdvice:
       "Its headings do not settle this. In a wrong table, values can become public.",
+    fit: (table: string, count: number, all: number) => `${table} (headings: ${count} of ${all})`,
     goOn: "Continue",
     becomePublic: "These texts become public.",
     drop: "Drop a CSV file here, or a workbook",
