@@ -141,6 +141,14 @@ const STEPS = {
     await press(office.locator(".bulk"), "Documents");
     await expect(findDocuments(office).locator("h2")).toHaveText(["Licence L057", "Licence L058"]);
 
+    await tick("sort=-id&group=trade", ["L058", "L057", "L060"]);
+    await office.getByRole("searchbox").fill("L058");
+    await expect(office.locator("tr.record")).toHaveCount(1);
+    await press(office.locator(".bulk"), "Documents");
+    await dialog.getByLabel("Include these rows").check();
+    await press(dialog, "Continue with 3 rows");
+    await expect(findDocuments(office).locator("h2")).toHaveText([/L060/, /L057/, /L058/]);
+
     await tick("sort=-id", ["L057", "L058", "L060"]);
     await office.getByRole("searchbox").fill("Taxi");
     await expect(office.locator("tr.record", {hasText: "L058"})).toHaveCount(0);
@@ -153,7 +161,7 @@ const STEPS = {
     await press(office.locator(".bulk"), "Correct");
     await dialog.getByLabel("Include this row").check();
     await press(dialog, "Continue with 3 rows");
-    await expect(dialog).toContainText(/L060.*L057.*L058/);
+    await expect(dialog).toContainText(/L060.*L058.*L057/);
     await press(dialog, "Cancel");
     await press(office.locator(".bulk"), "Documents");
     await expect(dialog).toContainText("The table does not show 1 ticked row");

@@ -24,6 +24,8 @@ export type TickedRows = {
   options: ListOptions;
   /** The filters of its groups, in their order. */
   groups?: ListOptions["where"][];
+  /** Returns those filters for the table with other options. */
+  regroup?: (options: ListOptions) => Promise<ListOptions["where"][]>;
 };
 export type TickedAction = {
   label: string;
@@ -67,20 +69,31 @@ async function readShownKeys({collection, keys, options, groups}: TickedRows): P
   return shown;
 }
 
+/** Also orders the keys that the search and the filters hide.  Those outside the view come last. */
+async function readAllKeys({collection, keys, options, regroup}: TickedRows): Promise<string[]> {
+  const whole = {...options, q: undefined, where: undefined};
+  const groups = await regroup?.({...whole, ...narrowTo(keys)});
+  const inView = await readShownKeys({collection, keys, options: whole, groups});
+  if (inView.length === keys.size) return inView;
+  const all = await readShownKeys({collection, keys, options: {...whole, view: undefined}});
+  return [...new Set([...inView, ...all])];
+}
+
 type SheetProps = {
   title: string;
   shown: string[];
-  hidden: string[];
+  all: string[];
   /** Those of the first hidden rows. */
   names: string[];
   onAnswer: (keys?: string[]) => void;
 };
 
-function HiddenSheet({title, shown, hidden, names, onAnswer}: SheetProps): VNode {
+function HiddenSheet({title, shown, all, names, onAnswer}: SheetProps): VNode {
   const [isIncluded, setIncluded] = useState(false);
   useLayoutEffect(() => onAnswer, []);
   const words = t.batches.hidden;
-  const keys = isIncluded ? [...shown, ...hidden] : shown;
+  const keys = isIncluded ? all : shown;
+  const hidden = all.length - shown.length;
   return (
     <Sheet
       title={title}
@@ -88,20 +101,18 @@ function HiddenSheet({title, shown, hidden, names, onAnswer}: SheetProps): VNode
       isBlocked={keys.length === 0}
       onSubmit={() => onAnswer(keys)}
     >
-      <Note kind="warn" title={words.title(hidden.length)} />
+      <Note kind="warn" title={words.title(hidden)} />
       <ul class="sentences">
         {names.map((name) => (
           <li>
             <bdi>{name}</bdi>
           </li>
         ))}
-        {hidden.length > names.length && (
-          <li>{words.more(formatNumber(hidden.length - names.length))}</li>
-        )}
+        {hidden > names.length && <li>{words.more(formatNumber(hidden - names.length))}</li>}
       </ul>
       <label class="tickbox after">
         <input type="checkbox" checked={isIncluded} onChange={() => setIncluded(!isIncluded)} />
-        {words.include(hidden.length)}
+        {words.include(hidden)}
       </label>
     </Sheet>
   );
@@ -111,17 +122,18 @@ function HiddenSheet({title, shown, hidden, names, onAnswer}: SheetProps): VNode
 async function chooseKeys(ticked: TickedRows, title: string): Promise<string[] | undefined> {
   const {collection} = ticked;
   const shown = await readShownKeys(ticked);
+  if (shown.length === ticked.keys.size) return shown;
+  const all = [...new Set([...(await readAllKeys(ticked)), ...shown])];
+  if (all.length === 0) throw new Error(t.forms.deletedMeanwhile);
+  if (all.length === shown.length) return shown;
   const isShown = new Set(shown);
-  const key = [...ticked.keys].filter((one) => !isShown.has(one));
+  const key = all.filter((one) => !isShown.has(one)).slice(0, NAMED_MAX);
   const rows = await readMatches(collection, {...VALUES_ONLY, key});
-  if (rows.length + shown.length === 0) throw new Error(t.forms.deletedMeanwhile);
-  if (rows.length === 0) return shown;
-  const hidden = rows.map((row) => row.key);
-  const names = (await findTitles(collection, rows.slice(0, NAMED_MAX))).map((name, at) =>
-    [showKeyBeside(collection, hidden[at], name), name].filter(Boolean).join(" · "),
+  const names = (await findTitles(collection, rows)).map((name, at) =>
+    [showKeyBeside(collection, rows[at].key, name), name].filter(Boolean).join(" · "),
   );
   return new Promise((onAnswer) =>
-    showDialog(<HiddenSheet key={hidden} {...{title, shown, hidden, names, onAnswer}} />),
+    showDialog(<HiddenSheet key={all} {...{title, shown, all, names, onAnswer}} />),
   );
 }
 

@@ -19,6 +19,7 @@ import {formatNumber} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {showDialog} from "../widgets/sheet";
+import {readGroups} from "./groups";
 import {listTickedOutputs} from "./list_output";
 import {showWork} from "./work_status";
 import type {Worksheet} from "./worksheet";
@@ -121,6 +122,10 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
     keys,
     options: loaded.list.options,
     groups: loaded.groups?.map(({where}) => where),
+    regroup:
+      loaded.groups &&
+      (async (options) =>
+        (await readGroups({...loaded.list, options})).groups.map(({where}) => where)),
   };
   const [inBar, inMenu] = listActions(sheet, added).map((actions) =>
     actions.map((action) => <TickedButton key={action.label} ticked={ticked} {...action} />),
