@@ -13,6 +13,8 @@ const DAY_SECONDS = 86_400;
 const SOON_SECONDS = 300;
 const TUTORIAL = await readFile(new URL("../../docs/FACULTY.md", import.meta.url), "utf8");
 const [STUDENTS, COURSES] = [...TUTORIAL.matchAll(/^```csv\n(.*?)^```/gms)].map(([, text]) => text);
+const MANIFEST = new URL("../../contracts/faculty/template.json", import.meta.url);
+const {faults: FAULTS} = JSON.parse(await readFile(MANIFEST, "utf8"));
 
 const button = (within, name) => within.getByRole("button", {name, exact: true});
 const click = (within, name) => button(within, name).click();
@@ -132,6 +134,29 @@ export const STEPS = {
     term.ines = await openTab(term, INES);
   },
 
+  async "Home leads the admin to the correction of a known fault"({admin, registrar, node}) {
+    const {source} = await node.get("/v1/contracts/faculty");
+    const [[faulty, corrected]] = FAULTS[1].replacements;
+    expect(source).toContain(corrected);
+    const older = source
+      .replace(corrected, () => faulty)
+      .replace(/(?<=faculty version )\d+/, (version) => Number(version) + 1);
+    await writeFile(`${node.folder}/faculty.jot`, older);
+    await node.cli("contract", "register", `${node.folder}/faculty.jot`);
+    await follow(admin, "Home");
+    await expect(admin.locator(".todo")).toContainText("The register Faculty has known faults");
+    await takePicture(admin, "faults_home");
+    await see(registrar, "Nothing needs your attention");
+    await admin.locator(".todo").getByRole("link", {name: "Change the register"}).click();
+    const banner = admin.locator(".note", {hasText: FAULTS[1].notice});
+    await expect(button(banner, "Apply the change")).toBeEnabled();
+    await takePicture(admin, "faults_banner");
+    await click(banner, "Apply the change");
+    await expect(banner).toBeHidden();
+    await follow(admin, "Home");
+    await see(admin, "Nothing needs your attention");
+  },
+
   async "Import in the menu makes no name public unseen"({registrar, admin}) {
     const target = registrar.getByLabel("Where do the rows go?");
     await follow(registrar, "Import");
@@ -143,9 +168,21 @@ export const STEPS = {
     await follow(registrar, "Import");
     await expect(target).toHaveValue("create_course");
     await chooseFile(registrar, STUDENTS);
+    await see(registrar, "Which table is rows.csv for?");
+    await expect(button(registrar, "Continue")).toBeDisabled();
+    await expect(target.locator("optgroup option").first()).toHaveText(
+      "Students (headings: 5 of 5)",
+    );
+    await target.selectOption({label: "Courses (headings: 3 of 5)"});
+    await click(registrar, "Continue");
     await click(registrar, "Check the rows");
     await expect(registrar.locator(".public-texts")).toContainText(`Name: ${ZOE} · ${TOM}`);
     await takePicture(registrar, "import_public");
+
+    await openTable(registrar, "Courses");
+    await follow(registrar, "Import");
+    await chooseFile(registrar, "ID,Name,Department,Room\nC1,Optics,Physics,12");
+    await see(registrar, "Courses · rows.csv");
 
     await follow(registrar, "Home");
     await follow(registrar, "Import");
@@ -153,7 +190,7 @@ export const STEPS = {
     await see(registrar, "Which table is rows.csv for?");
     await expect(button(registrar, "Continue")).toBeDisabled();
     await takePicture(registrar, "import_asks");
-    await target.selectOption({label: "Students"});
+    await target.selectOption({label: "Students (headings: 3 of 3)"});
     await click(registrar, "Continue");
     await click(registrar, "Check the rows");
     await expect(registrar.locator(".public-texts .line")).toHaveText([

@@ -12,12 +12,14 @@ import {
   listTableNames,
   nameSkipAction,
 } from "../state/descriptions";
+import {listFaultNotices} from "../state/known_faults";
 import {useQuery} from "../state/query";
 import {listParts, sortTables} from "../state/registers";
 import {type PageProps, linkTo, useLeaveWarning} from "../state/router";
 import {client} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
+import {NodeText} from "../texts/node_text";
 import {Button, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Approval, useOpenChange} from "./approval";
@@ -55,40 +57,58 @@ function OtherTables({contract}: {contract: string}): JSX.Element | null {
   );
 }
 
+function OldNote({notices, buttons}: {notices: string[]; buttons?: JSX.Element}): JSX.Element {
+  return (
+    <Note kind="warn" title={t.designer.isOld} buttons={buttons}>
+      {t.designer.correctOld}
+      {notices.map((text) => (
+        <span key={text}>
+          <br />
+          <NodeText text={text} />
+        </span>
+      ))}
+    </Note>
+  );
+}
+
 function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const [entered, setEntered] = useState<Edits>(new Map());
   const edits = [...entered.values()];
   useLeaveWarning(edits.length > 0 && t.designer.leave);
+  const notices = listFaultNotices(contract);
   // A new version corrects the faults of the first generation of the compiler.
-  const isOld = hasFaults || contract.generation <= 1 || cannotSkipNumbers(contract);
-  const sent = edits.length === 0 && isOld ? [{verb: "correct" as const}] : edits;
+  const isOld =
+    hasFaults || notices.length > 0 || contract.generation <= 1 || cannotSkipNumbers(contract);
+  const onlyCorrects = edits.length === 0 && isOld;
+  const sent = onlyCorrects ? [{verb: "correct" as const}] : edits;
   const next = useNextVersion(source, edits.every(isCompleteEdit) ? sent : []);
   const names = listTables([contract]);
   if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared} />;
   const shared = {edits: entered, onChange: setEntered};
+  const submit = (
+    <Submit
+      name={contract.name}
+      compiled={next.compiled}
+      error={next.error}
+      onSubmit={async () => onSent(await next.send())}
+      isReady={!next.isLoading}
+      labels={[t.designer.apply, t.designer.proposeChange]}
+      advice={t.designer.cannotChange}
+      banner={onlyCorrects ? (buttons) => <OldNote {...{notices, buttons}} /> : undefined}
+    />
+  );
   return (
     <>
-      {isOld && (
-        <Note kind="warn" title={t.designer.isOld}>
-          {t.designer.correctOld}
-        </Note>
-      )}
-      <p class="under">{t.column.inMenus}</p>
+      {onlyCorrects ? submit : isOld && <OldNote notices={notices} />}
+      {onlyCorrects && next.summary}
+      <p class={onlyCorrects ? "under after" : "under"}>{t.column.inMenus}</p>
       {names.map((name) => (
         <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
       ))}
       <NewCollections collection={describeCollection(names[0])} {...shared} />
       {hasProtocol3() && <TimeZoneField contract={contract} {...shared} />}
-      {next.summary}
-      <Submit
-        name={contract.name}
-        compiled={next.compiled}
-        error={next.error}
-        onSubmit={async () => onSent(await next.send())}
-        isReady={!next.isLoading}
-        labels={[t.designer.apply, t.designer.proposeChange]}
-        advice={t.designer.cannotChange}
-      />
+      {!onlyCorrects && next.summary}
+      {!onlyCorrects && submit}
     </>
   );
 }

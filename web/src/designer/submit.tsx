@@ -128,6 +128,8 @@ type Props = {
   labels: [alone: string, withOthers: string];
   advice: string;
   onSubmit: (compiled: Compiled) => Promise<void>;
+  /** Shows the buttons above the objections, and not below them. */
+  banner?: (buttons: JSX.Element) => JSX.Element;
   children?: Children;
 };
 
@@ -174,18 +176,22 @@ export function Submit(props: Props): JSX.Element {
       .catch(setRefusal)
       .finally(() => setBusy(false));
   }
+  const buttons = (
+    <>
+      <button type="button" class="main" aria-disabled={!canSubmit} onClick={submit}>
+        {props.labels[others > 0 ? 1 : 0]}
+      </button>
+      {compiled && props.files?.length !== 0 && (
+        <SourceButton files={props.files ?? [{name: props.name, source: compiled.source}]} />
+      )}
+      {props.children}
+    </>
+  );
   return (
     <section>
+      {props.banner?.(buttons)}
       <Objections versions={all} errors={[error, refusal]} advice={props.advice} />
-      <div class="buttons">
-        <button type="button" class="main" aria-disabled={!canSubmit} onClick={submit}>
-          {props.labels[others > 0 ? 1 : 0]}
-        </button>
-        {compiled && props.files?.length !== 0 && (
-          <SourceButton files={props.files ?? [{name: props.name, source: compiled.source}]} />
-        )}
-        {props.children}
-      </div>
+      {!props.banner && <div class="buttons">{buttons}</div>}
       <p class="under after" role="status">
         {isBusy ? t.designer.signing : others > 0 && t.members.othersApprove(others)}
       </p>

@@ -9,6 +9,7 @@ import {formatNumber, labelOfView} from "../texts/format";
 import {contracts} from "./descriptions";
 import {describeError} from "./errors";
 import {keepRunning, notify} from "./events";
+import {listCorrectionTasks} from "./known_faults";
 import {readableCollections, status} from "./network";
 import {linkTo} from "./router";
 import {client, walletId} from "./session";
@@ -34,7 +35,7 @@ export function describeInboxObstacle(): string {
   return refusal.value ? describeError(refusal.value) : "";
 }
 
-export function listTasks(): Task[] {
+function listEntryTasks(): Task[] {
   // A node without private values has no entries that anybody could miss.
   const text = hasInbox() && status.value?.private && describeInboxObstacle();
   if (text) return [{icon: "warn", link: "#inbox", title: t.inbox.unavailable, text}];
@@ -45,6 +46,9 @@ export function listTasks(): Task[] {
     text: `${t.inbox.waiting(formatNumber(count))} ${full ? t.inbox.full : ""}`,
   }));
 }
+
+/** Home gets the tasks here for which the first page has no room. */
+export const listTasks = (): Task[] => [...listCorrectionTasks(), ...listEntryTasks()];
 
 function followCounts(wallet: string): () => void {
   const stop = keepRunning([":inbox", ":inbox-count", "wallets"], async () => {

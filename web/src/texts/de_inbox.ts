@@ -2,6 +2,11 @@
 import type {InboxTexts} from "./en_inbox";
 
 const texts: InboxTexts = {
+  knownFaults: {
+    title: (register) => `Das Register ${register} hat bekannte Fehler`,
+    advice: "Eine neue Version behebt sie. Ihre Spalten und Einträge bleiben.",
+    change: "Register ändern",
+  },
   inbox: {
     purpose:
       "Außenstehende haben diese Einsendungen über ein Formular geschickt. Ins Register kommt nur, was Sie annehmen.",
@@ -42,6 +47,7 @@ const texts: InboxTexts = {
     gone: "Diese Einsendung liegt nicht in Ihrem Posteingang.",
     whyGone: "Sie wurde angenommen oder abgelehnt, ist verfallen, oder Sie dürfen sie nicht sehen.",
     cannotAdd: "Sie können in dieser Tabelle nichts anlegen und die Einsendung daher nur ablehnen.",
+    tableGone: "Die Tabelle ist stillgelegt. Sie können die Einsendung daher nur ablehnen.",
     withheld: "Sie dürfen die Antworten nicht lesen und die Einsendung daher nur ablehnen.",
     notInTerminal:
       "Ein Terminal kann keine Einsendung annehmen. Melden Sie sich mit Wallet-Datei, Passkey oder Single Sign-on an.",

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// English texts for the inbox.
+// English texts for the inbox, and for the other tasks that Home loads with it.
 import en from "./en";
 
 const texts = {
+  knownFaults: {
+    title: (register: string): string => `The register ${register} has known faults`,
+    advice: "A new version corrects them, and keeps your columns and records.",
+    change: "Change the register",
+  },
   inbox: {
     purpose:
       "People outside have sent these entries through a form. Nothing is in the register until you accept it.",
@@ -42,6 +47,7 @@ const texts = {
     gone: "This entry is not in your inbox.",
     whyGone: "It was accepted or rejected, it has expired, or you may not see it.",
     cannotAdd: "You cannot add records to this table, so you can only reject the entry.",
+    tableGone: "Its table is retired, so you can only reject the entry.",
     withheld: "You may not read its answers, so you can only reject the entry.",
     notInTerminal:
       "A terminal cannot accept an entry. Sign in with a wallet file, a passkey or single sign-on.",
