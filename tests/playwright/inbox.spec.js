@@ -81,6 +81,30 @@ async function checkCatchingUp(page, node) {
   await page.unrouteAll({behavior: "wait"});
 }
 
+async function checkZoneAndRetirement(page, node) {
+  const dialog = page.getByRole("dialog");
+  await page.goto(`${node.url}/#design/licensing`);
+  await page.getByLabel("Time zone").selectOption("Asia/Tokyo");
+  await expect(page.locator(".sentences").first()).toContainText("time zone Asia/Tokyo");
+  await page.getByRole("button", {name: "Apply the change"}).click();
+  await expect(page.locator("main")).toContainText("Version 5");
+  await page.getByRole("button", {name: "Retire the register"}).click();
+  await expect(dialog).toContainText("1 entry still waits in the inbox.");
+  await dialog.getByRole("link", {name: "Inbox"}).click();
+  await expect(page.locator("tbody tr")).toHaveText([/Lea Holm.*GMT\+9/]);
+
+  await page.goto(`${node.url}/#design/licensing`);
+  await page.getByRole("button", {name: "Retire the register"}).click();
+  await page.getByLabel("I know that the erasure cannot be undone").check();
+  await dialog.getByRole("button", {name: "Erase and retire"}).click();
+  await expect(dialog).toContainText(/The retirement is complete.*1 entry still waits/);
+  await dialog.getByRole("link", {name: "Inbox"}).click();
+  await page.locator("tbody a").click();
+  await expect(page.locator("main .note")).toHaveText([/table is retired, so you can only reject/]);
+  await expect(page.locator("main").getByRole("button")).toHaveText(["Reject…"]);
+  await takePicture(page, "inbox_retired");
+}
+
 test("two clerks work through the inbox", async ({office, browser, usualRegister: node}) => {
   await switchFormOn(node);
   await office.goto(`${node.url}/#published/holders/Apply`);
@@ -129,4 +153,5 @@ test("two clerks work through the inbox", async ({office, browser, usualRegister
   await test.step("a misspelt name and a retired choice", () => checkMisspeltEntry(ivo, node));
   await test.step("an erasure points to the inbox", () => checkErasure(office, node));
   await test.step("a node that is behind says so", () => checkCatchingUp(ivo, node));
+  await test.step("an entry outlasts its table", () => checkZoneAndRetirement(office, node));
 });

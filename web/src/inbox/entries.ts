@@ -5,14 +5,28 @@ import {hasStatus} from "jotchain/errors";
 import {apiPath} from "jotchain/transport";
 import {isRetiredChoice} from "../registers/columns";
 import {type Member, listMembers} from "../registers/members";
-import {scopeOfCollection} from "../registers/scope";
+import {scopeOfCollection, zoneOf} from "../registers/scope";
 import {listParts} from "../records/member_value";
 import {client} from "../state/session";
+import {t} from "../texts";
+import {formatInstantIn} from "../texts/locale_spelling";
 
 export type Entry = InboxEntry;
 /** `numbers` has those of all pages. */
 export type Matches = InboxPage;
 export const PAGE_SIZE = 50;
+
+/** The times of an entry are in the zone of its register, as its answers are. */
+export function showReceived({collection, received}: Entry): string {
+  const minute = new Date(received * 1000).toJSON().slice(0, 16);
+  return formatInstantIn(t.locale, `${minute}:00Z`, zoneOf(collection));
+}
+
+export const showDay = (entry: Entry, event: "received" | "expires"): string =>
+  new Date(entry[event] * 1000).toLocaleDateString(t.locale, {
+    dateStyle: "long",
+    timeZone: zoneOf(entry.collection),
+  });
 
 export const searchEntries = (
   body: {collection: string; search: string; offset: number},

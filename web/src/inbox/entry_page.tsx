@@ -3,30 +3,35 @@
 import type {VNode} from "preact";
 import {nameGenerated} from "../records/actions";
 import {MemberValue} from "../records/member_value";
-import {findFunction, mayCall} from "../state/network";
+import {collections, findFunction, mayCall} from "../state/network";
 import {useQuery} from "../state/query";
 import {navigate} from "../state/router";
 import {isInTerminal} from "../state/session";
 import {t} from "../texts";
-import {formatDay, labelOfView} from "../texts/format";
+import {labelOfView} from "../texts/format";
 import {Button, Facts, Heading, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {AcceptSheet, Unplaced} from "./accept_sheet";
-import {type Entry, listFilled, readEntry, withOfferedChoices} from "./entries";
+import {type Entry, listFilled, readEntry, showDay, withOfferedChoices} from "./entries";
 import {LookAlikes} from "./look_alikes";
 import {RejectSheet} from "./reject_sheet";
 import {useClaimEnd} from "./claim_end";
 
-function findObstacle({claimed, withheld}: Entry, action: string): string {
+const isRetired = (table: string): boolean => !collections.value.includes(table);
+
+function findObstacle({claimed, collection, withheld}: Entry, action: string): string {
   if (claimed) return t.inbox.claimed;
+  if (isRetired(collection)) return t.inbox.tableGone;
   if (withheld) return t.inbox.withheld;
   if (!mayCall(action)) return t.inbox.cannotAdd;
   return isInTerminal() ? t.inbox.notInTerminal : "";
 }
 
 function WaitingEntry({entry}: {entry: Entry}): VNode {
-  const {collection, number, values} = entry;
+  const {collection, number} = entry;
+  const isGone = isRetired(collection);
+  const values = isGone ? {...entry.values, ...entry.unplaced} : entry.values;
   const action = nameGenerated(collection, "create") ?? "";
   const obstacle = findObstacle(entry, action);
   useClaimEnd([entry]);
@@ -39,7 +44,7 @@ function WaitingEntry({entry}: {entry: Entry}): VNode {
       <Heading
         title={`${labelOfView(entry.form)}: ${number}`}
         back={["#inbox", t.navigation.inbox]}
-        under={t.inbox.period(formatDay(entry.received), formatDay(entry.expires))}
+        under={t.inbox.period(showDay(entry, "received"), showDay(entry, "expires"))}
       >
         {!obstacle && (
           <Button class="main" icon="check" onClick={accept}>
@@ -53,17 +58,17 @@ function WaitingEntry({entry}: {entry: Entry}): VNode {
         )}
       </Heading>
       {obstacle && <Note kind="lock" title={obstacle} />}
-      <Unplaced collection={collection} values={entry.unplaced} />
+      {!isGone && <Unplaced collection={collection} values={entry.unplaced} />}
       <section>
         <Facts
           class="members"
-          rows={listFilled(entry).map((member) => [
+          rows={listFilled({collection, values}).map((member) => [
             member.label,
             <MemberValue member={member} value={values[member.name]} isPlain />,
           ])}
         />
       </section>
-      {action && !entry.withheld && <LookAlikes entry={entry} />}
+      {action && !isGone && !entry.withheld && <LookAlikes entry={entry} />}
     </>
   );
 }

@@ -10,20 +10,21 @@ import {useQuery} from "../state/query";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_inbox";
-import {
-  formatDay,
-  formatNumber,
-  formatTime,
-  labelOf,
-  labelOfView,
-  showDirections,
-} from "../texts/format";
+import {formatNumber, labelOf, labelOfView, showDirections} from "../texts/format";
 import {Button, Empty, Heading, Note} from "../ui/basics";
 import {type Column, Pager, SearchField, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {useClaimEnd} from "./claim_end";
-import {type Entry, type Matches, PAGE_SIZE, listFilled, searchEntries} from "./entries";
+import {
+  type Entry,
+  type Matches,
+  PAGE_SIZE,
+  listFilled,
+  searchEntries,
+  showDay,
+  showReceived,
+} from "./entries";
 import {EntryPage} from "./entry_page";
 import {RejectSheet} from "./reject_sheet";
 
@@ -49,8 +50,8 @@ const listColumns = (): Column<Entry>[] => [
     cell: ({value}) => (value.claimed ? t.inbox.claimed : <bdi>{summarise(value)}</bdi>),
   },
   {title: t.inbox.form, class: "wide", cell: ({value}) => labelOfView(value.form)},
-  {title: t.inbox.received, class: "wide", cell: ({value}) => formatTime(value.received)},
-  {title: t.inbox.expires, class: "wide", cell: ({value}) => formatDay(value.expires)},
+  {title: t.inbox.received, class: "wide", cell: ({value}) => showReceived(value)},
+  {title: t.inbox.expires, class: "wide", cell: ({value}) => showDay(value, "expires")},
 ];
 
 function EntryTable({entries, numbers}: Matches): VNode {

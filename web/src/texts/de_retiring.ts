@@ -31,6 +31,10 @@ const texts: RetiringTexts = {
     comeBack: "Bleibt nach der Zustimmung ein Schritt übrig, fahren Sie über der Tabelle fort.",
     waitsFor: "Die Stilllegung endet erst, wenn die Werte dieser Einträge gelöscht sind:",
     offersEnd: (titles) => `Diese veröffentlichten Ansichten und Formulare enden: ${titles}.`,
+    entriesWait: (count, shown) =>
+      `${shown} ${count === 1 ? "Einsendung wartet" : "Einsendungen warten"} noch im Posteingang.`,
+    rejectEntries:
+      "Die Stilllegung löscht die Angaben einer Einsendung nicht. Lehnen Sie sie dazu ab:",
     whatGoes: "Was gelöscht wird",
     valuesGo: (day) =>
       `Alle privaten Werte, Dateien und Begründungen werden gelöscht, auch die von gelöschten Einträgen, früheren Fassungen und entfernten Spalten. Alle Stellen entfernen sie am ${day} von ihren Rechnern.`,

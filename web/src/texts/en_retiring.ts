@@ -34,6 +34,9 @@ const texts = {
     comeBack: "If a step is left after the approval, continue above the table.",
     waitsFor: "The retirement cannot end until these records are erased:",
     offersEnd: (titles: string): string => `These published views and forms end: ${titles}.`,
+    entriesWait: (count: number, shown: string): string =>
+      `${shown} ${count === 1 ? "entry still waits" : "entries still wait"} in the inbox.`,
+    rejectEntries: "A retirement does not erase the answers of an entry. To erase them, reject it:",
     whatGoes: "What is erased",
     valuesGo: (day: string): string =>
       `All private values, files and reasons are erased, also those of deleted records, earlier versions and removed columns. All offices remove them from their computers on ${day}.`,

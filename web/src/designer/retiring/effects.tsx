@@ -1,11 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a retirement erases, and what it cannot take out of the ledger.
 import type {JSX} from "preact";
+import {useEffect} from "preact/hooks";
 import {RecordCounts} from "../../records/erasure_summary";
 import {deletionDay} from "../../records/history";
 import {describeCollection, findContract, savedViews} from "../../state/descriptions";
+import {notify} from "../../state/events";
+import {waitingForms} from "../../state/inbox";
+import {linkTo} from "../../state/router";
 import {t} from "../../texts";
-import {formatList, labelOf, labelOfView} from "../../texts/format";
+import {formatList, formatNumber, labelOf, labelOfView} from "../../texts/format";
 import {Note} from "../../ui/basics";
 import {listColumns} from "../columns";
 import type {Unerased} from "./steps";
@@ -24,12 +28,27 @@ function listOffers(table: string): string[] {
     .map(({name}) => labelOfView(name));
 }
 
+/** The answers of an entry are in no record, so no retirement erases them. */
+export function WaitingEntries({tables}: {tables: string[]}): JSX.Element | null {
+  useEffect(() => notify([":inbox-count"]), []);
+  const forms = waitingForms.value.filter(({collection}) => tables.includes(collection));
+  const count = forms.reduce((sum, form) => sum + form.count, 0);
+  if (count === 0) return null;
+  return (
+    <Note kind="warn" title={t.retiring.entriesWait(count, formatNumber(count))}>
+      {t.retiring.rejectEntries}{" "}
+      <a href={tables.length === 1 ? linkTo("inbox", tables[0]) : "#inbox"}>{t.navigation.inbox}</a>
+    </Note>
+  );
+}
+
 export function Effects({tables, records}: {tables: string[]; records: Unerased[]}): JSX.Element {
   const words = t.retiring;
   const offers = tables.flatMap(listOffers);
   return (
     <>
       {offers.length > 0 && <Note kind="warn" title={words.offersEnd(formatList(offers))} />}
+      <WaitingEntries tables={tables} />
       <section>
         <h2>{words.whatGoes}</h2>
         <p>

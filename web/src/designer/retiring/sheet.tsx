@@ -16,7 +16,7 @@ import {Approval} from "../approval";
 import type {Compiled} from "../requests";
 import {Objections} from "../submit";
 import {SwitchedOff} from "../switched_off";
-import {Effects} from "./effects";
+import {Effects, WaitingEntries} from "./effects";
 import {
   type Unerased,
   closeTables,
@@ -158,6 +158,7 @@ export function RetireSheet({tables}: {tables: string[]}): JSX.Element {
       >
         {t.retiring.again}
       </Note>
+      <WaitingEntries tables={tables} />
     </Sheet>
   );
 }
