@@ -262,8 +262,12 @@ test("the grid saves what was entered", async ({office, usualRegister: node}) =>
     await keyboard.type("2026-08-01 00:30\n2026-10-25 02:30\n");
     await expectSaved("start", {2: "2026-07-31T22:30:00Z", 3: "2026-10-25T00:30:00Z"});
     await expect(await cell(2, "Start")).toContainText(/[01][02]:30.*GMT\+2/);
-    await keyboard.type("2026-03-29 02:30\n");
+    await keyboard.type("2026-03-29 25:30\n");
     await expect(office.locator(".bubble")).toContainText("(Europe/Berlin)");
+    await office.getByRole("button", {name: "Discard"}).click();
+    await select(4, "Start");
+    await keyboard.type("2026-03-29 02:30\n");
+    await expect(office.locator(".bubble")).toContainText("a time that does not exist");
     await office.getByRole("button", {name: "Discard"}).click();
     await office.goto(`${node.url}/#records/outings?sort=key&group=month:start`);
     await expect(office.locator("tr.group th, tr.record th a")).toContainText([

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
+import {writeTime} from "../src/documents/times";
 import {findInstant, findOffset, readTimeZone} from "../src/registers/time_zone";
 
 const HALF_HOUR_MS = 1_800_000;
@@ -23,4 +24,12 @@ test("a contract names a zone only if the browser knows it", () => {
   assert.equal(readTimeZone("Europe/Berlin"), "Europe/Berlin");
   for (const name of ["Europe/Nowhere", "CET", "", undefined])
     assert.equal(readTimeZone(name), undefined);
+});
+
+test("a letter writes a time like its dates, and names only the zone of the user", () => {
+  process.env.TZ = "Asia/Tokyo";
+  assert.equal(writeTime("de", "2027-07-01T07:30:00Z", "Europe/Berlin"), "01.07.2027, 09:30");
+  assert.equal(writeTime("de", "2027-07-01T22:30:05Z", "Europe/Berlin"), "02.07.2027, 00:30:05");
+  assert.equal(writeTime("de", "2027-07-01T07:30:00Z"), "01.07.2027, 16:30 GMT+9");
+  assert.equal(writeTime("de", "2027-02-30T07:30:00Z", "UTC"), "2027-02-30T07:30:00Z");
 });

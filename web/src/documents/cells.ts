@@ -15,8 +15,9 @@ import {missingValues} from "../state/records";
 import {language, t} from "../texts";
 import "../texts/en_columns";
 import {withoutDirections} from "../texts/format";
-import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
+import {formatDateIn, formatDecimalIn} from "../texts/locale_spelling";
 import {LOCALES} from "./locales";
+import {writeTime} from "./times";
 
 /** `tables` have the labels of the document's language. */
 export type DocumentLanguage = {locale: string; tables: Map<string, RegisterTable>};
@@ -56,8 +57,7 @@ function writeValue({locale, tables}: DocumentLanguage, member: Member, value: u
   if (target) return showKey(target, value);
   const [format] = String(schema.format).split(":");
   if (format === "date") return writeDate(locale, value);
-  if (format === "instant")
-    return formatInstantIn(withLatinDigits(locale), value, zoneOf(scope.name));
+  if (format === "instant") return writeTime(withLatinDigits(locale), value, zoneOf(scope.name));
   if (format === "decimal") return formatDecimalIn(withLatinDigits(locale), value);
   if (isOwner || member.type.show) return showValue(member, value);
   return findChoice(findColumnIn(tables.get(scope.name), name), value)?.label || value;

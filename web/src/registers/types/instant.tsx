@@ -4,6 +4,7 @@
 import {findFormatMismatch} from "jotchain/formats";
 import type {VNode} from "preact";
 import {t} from "../../texts";
+import "../../texts/en_pages";
 import "../../texts/en_register";
 import {formatInstantIn, keepByKey} from "../../texts/locale_spelling";
 import {findInstant, findOffset} from "../time_zone";
@@ -33,18 +34,24 @@ function writeWithOffset(stored: string, zone?: string): string {
   return `${local.slice(0, 10)} ${local.slice(11, 19)} ${minutes < 0 ? "-" : "+"}${offset}`;
 }
 
-/** Without an offset, it is a local time.  Any other text is returned as it is. */
-function read(text: string, zone?: string): string {
+/** Without an offset, it is a local time.  `instant` is empty if the text is no time. */
+function parse(text: string, zone?: string): {instant: string; isSkipped: boolean} {
   const [, day = "", clock = "", seconds = ":00", offset = ""] =
     /^(.+?),?[ T](\d?\d:\d\d)(:\d\d)? ?(Z|[+-]\d\d:\d\d)?$/.exec(text) ?? [];
   const time = `${parseDate(day)}T${clock.padStart(5, "0")}${seconds}`;
-  const instant =
-    isInstant(`${time}Z`) &&
-    writeInstant(new Date(offset ? time + offset : findInstant(Date.parse(`${time}Z`), zone)));
+  const instant = isInstant(`${time}Z`)
+    ? writeInstant(new Date(offset ? time + offset : findInstant(Date.parse(`${time}Z`), zone)))
+    : "";
   // A time that the clocks skip in spring has moved.
-  return instant && (offset || writeWithOffset(instant, zone).startsWith(time.replace("T", " ")))
-    ? instant
-    : text;
+  const isSkipped =
+    !!instant && !offset && !writeWithOffset(instant, zone).startsWith(time.replace("T", " "));
+  return {instant, isSkipped};
+}
+
+/** Returns a text as it is, unless it names a time that exists. */
+function read(text: string, zone?: string): string {
+  const {instant, isSkipped} = parse(text, zone);
+  return instant && !isSkipped ? instant : text;
 }
 
 /**
@@ -78,8 +85,12 @@ function makeInstantType(zone?: string): ValueType {
     show: (stored) => formatInstantIn(t.locale, stored, zone),
     describeLimits: () =>
       t.register.instant(`${formatDate("2027-12-31")} 14:30`) + (zone ? ` (${zone})` : ""),
-    findFault: (value, label, limits) =>
-      isInstant(String(value)) ? "" : t.forms.mustBe(label, limits),
+    findFault(value, label, limits) {
+      if (isInstant(String(value))) return "";
+      return parse(String(value), zone).isSkipped
+        ? t.import.remarks.skipped_time({label})
+        : t.forms.mustBe(label, limits);
+    },
   };
 }
 
