@@ -80,8 +80,11 @@ UnconvertedValues read_unconverted(const Collection& collection, const std::stri
         if (registers::count_digests(*value) > 0) {
             const auto key =
                 column.find(static_cast<std::size_t>(record - collection.first_record()));
-            if (!key) values[record] = std::nullopt;
-            value = key ? restore_value(*key, table.type_of(old)) : std::nullopt;
+            if (!key || is_missing(*key)) {  // a sealed null needs no conversion
+                values[record] = key;
+                continue;
+            }
+            value = restore_value(*key, table.type_of(old));
         }
         const auto& type = table.type_of(member);
         if (const auto read = value ? registers::read_in_type(*value, type) : std::nullopt)

@@ -84,6 +84,13 @@ class ChangingDues {
     int version_ = 1;
 };
 
+TEST(ChangedColumns, have_a_complete_total_if_an_emptied_value_is_not_converted) {
+    ChangingDues dues{"fee?: private int;", "id;fee\nA;12\nB;7"};
+    dues.user().import_table("update_due", "id,fee\nB,");
+    dues.change("fee_2?: private decimal(2); fee?: private int replaced by fee_2;");
+    EXPECT_EQ(dues.total("fee_2"), "12.00, lacking 0, missing 0");
+}
+
 TEST(ChangedColumns, keep_their_private_values_through_a_conversion) {
     ChangingDues dues{"fee?: private string(1..9);", "id;fee\nA;12,5\nB;much\nC;7.00\nD;"};
     const auto first_day = dues.height();
