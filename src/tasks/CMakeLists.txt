@@ -19,8 +19,8 @@ jot_module(design
     USES base text sheets contract lang api client tables registers templates
     TESTS_USE workbench test_node)
 jot_module(certificates
-    USES base jose text archive contract registers lang ledger api store client os
-    TESTS_USE chain testnet test_node
+    USES base jose text archive contract registers ledger api store client os
+    TESTS_USE lang chain testnet test_node
     TESTS_LINK PkgConfig::zlib)
 jot_module(notary USES base jose text ledger chain api wallet log client os LINKS Threads::Threads)
 

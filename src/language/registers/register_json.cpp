@@ -2,7 +2,6 @@
 #include "registers/register_json.hpp"
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 #include "registers/parser/parser.hpp"
@@ -72,17 +71,6 @@ const char* name_reason(Reason reason) {
         case Reason::required: return "required";
     }
     std::unreachable();
-}
-
-bool has_word(std::string_view text, std::string_view word) {
-    constexpr std::string_view kLetters =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
-    for (auto start = text.find_first_of(kLetters); start != std::string_view::npos;) {
-        const auto end = text.find_first_not_of(kLetters, start);
-        if (text.substr(start, end - start) == word) return true;
-        start = text.find_first_of(kLetters, end);
-    }
-    return false;
 }
 
 class RegisterWriter {
@@ -163,12 +151,9 @@ class RegisterWriter {
         return json;
     }
 
-    [[nodiscard]] static Json write(const Check& check, const Table& table) {
-        Json::Array named;
-        for (const auto& column : table.columns)
-            if (has_word(check.source, column.name)) named.emplace_back(column.name);
+    [[nodiscard]] Json write(const Check& check) const {
         return Json::object({{"column", check.column},
-                             {"named_columns", std::move(named)},
+                             {"named_columns", write(check.named_columns)},
                              {"purpose", name_purpose(check.purpose)},
                              {"source", check.source}});
     }
@@ -241,7 +226,7 @@ class RegisterWriter {
     }
 
     [[nodiscard]] Json write(const Table& table) const {
-        auto json = Json::object({{"checks", write(table.checks, table)},
+        auto json = Json::object({{"checks", write(table.checks)},
                                   {"closed", table.is_closed()},
                                   {"columns", write(table.with_derived().columns, table)},
                                   {"comment", table.comments.choose(language_, table.comment)},

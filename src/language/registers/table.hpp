@@ -40,6 +40,7 @@ struct Check {
     std::string source;
     Purpose purpose = Purpose::rule;
     std::string column = {};
+    std::vector<std::string> named_columns = {};
 };
 
 struct SignOff {

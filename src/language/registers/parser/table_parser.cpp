@@ -95,7 +95,18 @@ Lineage parse_lineage(const Json& entry) {
 
 /// The designer requires a column with a check.  During a change of type, the check makes an
 /// exception for the records that are not converted.
-Check parse_check(const std::string& source, const Table& table) {
+bool has_word(std::string_view text, std::string_view word) {
+    constexpr std::string_view kLetters =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_";
+    for (auto start = text.find_first_of(kLetters); start != std::string_view::npos;) {
+        const auto end = text.find_first_not_of(kLetters, start);
+        if (text.substr(start, end - start) == word) return true;
+        start = text.find_first_of(kLetters, end);
+    }
+    return false;
+}
+
+Check recognise_check(const std::string& source, const Table& table) {
     using enum Check::Purpose;
     constexpr std::string_view kStart = "exists(";
     if (source == kClosingCheck) return {source, closes_table};
@@ -111,6 +122,13 @@ Check parse_check(const std::string& source, const Table& table) {
     if (!old.empty() && exception == " || exists(" + old + ')')
         return {source, requires_converted, column};
     return {source};
+}
+
+Check parse_check(const std::string& source, const Table& table) {
+    auto check = recognise_check(source, table);
+    for (const auto& column : table.columns)
+        if (has_word(source, column.name)) check.named_columns.push_back(column.name);
+    return check;
 }
 
 SignOff parse_sign_off(const Json& entry) {
