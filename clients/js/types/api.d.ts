@@ -1164,6 +1164,11 @@ export interface components {
             functions: string[];
             /** @description Roles of actions `for any owner` that one admin alone can give. The creation of an organisation should also give and take them with `organisation.grant`. */
             unguarded_roles?: string[];
+            /** @description Those of `contract_notices` that a new version of a registered contract corrects. */
+            contract_faults?: {
+                contract: string;
+                notice: string;
+            }[];
             /** @description Sentences that tell the admins if a contract of the network has a known fault. */
             contract_notices?: string[];
             protocol_version: number;

@@ -75,7 +75,7 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const [entered, setEntered] = useState<Edits>(new Map());
   const edits = [...entered.values()];
   useLeaveWarning(edits.length > 0 && t.designer.leave);
-  const notices = listFaultNotices(contract);
+  const notices = listFaultNotices(contract.name);
   // A new version corrects the faults of the first generation of the compiler.
   const isOld =
     hasFaults || notices.length > 0 || contract.generation <= 1 || cannotSkipNumbers(contract);

@@ -29,7 +29,7 @@ export type Member = {
   /** The node of the organisation holds the key. */
   held?: true;
 };
-type Network = With<Api.Network, "contract_notices" | "unguarded_roles">;
+type Network = With<Api.Network, "contract_faults" | "contract_notices" | "unguarded_roles">;
 export type Status = With<Api.Status, "protocol_version" | "failed_leaders">;
 
 export type NextStep = NonNullable<Api.Survival["next"]>;

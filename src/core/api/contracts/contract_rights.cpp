@@ -156,21 +156,23 @@ std::string describe_inherited_faults(const registers::Register& contract,
     return name_faulty_version(contract, text);
 }
 
-std::vector<std::string> list_rights_notices(const ledger::State& state) {
-    std::vector<std::string> notices;
+std::vector<Notice> list_rights_notices(const ledger::State& state) {
+    std::vector<Notice> notices;
     for (const auto& contract : registers::list_registers(state)) {
         if (contract->is_retired) continue;
         if (const auto faults = describe_registered_faults(*contract, state); !faults.empty())
-            notices.push_back(faults + " An admin corrects them with a higher version: see "
-                                       "\"Correcting rights\" in UPGRADING.md.");
+            notices.emplace_back(faults + " An admin corrects them with a higher version: see "
+                                          "\"Correcting rights\" in UPGRADING.md.",
+                                 contract->name);
         if (const auto faults = describe_inherited_faults(*contract, state); !faults.empty())
-            notices.push_back(faults + " An admin corrects them under \"Change the register\": see "
-                                       "\"Built-in contracts\" in UPGRADING.md.");
+            notices.emplace_back(faults + " An admin corrects them under \"Change the register\": "
+                                          "see \"Built-in contracts\" in UPGRADING.md.",
+                                 contract->name);
     }
     const auto organisations = ledger::organisation_ids(state);
     if (const auto roles = registers::list_unguarded_roles(state);
         !roles.empty() && !organisations.empty())
-        notices.push_back(fmt::format(
+        notices.emplace_back(fmt::format(
             "One admin alone can give the role {0}, which changes the records of all "
             "organisations. To demand approval for it, an admin runs `jotchain organisation grant "
             "{1} --give {0} --take {0}`.",

@@ -27,7 +27,12 @@ std::string describe_registered_faults(const registers::Register& contract,
 std::string describe_inherited_faults(const registers::Register& contract,
                                       const ledger::State& state);
 
-/// Returns a text for each registered contract with such faults, and one for unguarded roles.
-std::vector<std::string> list_rights_notices(const ledger::State& state);
+struct Notice {
+    std::string text;
+    std::string contract = {};  // if the notice is about the faults of a registered one
+};
+
+/// Returns a notice for each registered contract with such faults, and one for unguarded roles.
+std::vector<Notice> list_rights_notices(const ledger::State& state);
 
 }  // namespace api

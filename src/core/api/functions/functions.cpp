@@ -75,9 +75,9 @@ std::int64_t find_version_before(const ledger::State& state, const std::string& 
 
 // A network begins with the functions of its template, and a replacement needs a higher version.
 // So the faulty version is always ours.
-Json::Array list_contract_notices(const ledger::State& state) {
+std::vector<Notice> list_contract_notices(const ledger::State& state) {
     const auto has_had = [&](const std::string& name) { return record(state, name).has_value(); };
-    Json::Array notices;
+    std::vector<Notice> notices;
     for (const auto& used : templates::list_built_in())
         for (const auto& fault : used.faults) {
             const auto is_faulty = [&](const std::string& name) {
@@ -87,7 +87,7 @@ Json::Array list_contract_notices(const ledger::State& state) {
                 std::ranges::all_of(used.recognised_by, has_had))
                 notices.emplace_back(fault.notice);
         }
-    for (auto& notice : list_rights_notices(state)) notices.emplace_back(std::move(notice));
+    for (auto& notice : list_rights_notices(state)) notices.push_back(std::move(notice));
     return notices;
 }
 

@@ -3,7 +3,9 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "api/contracts/contract_rights.hpp"
 #include "base/json.hpp"
 #include "chain/chain.hpp"
 #include "ledger/apply.hpp"
@@ -13,8 +15,8 @@ namespace api {
 /// Returns 0 if there is no such function, or if it is retired.
 std::int64_t find_current_version(const ledger::State& state, std::string_view name);
 
-/// Sentences that tell the admins if the network has a built-in contract with a known fault.
-base::Json::Array list_contract_notices(const ledger::State& state);
+/// Tells the admins if the network has a contract with a known fault.
+std::vector<Notice> list_contract_notices(const ledger::State& state);
 
 /// The record of a function in the tip's state, with the token that registered it.  `version` 0
 /// means the current version.  Returns nullopt if there is none.  It lacks `token` and `source` if

@@ -251,7 +251,15 @@ Json network_document(const engine::View& view, const NodeInfo& info) {
         if (!record.key.key.contains('@') && !base::parse_json(record.text)->find("retired"))
             functions.emplace_back(record.key.key);
     const auto unguarded = registers::list_unguarded_roles(view.tip->state);
-    return Json::object({{"contract_notices", list_contract_notices(view.tip->state)},
+    Json::Array notices;
+    Json::Array faults;
+    for (const auto& [text, contract] : list_contract_notices(view.tip->state)) {
+        notices.emplace_back(text);
+        if (!contract.empty())
+            faults.push_back(Json::object({{"contract", contract}, {"notice", text}}));
+    }
+    return Json::object({{"contract_notices", std::move(notices)},
+                         {"contract_faults", std::move(faults)},
                          {"unguarded_roles", Json::Array(unguarded.begin(), unguarded.end())},
                          {"difficulty", view.tip->header().difficulty},
                          {"founder", *genesis.header().network->find("founder")},

@@ -81,6 +81,9 @@ TEST(Upgrades, a_changed_register_keeps_the_notice_until_its_faults_are_correcte
         EXPECT_THAT(read_notices(),
                     testing::ElementsAre(testing::StartsWith(fmt::format(
                         "Version {} of the contract {} has known faults.", next_version, name))));
+        EXPECT_EQ(client::member_of(user.node.get("/v1/network"), "contract_faults"),
+                  base::Json::Array{
+                      base::Json::object({{"contract", name}, {"notice", read_notices().at(0)}})});
         const auto contract = user.node.get("/v1/contracts/" + name);
         EXPECT_TRUE(contract.find("needs_correction"));
         const auto corrected = correct_source(
