@@ -32,8 +32,10 @@ def list_paths(node: Node) -> Iterator[str]:
         for table in contract["collections"]:
             yield from (f"/v1/{kind}/{table}?limit=50" for kind in ("records", "private"))
             yield f"/v1/totals/{table}/private"
-            yield from (f"/v1/private/{table}/{urllib.parse.quote(key, safe='')}/history"
-                        for key in list(node.records(table))[:15])
+            status, body = fetch(f"{node.api}/v1/records/{table}?limit=15",
+                                 headers={"Authorization": f"Bearer {node.api_key()}"})
+            for record in json.loads(body)["records"] if status == 200 else []:  # An index has no list.
+                yield f"/v1/private/{table}/{urllib.parse.quote(record['key'], safe='')}/history"
         for view in contract["description"].get("views", []):
             name = urllib.parse.quote(view["name"])
             yield f"/v1/private/{view['collection']}?view={name}&limit=50"
