@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <utility>
 
@@ -61,10 +60,10 @@ bool has_date_form(std::string_view text) {
     return std::ranges::equal(text, std::string_view{"YYYY-MM-DD"}, fits);
 }
 
-/// The text must have the form of a date.
+/// The text must have the form of a date.  Only a schema refuses the year 0, a leap year.
 bool is_calendar_date(const std::string& text) {
-    const auto number_at = [&text](std::size_t at) { return std::stoi(text.substr(at)); };
-    return (std::chrono::year{number_at(0)} / number_at(5) / number_at(8)).ok();
+    const auto known = text.starts_with("0000") ? "2000" + text.substr(4) : text;
+    return contract::parse_date(known).has_value();
 }
 
 /// A browser's field makes the year 85 of the keys 030485.
