@@ -41,7 +41,10 @@ void Connections::on(const PeerUp& event) {
 }
 
 void Connections::on(const PeerDown& event) {
-    if (const auto wallet = wallets_.wallet_of(event.peer)) departures_[*wallet] = now_;
+    // The node may have dropped the peer already.
+    if (const auto wallet =
+            peers_.contains(event.peer) ? wallets_.wallet_of(event.peer) : std::nullopt)
+        departures_[*wallet] = now_;
     peers_.remove(event.peer);
     wallets_.remove_peer(event.peer);
     sync_.remove_peer(event.peer);
