@@ -78,7 +78,7 @@ TEST(ParsedRegister, has_one_rule_for_a_required_column) {
     EXPECT_EQ(tools.column("price").presence, Presence::optional);
     EXPECT_EQ(tools.checks.back().purpose, Check::Purpose::rule);
     EXPECT_EQ(tools.checks.at(tools.checks.size() - 2).named_columns,
-              (std::vector<std::string>{"revision", "room_2"}));
+              (std::vector<std::string>{"room_2", "revision"}));
 
     const auto table = parse_table_text(R"json({"schema":{"properties":{"a":{},"b":{},"c":{}}},
         "replaced":{"c":"b"},"checks":["exists(a) || exists(c)","exists(b) || exists(c)",

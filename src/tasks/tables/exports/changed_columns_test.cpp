@@ -86,7 +86,7 @@ class ChangingDues {
 
 TEST(ChangedColumns, have_a_complete_total_if_an_emptied_value_is_not_converted) {
     ChangingDues dues{"fee?: private int;", "id;fee\nA;12\nB;7"};
-    dues.user().import_table("update_due", "id,fee\nB,");
+    dues.user().submit(R"([{"action":"update_due","record":{"id":"B","fee":null},"revision":1}])");
     dues.change("fee_2?: private decimal(2); fee?: private int replaced by fee_2;");
     EXPECT_EQ(dues.total("fee_2"), "12.00, lacking 0, missing 0");
 }
