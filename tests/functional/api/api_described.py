@@ -82,7 +82,8 @@ node.get("/v1/state/wallets")
                                     "collection pings { key id: string(1..9); create; }")
 node.cli("contract", "register", node.home / "ping.jot")
 ping = node.get("/v1/registers/ping?language=de")
-assert [table["name"] for table in ping["tables"]] == ["pings"] and ping in node.get("/v1/registers")["registers"]
+assert [table["name"] for table in ping["tables"] if not table["hidden"]] == ["pings"], ping
+assert ping in node.get("/v1/registers")["registers"]
 assert post("/v1/registers", {"contract": node.get("/v1/state/epochs/contract.ping"), "language": "de"}) == ping
 node.cli("submit", "create_ping", "id=S001")
 node.cli("organisation", "create", "alpha", "--name", "Alpha", "--role", "reads_students")
