@@ -24,7 +24,7 @@ def add_in_form() -> None:
         page.fill(label, text)
     page.see("Only Forst Müller and Sawmill can read")
     page.click("Sign and send")
-    page.see("Arrived must be a day and a time")  # The clocks skip this hour.
+    page.see("Arrived is a time that does not exist")  # The clocks skip this hour.
     page.fill("Arrived", "28.3.2027 3:30")
     page.check_accessibility("types_form")
     page.click("Sign and send")

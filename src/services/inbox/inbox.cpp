@@ -125,7 +125,7 @@ std::expected<std::string, Refusal> Inbox::store(const NewEntry& sent) {
     return result;
 }
 
-void Inbox::claim(api::SubmitBatch batch, OnClaimed done) {
+void Inbox::claim(api::SubmitBatch batch, const OnClaimed& done) {
     const auto unmarked = static_cast<std::size_t>(std::ranges::find_if(batch.tokens, has_mark) -
                                                    batch.tokens.begin());
     if (unmarked < batch.tokens.size()) {

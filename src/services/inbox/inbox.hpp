@@ -54,7 +54,7 @@ class Inbox {
     using OnClaimed = std::function<void(api::SubmitBatch, Release)>;
     /// Decides which of a client's transactions may go to the engine.  The batch ends with a
     /// refusal at the first one whose mark is not acceptable.  Does not block.
-    void claim(api::SubmitBatch batch, OnClaimed done);
+    void claim(api::SubmitBatch batch, const OnClaimed& done);
 
     /// Returns nullopt if the files cannot be read.  It can wait for the disk.
     std::optional<Contents> read();

@@ -178,9 +178,8 @@ TEST_F(RegisterInBerlin, gets_another_zone_without_other_code_and_tells_the_appr
         design::edit_source(request_source(), std::vector{make_zone_edit("Asia/Tokyo")});
     EXPECT_THAT(text, Not(HasSubstr("Berlin")));
     const client::ComparedContract next{admin.node, {"", text, lang::compile(text).value()}};
-    std::vector<std::string> codes;
-    for (const auto& sentence : next.difference.sentences) codes.push_back(sentence.code);
-    EXPECT_THAT(codes, testing::ElementsAre("contract.time_zone"));
+    ASSERT_EQ(next.difference.sentences.size(), 1U);
+    EXPECT_EQ(next.difference.sentences.front().code, "contract.time_zone");
     for (const char* name : {"Europe/Nowhere", "CET", "+01:00", "Europe/Berlin\";"})
         EXPECT_THROW(design::apply_edit(text, make_zone_edit(name)), tables::ImportError) << name;
 }

@@ -57,6 +57,7 @@ class OfferVersion {
 
 std::vector<OfferName> list_offers(const Register& contract) {
     std::vector<OfferName> offers;
+    offers.reserve(contract.published_views.size() + contract.forms.size());
     for (const auto& view : contract.published_views)
         offers.push_back({view.collection, view.name, false});
     for (const auto& form : contract.forms) offers.push_back({form.collection, form.name, true});
