@@ -157,7 +157,7 @@ constexpr std::array kRules{
          "The size and the actions of the transaction cost more gas than the network allows. Split "
          "it"),
     RULE(bad_role, "5.05", actions, never, 422,
-         "The roles are not a sorted list of at most 16 different names"),
+         "The roles are not a sorted list of different names, or they are too many"),
     RULE(key_used, "5.06", actions, never, 422, "This key has been registered before"),
     RULE(registration_expired, "5.07", actions, never, 422,
          "The wallet token has expired, is not valid yet, or is valid for more than 90 days"),
@@ -208,6 +208,9 @@ constexpr std::array kRules{
          "The organisation may not give this role. The admins can grant it to the organisation"),
     RULE(has_network_role, "5.31", actions, entry, 422,
          "The admins must first take the roles admin, miner and witness from the wallet"),
+    RULE(uploads_full, "5.32", actions, entry, 422,
+         "The wallet has uploaded 4,096 parts or 64 MiB that no contract uses yet. Let the admins "
+         "approve its open changes, or withdraw them"),
 
     // 6 finality
     RULE(vote_target, "6.01", finality, entry, 422,

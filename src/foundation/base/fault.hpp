@@ -111,6 +111,7 @@ enum class Fault : std::uint8_t {
     not_own_staff,
     role_not_granted,
     has_network_role,
+    uploads_full,
     // 6 finality
     vote_target,
     vote_source,

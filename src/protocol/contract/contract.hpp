@@ -20,7 +20,7 @@ namespace contract {
 struct Limits {
     std::int64_t cells_max = 65'536;
     std::int64_t gas_per_tx_max = 1'000'000;
-    std::int64_t port_list_max = latest_port_list().number();
+    std::int64_t protocol_version = INT64_MAX;
 };
 
 /// A function of a contract, from the valid payload of a `function+jwt` token.

@@ -20,12 +20,13 @@ constexpr auto kReservedActions = std::to_array<std::string_view>(
     {"approve_change", "evidence", "propose_change", "register_function", "register_wallet",
      "restore_wallet", "retire_function", "revoke_wallet", "rotate_epoch", "set_key", "set_params",
      "set_roles", "share_key", "vote", "withdraw_change"});
-constexpr std::size_t kNamesMax = 16;  // in `collections`, and in `roles`
 
 /// Parses a sorted list of different names.
-base::RuleResult<std::vector<std::string>> parse_names(const Json& payload, const char* member) {
+base::RuleResult<std::vector<std::string>> parse_names(const Json& payload, const char* member,
+                                                       const Limits& limits) {
+    const std::size_t count_max = limits.protocol_version >= 4 ? 64 : 16;
     const auto* list = payload.find(member)->array();
-    if (list == nullptr || list->size() > kNamesMax) return Refusal{Fault::payload_value, member};
+    if (list == nullptr || list->size() > count_max) return Refusal{Fault::payload_value, member};
     std::vector<std::string> sorted;
     for (const Json& item : *list) {
         const auto* name = item.string();
@@ -82,15 +83,15 @@ base::RuleResult<Function> parse_function(const Json& payload, const Limits& lim
             return Refusal{Fault::payload_value, member};
     function.version = *payload.find("version")->integer();
     if (function.version < 1) return Refusal{Fault::payload_value, "version"};
-    auto collections = parse_names(payload, "collections");
+    auto collections = parse_names(payload, "collections", limits);
     if (!collections) return collections.error();
-    auto roles = parse_names(payload, "roles");
+    auto roles = parse_names(payload, "roles", limits);
     if (!roles) return roles.error();
     function.collections = std::move(*collections);
     function.roles = std::move(*roles);
     for (const auto& collection : function.collections)
         if (is_protocol_collection(collection)) return Refusal{Fault::reserved_name, collection};
-    auto params = Schema::parse(*payload.find("params"), limits.port_list_max);
+    auto params = Schema::parse(*payload.find("params"), limits.protocol_version);
     if (!params) return params.error();
     if (const auto* type = params->document().find("type")->string(); *type != "object")
         return Refusal{Fault::bad_schema, "/: the type must be object"};
@@ -104,7 +105,8 @@ base::RuleResult<Function> parse_function(const Json& payload, const Limits& lim
     if (!image) return image.error();
     function.image = std::move(*image);
     function.ports = port_list(function.image.ports);
-    if (function.ports == nullptr || function.image.ports > limits.port_list_max)
+    // The list N exists from protocol version N on.
+    if (function.ports == nullptr || function.image.ports > limits.protocol_version)
         return Refusal{Fault::bad_image,
                        "image: unknown list of ports " + std::to_string(function.image.ports)};
     function.cells = *payload.find("cells")->integer();

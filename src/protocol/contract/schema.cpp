@@ -58,7 +58,7 @@ constexpr std::array<Keyword, 15> kKeywords{{{"additionalProperties", "object"},
                                              {"title", ""}}};
 // An argument may have many items that are compared with each of these values, and checking
 // arguments costs no gas.
-constexpr std::size_t kEnumMax = 64;
+constexpr std::size_t limit_enum(std::int64_t version) { return version >= 4 ? 256 : 64; }
 
 /// `at` is a JSON pointer to the part of the schema that is wrong.
 Refusal bad(const std::string& at, std::string_view reason) {
@@ -121,8 +121,9 @@ base::RuleResult<void> check_schema(const Json& schema, const std::string& at,
             return bad(at, std::string{name} + " must be a string");
     if (const Json* n = schema.find("enum");
         n != nullptr &&
-        (n->array() == nullptr || n->array()->empty() || n->array()->size() > kEnumMax))
-        return bad(at, "enum must be an array of 1 to 64 values");
+        (n->array() == nullptr || n->array()->empty() || n->array()->size() > limit_enum(version)))
+        return bad(at, "enum must be an array of 1 to " + std::to_string(limit_enum(version)) +
+                           " values");
     const auto format = Format::of_schema(schema);
     if (schema.find("format") != nullptr && !format)
         return bad(at,

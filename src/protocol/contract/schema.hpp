@@ -18,7 +18,7 @@ class Schema {
   public:
     Schema() = default;
     /// Refuses other schemas with `bad_schema` and a JSON pointer to the part that is wrong.
-    /// The protocol version decides which formats exist.
+    /// The protocol version decides which formats exist, and how long an `enum` can be.
     static base::RuleResult<Schema> parse(
         const base::Json& document,
         std::int64_t version = std::numeric_limits<std::int64_t>::max());

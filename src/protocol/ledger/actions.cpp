@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "ledger/approvals.hpp"
+#include "ledger/contracts/part_uploads.hpp"
 #include "ledger/contracts/registration.hpp"
 #include "ledger/contracts/uploads.hpp"
 #include "ledger/functions.hpp"
@@ -102,6 +103,8 @@ constexpr std::array kActions{
                    kNotInChanges, 3},
     ProtocolAction{"organisation.cancel", 20'000, Permission::manager, cancel_appointment,
                    kNotInChanges, 3},
+    // From version 4 on.
+    ProtocolAction{"contract.discard", 40'000, Permission::admin, discard_parts, kNotInChanges, 4},
 };
 
 }  // namespace

@@ -66,6 +66,8 @@ struct TxContext {
     base::EntryId transaction = {};
     base::WalletId sender = {};
     bool is_only_action = false;
+    /// The actions of a proposal are only tested.  Nobody has paid for reading parts then.
+    bool is_test = false;
     Authorship* authorship = nullptr;  // an action that applies a change fills it
 };
 

@@ -200,9 +200,11 @@ base::RuleResult<void> propose_change(const Json& arguments, const TxContext& co
     if (version >= 2) change.admins = wallets_with_role(changes, "admin");
     add_approval(change, context.sender, changes, version);
     Overlay attempt{&changes};
-    auto applied = apply_all(change, context, attempt, cache);
+    TxContext trial{context};
+    trial.is_test = !is_approved(change, changes, version);
+    auto applied = apply_all(change, trial, attempt, cache);
     if (!applied) return applied.error();
-    if (is_approved(change, changes, version)) {
+    if (!trial.is_test) {
         if (context.authorship != nullptr) *context.authorship = std::move(*applied);
         changes.apply(attempt.diff());
         return {};

@@ -121,12 +121,7 @@ base::RuleResult<SignedPayload> open_signed_token(const Json& token, jose::Typ t
     return SignedPayload{std::move(*payload), author->id, base::hex(base::sha256(jws->token))};
 }
 
-base::RuleResult<Json> check_function_token(const Json& token, const TxContext& context,
-                                            ValidationCache& cache) {
-    auto opened = open_signed_token(token, jose::Typ::function, context, cache);
-    if (!opened) return opened.error();
-    auto& payload = opened->payload;
-    // Each protocol version so far has added one list of ports.
+base::RuleResult<void> check_function_payload(const Json& payload, const TxContext& context) {
     const contract::Limits limits{context.params.cells_max, context.params.tx_gas_max,
                                   rules_at(context.before, context.height).version};
     const auto function = contract::parse_function(payload, limits);
@@ -134,6 +129,15 @@ base::RuleResult<Json> check_function_token(const Json& token, const TxContext& 
     const auto& name = function->name;
     if (find_protocol_action(name) != nullptr || contract::is_reserved_action(name))
         return Refusal{Fault::reserved_name, name};
+    return {};
+}
+
+base::RuleResult<Json> check_function_token(const Json& token, const TxContext& context,
+                                            ValidationCache& cache) {
+    auto opened = open_signed_token(token, jose::Typ::function, context, cache);
+    if (!opened) return opened.error();
+    auto& payload = opened->payload;
+    if (const auto valid = check_function_payload(payload, context); !valid) return valid.error();
     payload.erase("source");
     payload.erase("iat");
     payload.set("token", opened->id);

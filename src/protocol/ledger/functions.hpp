@@ -29,6 +29,8 @@ struct SignedPayload {
 /// Checks the form of a function token or a contract token, and that a wallet has signed it.
 base::RuleResult<SignedPayload> open_signed_token(const base::Json& token, jose::Typ typ,
                                                   const TxContext& context, ValidationCache& cache);
+/// Checks all of the payload of a function that does not depend on other functions.
+base::RuleResult<void> check_function_payload(const base::Json& payload, const TxContext& context);
 /// Checks all of a function token that does not depend on other functions.  Returns the record
 /// functions/NAME@VERSION without `height`.
 base::RuleResult<base::Json> check_function_token(const base::Json& token, const TxContext& context,

@@ -24,7 +24,6 @@ inline constexpr std::size_t kActionsMax = 64;                // of a transactio
 inline constexpr std::int64_t kTxLifetimeMax = 24 * 60 * 60;  // seconds
 inline constexpr std::int64_t kRegistrationLifetimeMax = 90 * 24 * 60 * 60;  // seconds
 inline constexpr std::int64_t kDifficultyMax = (std::int64_t{1} << 53) - 1;
-inline constexpr std::size_t kRolesMax = 16;  // of a wallet
 // Numbers of wallets that can have a role.
 inline constexpr std::size_t kAdminsMax = 64;
 inline constexpr std::size_t kMinersMax = 256;

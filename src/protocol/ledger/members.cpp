@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ledger/members.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <iterator>
@@ -9,6 +11,7 @@
 #include "ledger/limits.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "ledger/protocol.hpp"
 
 namespace ledger {
 
@@ -102,9 +105,21 @@ base::RuleResult<Registration> check_wallet_token(const Json& token, const std::
     return Registration{*key, *name};
 }
 
-base::RuleResult<Roles> parse_roles(const Json& value, std::size_t count_max) {
+contract::RoleLimit find_role_limit(const TxContext& context) {
+    return contract::limit_wallet_roles(rules_at(context.before, context.height).version);
+}
+
+base::RuleResult<void> check_role_count(const Roles& roles, contract::RoleLimit limit) {
+    if (limit.allows(roles)) return {};
+    return Refusal{Fault::bad_role,
+                   roles.size() > limit.count
+                       ? fmt::format("{} roles; the limit is {}", roles.size(), limit.count)
+                       : fmt::format("their names have more than {} bytes", limit.bytes)};
+}
+
+base::RuleResult<Roles> parse_roles(const Json& value, contract::RoleLimit limit) {
     const auto* list = value.array();
-    if (list == nullptr || list->size() > count_max) return Fault::bad_role;
+    if (list == nullptr) return Fault::bad_role;
     Roles roles;
     for (const Json& role : *list) {
         const auto* name = role.string();
@@ -112,6 +127,7 @@ base::RuleResult<Roles> parse_roles(const Json& value, std::size_t count_max) {
         if (!roles.empty() && roles.back() >= *name) return Fault::bad_role;
         roles.push_back(*name);
     }
+    if (const auto fits = check_role_count(roles, limit); !fits) return fits.error();
     return roles;
 }
 
@@ -191,7 +207,7 @@ base::RuleResult<void> register_wallet(const Json& arguments, const TxContext& c
                                        Overlay& changes, ValidationCache& cache) {
     if (!base::has_members(arguments, {"action", "roles", "token"}))
         return Refusal{Fault::bad_arguments, "register_wallet takes the arguments roles and token"};
-    const auto roles = parse_roles(*arguments.find("roles"));
+    const auto roles = parse_roles(*arguments.find("roles"), find_role_limit(context));
     if (!roles) return roles.error();
     const auto registration = check_wallet_token(*arguments.find("token"), "", context, cache);
     if (!registration) return registration.error();
@@ -229,15 +245,16 @@ base::RuleResult<void> restore_wallet(const Json& arguments, const TxContext& /*
 
 /// Names only the differences, so that a change that was proposed long ago does not revert later
 /// ones.
-base::RuleResult<void> set_roles(const Json& arguments, const TxContext& /*context*/,
-                                 Overlay& changes, ValidationCache& /*cache*/) {
+base::RuleResult<void> set_roles(const Json& arguments, const TxContext& context, Overlay& changes,
+                                 ValidationCache& /*cache*/) {
     if (!base::has_members(arguments, {"action", "give", "take", "wallet"}))
         return Refusal{Fault::bad_arguments, "set_roles takes the arguments give, take and wallet"};
     const auto wallet = find_active_wallet(changes, *arguments.find("wallet"));
     if (!wallet) return wallet.error();
-    const auto give = parse_roles(*arguments.find("give"));
+    const auto limit = find_role_limit(context);
+    const auto give = parse_roles(*arguments.find("give"), limit);
     if (!give) return give.error();
-    const auto take = parse_roles(*arguments.find("take"));
+    const auto take = parse_roles(*arguments.find("take"), limit);
     if (!take) return take.error();
     if (!std::ranges::all_of(*give, is_network_role) ||
         !std::ranges::all_of(*take, is_network_role))
@@ -245,7 +262,7 @@ base::RuleResult<void> set_roles(const Json& arguments, const TxContext& /*conte
     Roles roles;
     std::ranges::set_union(wallet->listed_roles(), *give, std::back_inserter(roles));
     std::erase_if(roles, [&](const std::string& role) { return contains(*take, role); });
-    if (roles.size() > kRolesMax) return Fault::bad_role;
+    if (const auto fits = check_role_count(roles, limit); !fits) return fits;
     if (const auto updated = update_role_records(wallet->id, wallet->roles, roles, changes);
         !updated)
         return updated;

@@ -4,6 +4,7 @@
 #include <string_view>
 #include <vector>
 
+#include "contract/role_limit.hpp"
 #include "ledger/apply.hpp"
 #include "ledger/limits.hpp"
 
@@ -32,9 +33,14 @@ base::RuleResult<Registration> check_wallet_token(const base::Json& token,
                                                   const std::string& subject,
                                                   const TxContext& context, ValidationCache& cache,
                                                   const std::string& other_subject = {});
+/// Returns the limit for a wallet, and for a list in an action, that applies in this block.
+contract::RoleLimit find_role_limit(const TxContext& context);
 /// Refuses with `bad_role`.
 base::RuleResult<std::vector<std::string>> parse_roles(const base::Json& value,
-                                                       std::size_t count_max = kRolesMax);
+                                                       contract::RoleLimit limit);
+/// Refuses with `bad_role`, and says what the limit is.
+base::RuleResult<void> check_role_count(const std::vector<std::string>& roles,
+                                        contract::RoleLimit limit);
 /// Sets one member of the record of a wallet.  Null removes it.
 void set_wallet_member(const base::WalletId& id, const char* name, const base::Json& value,
                        Overlay& changes);

@@ -8,9 +8,12 @@
 #include <string_view>
 
 #include "base/int128.hpp"
+#include "contract/parts.hpp"
 #include "contract/port_handler.hpp"
+#include "contract/role_limit.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/limits.hpp"
+#include "ledger/organisations/organisation.hpp"
 
 namespace ledger {
 
@@ -74,6 +77,15 @@ static_assert(kTokenBytes * 3 / 4 + bytes_of_ids(3 * kAdminsMax) + 512 <= kRecor
                   bytes_of_ids(kMinersMax) + 512 <= kRecordBytesCeiling &&
                   bytes_of_ids(3 * kWitnessesMax) + 512 <= kRecordBytesCeiling,
               "no record of the protocol may be longer than the longest one of a contract");
+static_assert(contract::kPartBytesMax + 512 <= kRecordBytesCeiling &&
+                  bytes_of_ids((kAppointmentsMax * 68) + 32) + contract::kManyRoles.bytes +
+                          (3 * contract::kManyRoles.count) + 1'024 <=
+                      kRecordBytesCeiling,
+              "a part and an organisation must fit into the longest record");
+static_assert(((contract::kDescriptionPartsMax + contract::kSourcePartsMax) * 67 + 2'048) * 16 / 9 +
+                      2'048 <=
+                  kTokenBytes,
+              "the largest token of a contract in parts must fit into a transaction");
 static_assert(16 * kRecordBytesCeiling <= contract::kMadeBytesMax,
               "a contract must be able to read the longest record");
 static_assert(contract::kDepthMax + 6 <= base::kJsonDepthMax,

@@ -5,7 +5,7 @@
 
 namespace ledger {
 
-constexpr std::int64_t kHighestProtocolVersion = 3;
+constexpr std::int64_t kHighestProtocolVersion = 4;
 
 std::int64_t highest_protocol_version() { return kHighestProtocolVersion; }
 

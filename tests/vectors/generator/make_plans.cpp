@@ -62,18 +62,18 @@ void add_not_before(VectorFiles& out) {
     add_valid_chain(out, "a second plan in the block that reaches not_before", net);
 }
 
-/// No client knows version 4, so rule 3.20 shows the first block to which the plan applies.
+/// No client knows version 5, so rule 3.20 shows the first block to which the plan applies.
 void add_notice(VectorFiles& out) {
     ledger::Params params;
     params.interval_seconds = 1;
-    Network net{params, kStart, {}, 3};
-    mine_action(net, "founder", set_params(json(R"({"protocol_version":4})")));
+    Network net{params, kStart, {}, 4};
+    mine_action(net, "founder", set_params(json(R"({"protocol_version":5})")));
     const auto plan = plan_of(net);
     const auto mine_at = [&](Network& chain, std::int64_t seconds_early) {
         chain.mine({}, "founder", plan.not_before.value().seconds - seconds_early - chain.time());
     };
     while (net.height() < plan.from.value - 3) net.mine({}, "founder", 1);
-    out.chain_file("a plan for version 4", net.text());
+    out.chain_file("a plan for version 5", net.text());
 
     auto slow = net;
     mine_at(slow, 0);

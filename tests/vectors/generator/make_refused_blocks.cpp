@@ -68,7 +68,7 @@ void add_genesis(VectorFiles& out) {
              {"genesis: height 1", "3.02", [](Header& h) { h.height = {1}; }},
              {"genesis: no network", "3.03", [](Header& h) { h.network.reset(); }},
              {"genesis: an unknown member of network", "3.03", network_with("more", 1)},
-             {"genesis: protocol version 4", "3.03", with_version(4)},
+             {"genesis: protocol version 5", "3.03", with_version(5)},
              {"genesis: protocol version 0", "3.03", with_version(0)},
              {"genesis: no name", "3.03", network_with("name", "")},
              {"genesis: a weak key", "2.07", founder(weak, "founder")},

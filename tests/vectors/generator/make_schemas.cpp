@@ -270,7 +270,7 @@ void add_schemas(VectorFiles& out) {
                            R"({"type":"string","format":"key"})",
                            {{longest.c_str(), nullptr}, {too_long.c_str(), ""}}});
     for (const auto& [name, text] : invalid_schemas()) {
-        out.expect(name, "5.11", rule_of(contract::Schema::parse(json(text))));
+        out.expect(name, "5.11", rule_of(contract::Schema::parse(json(text), 3)));
         out.add("schemas.json", name, "5.11", Json::object({{"schema", json(text)}}));
     }
 }

@@ -109,6 +109,7 @@ int write_or_check(const std::vector<std::string>& arguments) {
                       add_plans,
                       add_approvals_by_version,
                       add_contracts,
+                      add_contracts_in_parts,
                       add_collection_access,
                       add_organisations,
                       add_staff_actions,

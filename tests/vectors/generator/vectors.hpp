@@ -97,6 +97,7 @@ void add_second_limits(VectorFiles& out);
 void add_plans(VectorFiles& out);
 void add_approvals_by_version(VectorFiles& out);
 void add_contracts(VectorFiles& out);
+void add_contracts_in_parts(VectorFiles& out);
 void add_collection_access(VectorFiles& out);
 void add_organisations(VectorFiles& out);
 void add_staff_actions(VectorFiles& out);

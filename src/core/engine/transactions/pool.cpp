@@ -30,6 +30,14 @@ base::Time latest_iat_allowed(const chain::ValidBlock& tip, base::Time now) {
     return {now.seconds + std::min(kSignerAheadSeconds, tip.params().future_seconds_max / 2)};
 }
 
+/// A refused approval has run the actions of its change, unless it has not got that far.
+bool has_run_several_actions(const base::Json::Array& actions, Fault fault) {
+    return actions.size() > 1 ||
+           (*actions.front().find("action") == base::Json{"approve_change"} &&
+            fault != Fault::no_such_change && fault != Fault::approved_before &&
+            fault != Fault::missing_role && fault != Fault::bad_arguments);
+}
+
 std::int64_t gas_of_token(std::size_t bytes) {
     return ledger::kTxGas + (ledger::kTokenByteGas * static_cast<std::int64_t>(bytes));
 }
@@ -219,7 +227,9 @@ Pool::Outcome Pool::insert(std::string_view token, const base::EntryId& id, base
     if (!receipt) {
         // An action of the protocol can refuse after contracts have run.
         if (result.has_failed_in_actions())
-            charge_and_remember((*tx)->actions.size() > 1 ? tip_->params().tx_gas_max : 0);
+            charge_and_remember(has_run_several_actions((*tx)->actions, receipt.fault())
+                                    ? tip_->params().tx_gas_max
+                                    : 0);
         return receipt.error();
     }
     if (receipt->status != contract::Status::applied) {

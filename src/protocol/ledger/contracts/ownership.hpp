@@ -21,6 +21,7 @@ struct CollectionOwner {
     std::string contract;
     bool is_shared = false;          // other contracts may read it
     bool has_owned_records = false;  // each record belongs to an organisation
+    std::string part = {};           // the id of the part that describes it now, if there is one
 };
 
 RecordKey collection_owner_key(std::string_view collection);

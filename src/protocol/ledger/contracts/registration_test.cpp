@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/uploads.hpp"

@@ -6,7 +6,9 @@
 
 #include "ledger/approvals.hpp"
 #include "ledger/contracts/ownership.hpp"
+#include "ledger/contracts/part_uploads.hpp"
 #include "ledger/functions.hpp"
+#include "ledger/protocol.hpp"
 
 namespace ledger {
 
@@ -14,7 +16,7 @@ using base::Fault;
 using base::Json;
 using base::Refusal;
 
-static_assert(kUploadSeconds > kChangeSeconds);
+static_assert(kUploadSeconds > kChangeSeconds + kReusedUploadSeconds);
 
 namespace {
 
@@ -78,6 +80,9 @@ class UploadList {
 
 base::RuleResult<void> upload_part(const Json& arguments, const TxContext& context,
                                    Overlay& changes, ValidationCache& cache) {
+    if (base::has_members(arguments, {"action", "part"}) &&
+        rules_at(context.before, context.height).version >= contract::kPartsVersion)
+        return store_uploaded_part(*arguments.find("part"), context, changes);
     UploadList uploads{context.sender, changes};
     if (base::has_members(arguments, {"action", "source"})) {
         const auto* source = arguments.find("source")->string();
@@ -87,7 +92,9 @@ base::RuleResult<void> upload_part(const Json& arguments, const TxContext& conte
         return {};
     }
     if (!base::has_members(arguments, {"action", "token"}))
-        return Refusal{Fault::bad_arguments, "contract.upload takes the argument source or token"};
+        return Refusal{Fault::bad_arguments,
+                       "contract.upload takes the argument source or token, or from protocol "
+                       "version 4 on part"};
     const auto record = check_function_token(*arguments.find("token"), context, cache);
     if (!record) return record.error();
     uploads.add(*record->find("token")->string(), *record, context.time);

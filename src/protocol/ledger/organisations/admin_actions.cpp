@@ -8,6 +8,7 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/organisations/staff_records.hpp"
+#include "ledger/protocol.hpp"
 
 namespace ledger {
 
@@ -35,10 +36,10 @@ base::RuleResult<Organisation> active_organisation(const Json& arguments, const 
 }
 
 base::RuleResult<void> change_grants(Organisation& organisation, const Json& give, const Json& take,
-                                     Overlay& changes) {
-    const auto given = parse_roles(give);
+                                     const TxContext& context, Overlay& changes) {
+    const auto given = parse_roles(give, find_role_limit(context));
     if (!given) return given.error();
-    const auto taken = parse_roles(take);
+    const auto taken = parse_roles(take, find_role_limit(context));
     if (!taken) return taken.error();
     if (std::ranges::any_of(*given, is_network_role))
         return Refusal{Fault::bad_role, "only the admins give admin, miner and witness"};
@@ -47,9 +48,8 @@ base::RuleResult<void> change_grants(Organisation& organisation, const Json& giv
         mark_role_of_organisations(changes, role);
     }
     for (const auto& role : *taken) std::erase(organisation.roles, role);
-    if (organisation.roles.size() > kGrantedRolesMax)
-        return Refusal{Fault::bad_role, "an organisation can give at most 64 different roles"};
-    return {};
+    const auto version = rules_at(context.before, context.height).version;
+    return check_role_count(organisation.roles, contract::limit_granted_roles(version));
 }
 
 /// Checks that a manager has agreed to the return of an organisation that has left.
@@ -93,7 +93,7 @@ base::RuleResult<void> create_organisation(const Json& arguments, const TxContex
         return Refusal{Fault::role_full, "a network has at most 256 organisations"};
     Organisation organisation{*id, *name};
     if (const auto granted =
-            change_grants(organisation, *arguments.find("roles"), Json::Array{}, changes);
+            change_grants(organisation, *arguments.find("roles"), Json::Array{}, context, changes);
         !granted)
         return granted;
     const auto manager = enlist(*arguments.find("token"), organisation, Post::first_manager,
@@ -105,15 +105,15 @@ base::RuleResult<void> create_organisation(const Json& arguments, const TxContex
     return {};
 }
 
-base::RuleResult<void> grant_roles(const Json& arguments, const TxContext& /*context*/,
+base::RuleResult<void> grant_roles(const Json& arguments, const TxContext& context,
                                    Overlay& changes, ValidationCache& /*cache*/) {
     if (!base::has_members(arguments, {"action", "give", "organisation", "take"}))
         return Refusal{Fault::bad_arguments,
                        "organisation.grant takes the arguments give, organisation and take"};
     auto organisation = named_organisation(arguments, changes);
     if (!organisation) return organisation.error();
-    const auto granted =
-        change_grants(*organisation, *arguments.find("give"), *arguments.find("take"), changes);
+    const auto granted = change_grants(*organisation, *arguments.find("give"),
+                                       *arguments.find("take"), context, changes);
     if (granted) put_organisation(changes, *organisation);
     return granted;
 }

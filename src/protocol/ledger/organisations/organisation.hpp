@@ -23,7 +23,6 @@ inline constexpr std::size_t kOrganisationsMax = 256;
 // Limits of one organisation.
 inline constexpr std::int64_t kStaffMax = 10'000;  // with revoked wallets
 inline constexpr std::size_t kManagersMax = 16;
-inline constexpr std::size_t kGrantedRolesMax = 64;
 inline constexpr std::size_t kAppointmentsMax = 16;
 inline constexpr std::size_t kConfirmingNodesMax = 64;  // of one appointment
 /// From version 3 on, an appointee waits this long, unless a manager confirms the appointment.

@@ -56,7 +56,8 @@ base::RuleResult<StaffTarget> find_target(const Json& arguments, const TxContext
 
 base::RuleResult<void> change_staff_roles(const StaffSender& manager, const Wallet& wallet,
                                           const std::vector<std::string>& give,
-                                          const std::vector<std::string>& take, Overlay& changes) {
+                                          const std::vector<std::string>& take,
+                                          contract::RoleLimit limit, Overlay& changes) {
     auto roles = wallet.listed_roles();
     for (const auto& role : give) {
         if (!may_give(manager.organisation, role, changes))
@@ -68,7 +69,7 @@ base::RuleResult<void> change_staff_roles(const StaffSender& manager, const Wall
             return Refusal{Fault::role_not_granted, "only the admins take the role " + role};
         std::erase(roles, role);
     }
-    if (roles.size() > kRolesMax) return Fault::bad_role;
+    if (const auto fits = check_role_count(roles, limit); !fits) return fits;
     set_wallet_member(wallet.id, "roles", strings_to_json(roles), changes);
     // A manager could give himself these roles, so his rights do not rest on the sender.
     if (!give.empty() && !std::ranges::binary_search(manager.organisation.managers, wallet.id))
@@ -109,7 +110,8 @@ base::RuleResult<void> add_staff(const Json& arguments, const TxContext& context
         return Refusal{Fault::bad_arguments, "staff.add takes the arguments roles and token"};
     auto manager = find_sender(context, changes);
     if (!manager) return manager.error();
-    const auto roles = parse_roles(*arguments.find("roles"));
+    const auto limit = find_role_limit(context);
+    const auto roles = parse_roles(*arguments.find("roles"), limit);
     if (!roles) return roles.error();
     auto& organisation = manager->organisation;
     const auto count = organisation.staff;
@@ -119,7 +121,8 @@ base::RuleResult<void> add_staff(const Json& arguments, const TxContext& context
     if (organisation.staff == count) return Refusal{Fault::key_used, "it is staff already"};
     put_organisation(changes, organisation);
     add_appointments(*id, manager->staff.appointments, changes);
-    return change_staff_roles(*manager, find_wallet(changes, *id).value(), *roles, {}, changes);
+    return change_staff_roles(*manager, find_wallet(changes, *id).value(), *roles, {}, limit,
+                              changes);
 }
 
 base::RuleResult<void> set_staff_roles(const Json& arguments, const TxContext& context,
@@ -129,11 +132,12 @@ base::RuleResult<void> set_staff_roles(const Json& arguments, const TxContext& c
                        "staff.set_roles takes the arguments give, take and wallet"};
     const auto target = find_target(arguments, context, changes);
     if (!target) return target.error();
-    const auto give = parse_roles(*arguments.find("give"));
+    const auto limit = find_role_limit(context);
+    const auto give = parse_roles(*arguments.find("give"), limit);
     if (!give) return give.error();
-    const auto take = parse_roles(*arguments.find("take"));
+    const auto take = parse_roles(*arguments.find("take"), limit);
     if (!take) return take.error();
-    return change_staff_roles(target->manager, target->wallet, *give, *take, changes);
+    return change_staff_roles(target->manager, target->wallet, *give, *take, limit, changes);
 }
 
 base::RuleResult<void> revoke_staff(const Json& arguments, const TxContext& context,

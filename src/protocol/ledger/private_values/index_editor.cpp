@@ -5,7 +5,8 @@
 #include <iterator>
 #include <utility>
 
-#include "ledger/contracts/registration.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/organisations/organisation.hpp"
 
 namespace ledger {
@@ -50,7 +51,8 @@ void DigestIndex::Editor::read_contracts(const RecordDiff& changes) {
          change->first.key.starts_with(first.key);
          ++change) {
         const auto record = *base::parse_json(change->second.value());
-        for (const auto& [name, description] : *record.find("collections")->members())
+        // A head has no collections.  Its changed parts are among these records.
+        for (const auto& [name, description] : base::loose::members_or_none(record, "collections"))
             declare(name, declared_seconds(description));
     }
 }

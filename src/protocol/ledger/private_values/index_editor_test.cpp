@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "ledger/apply.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/private_values/digest_index.hpp"
 #include "tests/keys/test_keys.hpp"
 
