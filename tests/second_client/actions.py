@@ -1,20 +1,19 @@
 """SPEC section 5: the actions of the protocol."""
 import collections
 
-from authority import find_access, read_wallet
+from authority import Record, find_access, read_wallet
 from encoding import canonical, is_integer, require
 from finality import find_voting_key, find_wallet_by_key, has_role, sort_ids
 from image import image_of_text
 from params import FIXED, within_bounds
 from schema import check_params
 from state import PROTOCOL_COLLECTIONS
-from tokens import (are_names, check_function, check_vote, is_name, is_thumbprint, key_of_modulus,
+from tokens import (are_roles, check_function, check_vote, is_name, is_thumbprint, key_of_modulus,
                     open_token, open_wallet_token)
 from trails import Authorship, Trails
 
 REGISTRATION_SECONDS_MAX = 7_776_000
 ROLE_WALLETS_MAX = {"admin": 64, "miner": 256, "witness": 64}
-ROLES_MAX = 16
 NOTICE_BLOCKS, NOTICE_BLOCKS_MAX = 64, 10_000_000
 
 
@@ -28,6 +27,7 @@ class Context:
         self.height, self.iat, self.difficulty = height, iat, difficulty
         self.transaction = self.sender = None
         self.is_only_action = False
+        self.is_testing_proposal = False  # the actions then read and write no part of a contract
         self.version = now.get("params", "now")["protocol_version"]
         self.trails = Trails(now) if self.version >= 3 else None
         self.authorship = Authorship()
@@ -108,7 +108,7 @@ def add_wallet(context, name, key, roles):
 
 def register_wallet(context, action):
     require(set(action) == {"action", "token", "roles"}, "5.03")
-    require(are_names(action["roles"]), "5.05", "/roles")
+    require(are_roles(action["roles"], context.version), "5.05", "/roles")
     name, key = check_registration(context, action["token"])
     add_wallet(context, name, key, action["roles"])
 
@@ -116,12 +116,12 @@ def register_wallet(context, action):
 def set_roles(context, action):
     check_arguments(action, wallet=str, give=object, take=object)
     wallet = find_active_wallet(context, action["wallet"])
-    require(are_names(action["give"]), "5.05", "/give")
-    require(are_names(action["take"]), "5.05", "/take")
+    require(are_roles(action["give"], context.version), "5.05", "/give")
+    require(are_roles(action["take"], context.version), "5.05", "/take")
     require("organisation" not in wallet
             or {*action["give"], *action["take"]} <= set(ROLE_WALLETS_MAX), "5.29")
     roles = sorted({*wallet["roles"], *action["give"]} - set(action["take"]))
-    require(len(roles) <= ROLES_MAX, "5.05")
+    require(are_roles(roles, context.version), "5.05")
     update_role_records(context, action["wallet"], roles)
     context.now.set("wallets", action["wallet"], {**wallet, "roles": roles})
 
@@ -170,16 +170,20 @@ def open_signed_token(context, text, typ):
 def read_function(context, text):
     """Checks a function token up to rule 5.09 for the name. Returns its record without `height`."""
     token, _ = open_signed_token(context, text, "function+jwt")
-    payload = token.payload
-    check_function(payload, PROTOCOL_COLLECTIONS)
+    check_function_payload(context, token.payload)
+    record = {name: value for name, value in token.payload.items() if name not in ("iat", "source")}
+    return {**record, "token": token.id}
+
+
+def check_function_payload(context: Context, payload: Record) -> None:
+    """The checks of `register_function` from rule 2.05 up to 5.09 for the name."""
+    check_function(payload, PROTOCOL_COLLECTIONS, context.version)
     check_params(payload["params"], context.version)
     image = image_of_text(payload["image"])
     require(image.ports <= context.version, "5.12")
     require(max(1, len(image.cells)) <= payload["cells"] <= context.params["cells_max"], "5.13")
     require(1 <= payload["gas_max"] <= context.params["tx_gas_max"], "5.13")
     require(payload["name"] not in RESERVED, "5.09", "/name")
-    record = {name: payload[name] for name in payload if name not in ("iat", "source")}
-    return {**record, "token": token.id}
 
 
 def check_version(registered, new):

@@ -1,6 +1,7 @@
 """SPEC section 5, Approval: changes that several admins must approve."""
-from actions import ACTIONS, Action, check_arguments, is_action
-from contracts import CONTRACT_ACTIONS
+from actions import ACTIONS, Action, Context, check_arguments, is_action
+from authority import Record
+from contract_actions import CONTRACT_ACTIONS
 from encoding import is_hex, require
 from finality import sort_ids
 from organisations import ORGANISATION_ACTIONS, current_key
@@ -110,6 +111,17 @@ def is_proposable(context, action):
     return is_action(context, name) and name in IN_CHANGES
 
 
+def check_proposed_actions(context: Context, actions: list[Record]) -> None:
+    """Executes the actions as a test, which does not change the state."""
+    before = context.now.copy()
+    context.is_testing_proposal = True
+    try:
+        apply_all(context, actions)
+    finally:
+        context.is_testing_proposal = False
+        context.now.restore(before)
+
+
 def propose_change(context, action):
     check_arguments(action, actions=list)
     proposed = action["actions"]
@@ -124,9 +136,7 @@ def propose_change(context, action):
     if is_approved(context, change):
         apply_change(context, change)
         return
-    before = context.now.copy()
-    apply_all(context, proposed)
-    context.now.restore(before)
+    check_proposed_actions(context, proposed)
     still_open = []
     for other in open_changes(context, context.sender):
         if has_ended(context, context.now.get("changes", other)):

@@ -1,10 +1,10 @@
 """SPEC section 5, Organisations."""
-from actions import (ROLES_MAX, Action, Context, add_wallet, check_arguments, find_wallet,
-                     open_registration, read_registration, update_role_records)
+from actions import (Action, Context, add_wallet, check_arguments, find_wallet, open_registration,
+                     read_registration, update_role_records)
 from authority import NETWORK_ROLES, Record, find_organisation, is_manager, is_staff, read_wallet
 from encoding import is_integer, require
 from finality import sort_ids
-from tokens import are_names, is_label, is_name, key_of_modulus
+from tokens import are_roles, is_label, is_name, key_of_modulus
 
 ORGANISATIONS_MAX, STAFF_MAX, MANAGERS_MAX = 256, 10_000, 16
 GRANTS_MAX, APPOINTMENTS_MAX, NODES_MAX = 64, 16, 64
@@ -27,10 +27,14 @@ class Organisation:
     def update(self, **members: object) -> None:
         self.write({**self.record, **members})
 
+    def check_role_lists(self, *lists: object) -> None:
+        require(all(are_roles(roles, self.context.version) for roles in lists), "5.05")
+
     def grant(self, give: object, take: object) -> None:
-        require(are_names(give) and are_names(take) and not {*give} & {*NETWORK_ROLES}, "5.05")
+        self.check_role_lists(give, take)
+        require(not {*give} & {*NETWORK_ROLES}, "5.05")
         roles = sorted({*self.record["roles"], *give} - {*take})
-        require(len(roles) <= GRANTS_MAX, "5.05")
+        require(are_roles(roles, self.context.version, GRANTS_MAX), "5.05")
         self.update(roles=roles)
         for role in give:
             self.state.set("roles", "granted." + role, {})
@@ -109,10 +113,10 @@ class Organisation:
         return role.startswith("reads_") and collection is not None and collection["owned"]
 
     def set_roles(self, wallet_id: str, give: object, take: object) -> None:
-        require(are_names(give) and are_names(take), "5.05")
+        self.check_role_lists(give, take)
         require(all(map(self.may_give, give)) and not {*take} & {*NETWORK_ROLES}, "5.30")
         roles = sorted({*self.state.get("wallets", wallet_id)["roles"], *give} - {*take})
-        require(len(roles) <= ROLES_MAX, "5.05")
+        self.check_role_lists(roles)
         update_wallet(self.context, wallet_id, roles=roles)
 
     def add_manager(self, wallet_id: str) -> None:
@@ -240,7 +244,7 @@ def own_organisation(context: Context, action: Record, **kinds: type) -> Organis
 
 def add_staff(context: Context, action: Record) -> None:
     organisation = own_organisation(context, action, roles=object, token=object)
-    require(are_names(action["roles"]), "5.05")
+    organisation.check_role_lists(action["roles"])
     wallet_id, is_new = organisation.enlist(action["token"], "organisation", [])
     require(is_new, "5.06")
     organisation.set_roles(wallet_id, action["roles"], [])

@@ -22,7 +22,7 @@ BOUNDS = {
     "tx_gas_max": (650_000, 20_000_000),
 }
 FIXED = ("checkpoint_interval", "segment_blocks_max", "segment_bytes_max")
-HIGHEST_VERSION = 3
+HIGHEST_VERSION = 4
 
 
 def within_bounds(params):

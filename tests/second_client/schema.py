@@ -14,7 +14,7 @@ LENGTHS = ("minItems", "maxItems", "minLength", "maxLength")
 PYTHON_TYPES = {"array": list, "boolean": bool, "integer": int, "object": dict, "string": str}
 
 
-def check_schema(schema, version=3):
+def check_schema(schema, version):
     """Rule 5.11 for a schema and the schemas in it."""
     require(isinstance(schema, dict), "5.11")
     kind = schema.get("type")
@@ -28,7 +28,8 @@ def check_schema(schema, version=3):
         require(isinstance(schema.get(word, ""), str), "5.11", word)
     require("format" not in schema or is_format(schema["format"], version), "5.11", "format")
     if "enum" in schema:
-        require(isinstance(schema["enum"], list) and 1 <= len(schema["enum"]) <= 64, "5.11", "enum")
+        values, values_max = schema["enum"], 256 if version >= 4 else 64
+        require(isinstance(values, list) and 1 <= len(values) <= values_max, "5.11", "enum")
     if kind == "array":
         require("items" in schema, "5.11", "items")
         check_schema(schema["items"], version)

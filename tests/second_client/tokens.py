@@ -7,6 +7,7 @@ from encoding import (base64url, canonical, from_base64url, is_hex, is_integer, 
                          sha256, sha256_hex)
 
 TOKEN_MAX, BLOCK_TOKEN_MAX = 65_536, 16_384
+ROLES_MAX, ROLE_BYTES_MAX = 320, 12_000  # of a list of roles in version 4
 TYPS = ("block+jwt", "transaction+jwt", "wallet+jwt", "function+jwt", "proof+jwt", "vote+jwt",
         "link+jwt", "login+jwt", "at+jwt", "reader+jwt", "contract+jwt")
 KID = r"(?P<kid>[A-Za-z0-9_-]{43})"
@@ -122,10 +123,17 @@ def is_name(value):
     return isinstance(value, str) and bool(NAME.match(value))
 
 
-def are_names(value):
-    """Returns whether the value is a list of at most 16 sorted, distinct names."""
-    return (isinstance(value, list) and len(value) <= 16 and all(map(is_name, value))
+def are_names(value: object, most: int) -> bool:
+    """Returns whether the value is a list of at most `most` sorted, distinct names."""
+    return (isinstance(value, list) and len(value) <= most and all(map(is_name, value))
             and all(a < b for a, b in zip(value, value[1:])))
+
+
+def are_roles(value: object, version: int, most_before_version_4: int = 16) -> bool:
+    """Returns whether the value is a list of roles within the limits of this protocol version."""
+    if version < 4:
+        return are_names(value, most_before_version_4)
+    return are_names(value, ROLES_MAX) and sum(map(len, value)) <= ROLE_BYTES_MAX
 
 
 def check_transaction(payload):
@@ -179,7 +187,7 @@ def open_entry(text):
     return token
 
 
-def check_function(payload, reserved_collections):
+def check_function(payload, reserved_collections, version):
     """Rules 2.05 and 2.06, and then 5.09 for the collections."""
     check_members(payload, ("name", "version", "params", "image", "cells", "gas_max", "collections",
                             "roles", "iat"), ("source",))
@@ -188,8 +196,9 @@ def check_function(payload, reserved_collections):
     require(isinstance(payload["image"], str), "2.06", "/image")
     require(is_integer(payload["cells"]), "2.06", "/cells")
     require(is_integer(payload["gas_max"]), "2.06", "/gas_max")
-    require(are_names(payload["collections"]), "2.06", "/collections")
-    require(are_names(payload["roles"]), "2.06", "/roles")
+    names_max = 64 if version >= 4 else 16
+    require(are_names(payload["collections"], names_max), "2.06", "/collections")
+    require(are_names(payload["roles"], names_max), "2.06", "/roles")
     require(is_integer(payload["iat"]), "2.06", "/iat")
     require(isinstance(payload.get("source", ""), str), "2.06", "/source")
     require(not set(payload["collections"]) & reserved_collections, "5.09", "/collections")

@@ -6,7 +6,7 @@ from authority import find_access
 from base_file import write_base
 from blocks import Lines, open_block_token, read_block
 from chain import Chain
-from contracts import check_contract
+from contract_actions import check_contract
 from disclosures import split_sd_jwt
 from encoding import (RuleBroken, canonical, from_base64url, list_root, parse_json, peaks_root,
                       require, sha256_hex)
@@ -23,10 +23,11 @@ from state import State
 from tokens import (check_function, check_transaction, check_vote, open_token, open_wallet_token,
                     read_key)
 
-SHAPES = {"transaction+jwt": lambda token: check_transaction(token.payload),
-          "vote+jwt": check_vote,
-          "contract+jwt": lambda token: check_contract(token.payload),
-          "function+jwt": lambda token: check_function(token.payload, set())}
+VECTOR_VERSION = 3  # under which tokens and schemas are checked
+SHAPES = {"transaction+jwt": lambda token, _: check_transaction(token.payload),
+          "vote+jwt": lambda token, _: check_vote(token),
+          "contract+jwt": lambda token, version: check_contract(token.payload, version),
+          "function+jwt": lambda token, version: check_function(token.payload, set(), version)}
 RECORD_BYTES_MAX = 16_384  # in calls.json
 
 
@@ -49,7 +50,7 @@ def check_token(vector, folder):
     if typ in ("function+jwt", "contract+jwt"):  # the signature comes before the members
         require(key is None or key.signed(token), "2.09")
     if typ in SHAPES:
-        SHAPES[typ](token)
+        SHAPES[typ](token, VECTOR_VERSION)
     elif typ == "proof+jwt":
         check_payload(token)
     require(key is None or key.signed(token), "3.11" if typ == "block+jwt" else "2.09")
@@ -76,7 +77,7 @@ def check_login(vector, folder):
 
 
 def check_schema_vector(vector, folder):
-    check_schema(vector["schema"])
+    check_schema(vector["schema"], VECTOR_VERSION)
     return {"values": [{"value": one["value"], "pointer": mismatch(vector["schema"], one["value"])}
                        for one in vector["values"]]}
 

@@ -18,6 +18,7 @@ from blocks import Lines, read_block
 from chain import Chain
 from encoding import RuleBroken, require, sha256_hex
 from forks import choose_head
+from params import HIGHEST_VERSION
 from proofs import PROOF_TOKEN_MAX, proof_facts
 from tokens import TYPS, check_function, open_entry, open_token, open_wallet_token, split_token
 from vectors import check_folder
@@ -80,7 +81,7 @@ def token_facts(text, typ):
     if typ in ("transaction+jwt", "vote+jwt"):
         return {"id": open_entry(text).id}
     token = open_token(text, ("function+jwt",))
-    check_function(token.payload, set())
+    check_function(token.payload, set(), HIGHEST_VERSION)
     return {"id": token.id}
 
 

@@ -1,20 +1,22 @@
 """The program and the second client agree about random chains of all protocol versions. The second
 client builds chains with valid and invalid votes and follow-up blocks, changes of roles, approvals,
-and random programs. Both clients must find the same roots, and refuse invalid blocks by the same
-rules."""
+contracts, and random programs. Both clients must find the same roots, and refuse invalid blocks by
+the same rules."""
 import json
 import random
 import re
 import subprocess
 
 from harness import ENV, FOLDER, JOTCHAIN, TESTS
+from authority import Record
 from blocks import Lines, read_block
 from chain import Chain
 from compose import ChainBuilder, Signer
-from encoding import RuleBroken
+from encoding import RuleBroken, sha256_hex
 from finality import voters_of
 from headers import is_follow_up
 from image import Image, image_text
+from part_uploads import id_of
 from verify import add_blocks
 
 NAMES = ("founder", "alice", "bob", "carol", "dave", "erin", "frank", "grace")
@@ -194,6 +196,128 @@ class RandomAdmins(RandomNetwork):
             self.keys[wallet] = new_key
 
 
+class RandomContracts(RandomNetwork):
+    """Three admins of a network of version 4 register and retire two contracts, whole and in parts.
+    A contract consists of tables. A table has one function, one collection and a revision, and
+    equal revisions give equal parts. Both contracts can claim the table `common`."""
+
+    ADMINS = (FOUNDER, KEYS["alice"], KEYS["bob"])
+    IMAGE = image_text(Image(0, 3, False, [3, -13, 0, -1], []))
+
+    def __init__(self, seed: int) -> None:
+        self.seed, self.rng, self.refused = seed, random.Random(seed), set()
+        self.chain = ChainBuilder(FOUNDER, protocol_version=4, tx_gas_max=5_000_000)
+        self.version = 0
+        self.uploaded: list[str] = []
+        self.revisions = dict.fromkeys(("common", "shop_a", "shop_b", "bank_a", "bank_b"), 0)
+        self.chain.add(self.chain.transaction(FOUNDER, *(
+            {"action": "register_wallet", "roles": ["admin"], "token": self.chain.wallet_token(key)}
+            for key in self.ADMINS[1:])))
+        self.chain.add()
+
+    def send(self, *requests: tuple[Signer, list[Record]]) -> str | None:
+        """Adds a block with a transaction for each request that has actions. Returns the id of the
+        last transaction, or None if the block is invalid."""
+        self.chain.seqs = self.last_seqs()
+        entries = [self.chain.transaction(key, *actions) for key, actions in requests if actions]
+        return sha256_hex(entries[-1]) if self.propose(entries, FOUNDER) else None
+
+    def function_part(self, table: str) -> Record:
+        return {"name": "add_" + table, "params": {"type": "object", "additionalProperties": False},
+                "image": self.IMAGE, "cells": 4, "gas_max": 100 + self.revisions[table] // 2,
+                "collections": [table], "roles": [f"role_{number:02}" for number in range(17)]}
+
+    def description_part(self, contract: str, table: str) -> Record:
+        """An odd revision changes the description and keeps the function."""
+        flags = {"shared": True} if self.revisions[table] % 2 else {}
+        return {"name": contract, "functions": {"add_" + table: id_of(self.function_part(table))},
+                "collections": {table: flags}, "powerful_roles": ["edits_" + table]}
+
+    def draw_whole(self, signer: Signer, contract: str, tables: list[str]) -> tuple[Record, list[Record]]:
+        """The members of a contract token that depend on its form, and the arguments of its uploads."""
+        source = "".join(f"table {table} \u00e9\n" for table in tables)
+        tokens = [signer.sign("function+jwt", {**self.function_part(table), "iat": 0, "version": self.version})
+                  for table in tables]
+        members = {"source": sha256_hex(source), "functions": list(map(sha256_hex, tokens)),
+                   "collections": {table: {} for table in tables}}
+        return members, [{"source": source}, *({"token": token} for token in tokens)]
+
+    def draw_parts(self, contract: str, tables: list[str]) -> tuple[Record, list[Record]]:
+        """Like `draw_whole`, for a contract in parts. Some of these contracts have a defect."""
+        sources = [{"source": f"table {table} \u00e9\n"} for table in tables]
+        descriptions = [self.description_part(contract, table) for table in tables]
+        source, defect = "".join(part["source"] for part in sources), self.rng.randrange(16)
+        if defect == 0:
+            descriptions[0]["name"] = "foreign"
+        elif defect == 1:
+            descriptions.append({**descriptions[0], "description": {"repeated": True}})
+        elif defect == 2:
+            source += "other"
+        elif defect == 3:
+            descriptions[0]["functions"] = {"renamed": id_of(self.function_part(tables[0]))}
+        members = {"source": sha256_hex(source), "source_parts": list(map(id_of, sources)),
+                   "parts": list(map(id_of, descriptions))}
+        parts = [part for part in (*sources, *descriptions, *map(self.function_part, tables))
+                 if self.rng.random() < (0.3 if self.is_registered(contract, part) else 0.97)]
+        self.uploaded += map(id_of, parts)
+        return members, [{"part": part} for part in parts]
+
+    def is_registered(self, contract: str, part: Record) -> bool:
+        """Whether the next version of the contract needs no upload of this part."""
+        state, part_id = self.chain.tip.state, id_of(part)
+        head = state.get("epochs", "contract." + contract) or {}
+        kept = [] if "retired" in head else head.get("parts", [])
+        return (state.has("epochs", "source_part." + part_id) or part_id in kept or any(
+            part_id in state.get("epochs", "contract.part." + one)["functions"].values() for one in kept))
+
+    def draw_action(self, signer: Signer) -> tuple[Record, list[Record]]:
+        """An action that needs approval, and the uploads for it."""
+        contract = self.rng.choice(["shop", "shop", "bank"])
+        if self.rng.random() < 0.2:
+            return {"action": "contract.retire", "name": contract}, []
+        tables = self.rng.sample([contract + "_a", contract + "_b", "common"], self.rng.choice([1, 2, 2, 3]))
+        self.revisions[self.rng.choice(tables)] += self.rng.randrange(2)
+        self.version += self.rng.random() < 0.9 or self.version == 0
+        members, uploads = (self.draw_whole(signer, contract, tables) if self.rng.random() < 0.25
+                            else self.draw_parts(contract, tables))
+        token = signer.sign("contract+jwt", {"name": contract, "iat": 0, "version": self.version, **members})
+        return ({"action": "contract.register", "token": token},
+                [{"action": "contract.upload", **arguments} for arguments in uploads])
+
+    def draw_discard(self) -> Record:
+        owner = {"wallet": self.rng.choice(self.ADMINS).kid} if self.rng.random() < 0.3 else {}
+        return {"action": "contract.discard", "parts": self.rng.choices([*self.uploaded[-12:], "0" * 64], k=3), **owner}
+
+    def apply(self, actions: list[Record], *before: tuple[Signer, list[Record]]) -> None:
+        """Sends the requests in `before`, and proposes the actions. The next block approves them."""
+        proposer, approver = self.rng.sample(self.ADMINS, 2)
+        change = self.send(*before, (proposer, [{"action": "propose_change", "actions": actions}]))
+        if change and not self.send((approver, [{"action": "approve_change", "change": change}])):
+            self.send((proposer, [{"action": "withdraw_change", "change": change}]))
+
+    def step(self) -> None:
+        signer = self.rng.choice(self.ADMINS)
+        drawn = [self.draw_action(signer) for _ in range(self.rng.choice([1, 1, 1, 2]))]
+        uploads, kind = [upload for _, some in drawn for upload in some], self.rng.random()
+        uploader = self.rng.choice(self.ADMINS) if kind < 0.1 else signer
+        if kind > 0.8:
+            uploads.append(self.draw_discard())
+        elif kind > 0.72 and uploads:  # the uploads reach the end of their lifetime
+            self.send((uploader, uploads))
+            self.chain.add(gap=self.rng.choice([149, 150]) * 86_400)
+            uploads = []
+        self.apply([action for action, _ in drawn], (uploader, uploads))
+
+    def free_former_admin(self) -> None:
+        """An admin uploads a part and loses the role. The founder discards the parts of that wallet."""
+        former, part = self.ADMINS[-1], {"source": "unused"}
+        self.apply([{"action": "set_roles", "wallet": former.kid, "give": [], "take": ["admin"]}],
+                   (former, [{"action": "contract.upload", "part": part}]))
+        self.send((FOUNDER, [{"action": "contract.discard", "wallet": former.kid,
+                              "parts": sorted({id_of(part), *self.uploaded})}]))
+        assert not self.chain.tip.state.has("epochs", "uploaded." + former.kid), self.seed
+
+
 def parse_block(lines):
     return read_block(Lines("".join(line + "\n" for line in lines)))
 
@@ -223,6 +347,13 @@ for version, seeds in (1, [1]), (2, [1, 2]), (3, [3, 4]):
         assert rule_of_program(network.chain.text()) is None and "5.21" in network.refused, seed
         members |= network.members
     assert members & {"admins", "keys"} == ({"admins", "keys"} if version >= 2 else set()), members
+
+network = RandomContracts(3)
+for _ in range(30):
+    network.step()
+network.free_former_admin()
+assert rule_of_program(network.chain.text()) is None
+assert network.refused >= {"5.02", "5.10", "5.24", "5.25", "5.26"}, network.refused
 
 # A chain switches to version 2, and reaches the end of the first lease. No vector has one that long.
 chain = ChainBuilder(FOUNDER, checkpoint_interval=2, difficulty_min=2)
