@@ -4,6 +4,7 @@ import {test} from "node:test";
 import {cases, schemas} from "../../tests/value_cases.json";
 import {DATE_TYPE} from "../src/registers/types/date";
 import {makeDecimalType} from "../src/registers/types/decimal";
+import {makeEmailType} from "../src/registers/types/email";
 import {findEntryFault} from "../src/registers/types/entry_limits";
 import {findInstantType} from "../src/registers/types/instant";
 import {makeIntegerType} from "../src/registers/types/integer";
@@ -13,6 +14,7 @@ import {t} from "../src/texts";
 const TYPES = {
   count: makeIntegerType(schemas.count),
   date: DATE_TYPE,
+  email: makeEmailType(schemas.email),
   grade: makeDecimalType(1, schemas.grade),
   prose: makeTextType(schemas.prose, false),
   time: findInstantType("UTC"),

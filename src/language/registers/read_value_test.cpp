@@ -38,6 +38,7 @@ std::expected<base::Json, Mistake> read_value_case(const base::Json& schema,
 TEST(ReadValue, passes_the_cases_of_all_clients) {
     namespace loose = base::loose;
     const std::map<std::string, Mistake> mistakes{{"early_year", Mistake::early_year},
+                                                  {"no_email_address", Mistake::no_email_address},
                                                   {"no_such_day", Mistake::no_such_day},
                                                   {"not_of_type", Mistake::not_of_type},
                                                   {"outside_schema", Mistake::outside_schema},

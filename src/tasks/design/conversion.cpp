@@ -42,8 +42,8 @@ bool is_convertible(const Member& old, const NewType& next) {
     if (is_one_of(old.kind, {Kind::integer, Kind::decimal}))
         return next.kind == Kind::decimal && next.decimals > old.decimals;
     return is_one_of(old.kind, {Kind::string, Kind::text, Kind::choice}) &&
-           is_one_of(next.kind, {Kind::choice, Kind::integer, Kind::decimal, Kind::date,
-                                 Kind::boolean, Kind::ref});
+           is_one_of(next.kind, {Kind::email, Kind::choice, Kind::integer, Kind::decimal,
+                                 Kind::date, Kind::boolean, Kind::ref});
 }
 
 void require_changeable(EditedCollection& edited, const Member& old, const NewType& next) {
@@ -55,9 +55,11 @@ void require_changeable(EditedCollection& edited, const Member& old, const NewTy
         refuse("conversion_open",
                "Another type in this collection is changing. Finish that first.");
     if (!is_convertible(old, next))
-        refuse("bad_conversion", "A text can become a choice, a number, a date, a truth value or a "
-                                 "reference. A number can get more decimals. A public value "
-                                 "can become private, and a private choice public.");
+        refuse(
+            "bad_conversion",
+            "A text can become a choice, a number, a date, an e-mail address, a truth value or a "
+            "reference. A number can get more decimals. A public value "
+            "can become private, and a private choice public.");
 }
 
 /// A member with a default keeps it, because old records can lack the member.

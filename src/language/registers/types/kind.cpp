@@ -32,6 +32,7 @@ constexpr auto kKindRows = std::to_array<KindRow>({
     {Kind::wallet, "wallet", &kWalletType},
     {Kind::string, "string", &kTextType},
     {Kind::text, "text", &kTextType},
+    {Kind::email, "email", &kTextType},
     {Kind::choice, "choice", &kTextType},
     {Kind::ref, "ref", &kTextType},
     {Kind::list, "", &kListType},

@@ -30,13 +30,14 @@ enum class Kind : std::uint8_t {
     time,
     organisation,
     wallet,
+    email,
     number,    // a running number
     computed,  // it has a formula
     list,
     object,
     any,
 };
-inline constexpr std::size_t kKindCount = 17;
+inline constexpr std::size_t kKindCount = 18;
 
 /// These two use the names of the API, such as `int`.  A list, an object and `any` have none.
 std::optional<Kind> parse_kind(std::string_view name);

@@ -14,6 +14,7 @@ namespace {
 using FormatKind = contract::Format::Kind;
 
 std::string describe_text(const Json& schema) {
+    if (read_column_type(schema).is_email) return "an e-mail address, such as ada@example.org";
     auto text = "text" + describe_size(schema, "Length", "character");
     const auto format = contract::Format::of_schema(schema);
     if (!format) return text;
@@ -23,6 +24,7 @@ std::string describe_text(const Json& schema) {
 }
 
 std::string write_text_source(const Json& schema) {
+    if (read_column_type(schema).is_email) return "email";
     if (const auto target = read_column_type(schema).target; !target.empty())
         return "ref " + target;
     const auto format = loose::text_or_empty(schema, "format");
@@ -31,6 +33,7 @@ std::string write_text_source(const Json& schema) {
 
 /// It is too short for a schema that demands a very long text.
 Json make_text_example(const Json& schema) {
+    if (read_column_type(schema).is_email) return "ada@example.org";
     constexpr std::int64_t kLengthMax = 1 << 16;
     std::string text = "text";
     const auto [low, high] = read_limits(schema);

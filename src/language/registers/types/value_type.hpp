@@ -76,6 +76,7 @@ struct ColumnType {
     bool is_private = false;
     std::vector<std::string> choices = {};  // of a text; empty: any text
     std::string target = {};                // the collection to which it or its items refer
+    bool is_email = false;                  // a text that must be an e-mail address
 
     [[nodiscard]] bool is(const ValueType& type) const { return kind == &type; }
     bool operator==(const ColumnType&) const = default;

@@ -22,6 +22,7 @@ std::string_view write_input_type(const Field& field, const std::string& answer)
         return R"( type="datetime-local" min="1000-01-01T00:00")";
     if (field.control == Control::integer && !has_sign) return R"( inputmode="numeric")";
     if (field.control == Control::decimal && !has_sign) return R"( inputmode="decimal")";
+    if (field.type.is_email) return R"( inputmode="email" autocomplete="email")";
     return R"( dir="auto")";
 }
 

@@ -17,7 +17,7 @@ struct FormWords {
     // These are shown beside a field.
     std::string_view missing, bad_characters, too_short, too_long, too_many_bytes, bad_choice;
     std::string_view bad_integer, bad_decimal, minimum, maximum, bad_date, bad_time;
-    std::string_view skipped_time, early_year;
+    std::string_view skipped_time, early_year, bad_email;
 };
 
 inline constexpr FormWords kEnglishForm{
@@ -56,6 +56,7 @@ inline constexpr FormWords kEnglishForm{
     .bad_time = "Enter a date and a time, such as 2027-03-31 09:30.",
     .skipped_time = "This time does not exist, because the clocks are put forward on that day.",
     .early_year = "This year is before 1000. Enter all its four digits, such as 1985.",
+    .bad_email = "Enter one e-mail address, such as ada@example.org.",
 };
 
 inline constexpr FormWords kGermanForm{
@@ -98,6 +99,7 @@ inline constexpr FormWords kGermanForm{
     .bad_time = "Geben Sie Datum und Uhrzeit ein, etwa 2027-03-31 09:30.",
     .skipped_time = "Diese Uhrzeit gibt es nicht, weil die Uhren an dem Tag vorgestellt werden.",
     .early_year = "Dieses Jahr liegt vor 1000. Geben Sie alle vier Ziffern ein, etwa 1985.",
+    .bad_email = "Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org.",
 };
 
 inline const FormWords& choose_form_words(std::string_view language) {

@@ -51,6 +51,7 @@ std::string advise(const Field& field, const std::string& answer, registers::Mis
                    const FormWords& words) {
     if (mistake == registers::Mistake::early_year) return std::string{words.early_year};
     if (mistake == registers::Mistake::skipped_time) return std::string{words.skipped_time};
+    if (mistake == registers::Mistake::no_email_address) return std::string{words.bad_email};
     switch (field.control) {
         case Control::line:
         case Control::lines: return advise_length(field, answer, words);
