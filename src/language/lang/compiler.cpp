@@ -11,12 +11,13 @@
 #include "contract/disclosure.hpp"
 #include "lang/checker.hpp"
 #include "lang/clearing.hpp"
-#include "lang/contract_size.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "lang/description.hpp"
 #include "lang/generator.hpp"
 #include "lang/lexer.hpp"
 #include "lang/parser.hpp"
+#include "lang/parts/contract_size.hpp"
+#include "lang/parts/part_limits.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/emptied_cells.hpp"
 #include "lang/registers/expansion.hpp"
@@ -33,6 +34,10 @@ namespace lang {
 using base::Json;
 
 namespace {
+
+constexpr const char* kProtocol4Advice =
+    "protocol version 4 has room for this contract, and the admins switch to it with `jotchain "
+    "network params --protocol-version 4`";
 
 /// Sorts by position and drops what exceeds kDiagnosticsMax.
 std::vector<Diagnostic> sorted(std::vector<Diagnostic> diagnostics) {
@@ -58,15 +63,18 @@ TypeExpr arguments_type(const Function& action) {
     return type;
 }
 
+/// Returns the protocol version whose limits the file gets.
+std::int64_t choose_limits(const File& file) { return file.generation >= 5 ? 4 : 3; }
+
 /// The schema of a private value is only a description, so the rules for registration ignore it.
-bool has_valid_private_schemas(const Json& schema) {
+bool has_valid_private_schemas(const Json& schema, std::int64_t version) {
     if (const auto plain = contract::plain_schema(schema))
-        return contract::Schema::parse(*plain).has_value();
-    if (const Json* items = schema.find("items")) return has_valid_private_schemas(*items);
+        return contract::Schema::parse(*plain, version).has_value();
+    if (const Json* items = schema.find("items")) return has_valid_private_schemas(*items, version);
     const Json* properties = schema.find("properties");
     return properties == nullptr ||
-           std::ranges::all_of(*properties->members(), [](const auto& property) {
-               return has_valid_private_schemas(property.value);
+           std::ranges::all_of(*properties->members(), [version](const auto& property) {
+               return has_valid_private_schemas(property.value, version);
            });
 }
 
@@ -102,10 +110,12 @@ std::expected<CompiledAction, Diagnostic> compile_action(const File& file, const
             Diagnostic{action.position,
                        "the types of the parameters of " + quoted(action.name) + " are too large",
                        "their JSON Schema has more than 64 KiB"}};
-    if (!has_valid_private_schemas(*params))
+    if (!has_valid_private_schemas(*params, choose_limits(file)))
         return std::unexpected{Diagnostic{
             action.position, "nodes could not check a private parameter of " + quoted(action.name),
-            "its type is nested too deeply, or has more than 64 allowed values"}};
+            file.generation >= 5
+                ? "its type is nested too deeply, or has more than 256 allowed values"
+                : "its type is nested too deeply, or has more than 64 allowed values"}};
     if (action.takes_own_values())
         add_readers_argument(*params, describe_readers(action, file).value());
     auto generated = generate(file, action);
@@ -140,7 +150,8 @@ int find_invalid_line(std::string_view source) {
 
 /// Returns an error if every network would refuse to register the action.  The language allows some
 /// things that a function token cannot contain, such as very deep nesting.
-std::optional<Diagnostic> check_registration(const CompiledAction& action, const Function& source) {
+std::optional<Diagnostic> check_registration(const CompiledAction& action, const Function& source,
+                                             const File& file) {
     const auto position = source.position;
     auto token = payload(action, {});
     token.set("iat", 0);
@@ -155,11 +166,16 @@ std::optional<Diagnostic> check_registration(const CompiledAction& action, const
                           std::string{base::rule(refusal.fault).text} +
                               (refusal.detail.empty() ? "" : ": " + refusal.detail)};
     };
-    const auto read = base::parse_json(base::write_json(token));
+    const auto text = base::write_json(token);
+    const auto read = base::parse_json(text);
     if (!read) return explain({read.fault(), ""});
-    const contract::Limits limits{.cells_max = 65'536, .gas_per_tx_max = base::kJsonIntegerMax};
+    const contract::Limits limits{.cells_max = 65'536,
+                                  .gas_per_tx_max = base::kJsonIntegerMax,
+                                  .protocol_version = choose_limits(file)};
     const auto function = contract::parse_function(*read, limits);
     if (!function) return explain(function.error());
+    if (file.has_parts() && text.size() > kPartBytesWithAnyKey)
+        return describe_large_program(source);
     return std::nullopt;
 }
 
@@ -168,16 +184,29 @@ void compile_actions(Contract& contract, const TypeTable& types, std::string_vie
                      std::vector<Diagnostic>& diagnostics) {
     for (const auto& function : contract.file.functions) {
         if (!function.is_action || (!only.empty() && function.name != only)) continue;
-        if (contract.actions.size() == kActionsMax)
-            return diagnostics.push_back(
-                {function.position,
-                 "this file has more than " + std::to_string(kActionsMax) + " actions",
-                 "move some of them to another file"});
+        if (contract.actions.size() == limit_actions(contract.file))
+            return diagnostics.push_back({function.position,
+                                          "this file has more than " +
+                                              std::to_string(limit_actions(contract.file)) +
+                                              " actions",
+                                          "move some of them to another file"});
         auto compiled = compile_action(contract.file, function, types);
         if (!compiled) return diagnostics.push_back(std::move(compiled.error()));
-        if (auto error = check_registration(*compiled, function)) diagnostics.push_back(*error);
+        if (auto error = check_registration(*compiled, function, contract.file))
+            diagnostics.push_back(*error);
         contract.actions.push_back(std::move(*compiled));
     }
+}
+
+/// Gives the contract the description that a node gets by joining its parts.
+void describe_as_joined(Contract& contract, std::string_view source,
+                        std::vector<Diagnostic>& diagnostics) {
+    const auto parts = split_contract(contract, source);
+    if (auto error = find_exceeded_part_limit(parts, contract.file))
+        return diagnostics.push_back(std::move(*error));
+    Json::Array described;
+    for (const auto& one : parts.description_parts) described.push_back(one.part);
+    contract.description = *contract::join_parts(parts.token, described).find("description");
 }
 
 void inherit_lineage(File& file, const Lineage& lineage) {
@@ -206,6 +235,8 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
     if (!diagnostics.empty()) return fail();
     contract.file.generation = generation;
     contract.file.operand_order = order;
+    if (!contract.file.has_parts() && source.size() > kWholeSourceBytesMax)
+        return std::unexpected{std::vector(1, describe_large_source(source, kWholeSourceBytesMax))};
     if (generation >= 4) inherit_lineage(contract.file, lineage);
     check_generation(contract.file, diagnostics);
     TypeTable types{contract.file, diagnostics};
@@ -228,6 +259,8 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
         contract.collections = describe_collections(contract.file, source, types, diagnostics);
         contract.description =
             describe_contract(contract.file, contract.collections, types, diagnostics);
+        if (contract.file.has_parts() && diagnostics.empty())
+            describe_as_joined(contract, source, diagnostics);
     }
     if (!diagnostics.empty()) return fail();
     if (contract.actions.empty())
@@ -267,8 +300,13 @@ std::expected<Contract, std::vector<Diagnostic>> compile(std::string_view source
                                                          OperandOrder order,
                                                          const Lineage& lineage) {
     auto contract = compile(source, generation, order, lineage, {});
-    if (generation == 4)
+    if (generation >= 4 && !(contract && contract->file.has_parts()))
         if (auto older = fall_back(contract, source, order)) contract = std::move(*older);
+    if (!contract && generation == 4 && compile(source, 5, order, lineage, {})) {
+        auto& first = contract.error().front();
+        first.hint += (first.hint.empty() ? "" : "; ") + std::string{kProtocol4Advice};
+        first.needs_protocol_4 = true;
+    }
     if (!contract) return contract;
     auto& warnings = contract->warnings;
     std::ranges::move(find_uncleared_members(contract->file), std::back_inserter(warnings));
@@ -326,6 +364,12 @@ Json contract_payload(const Contract& contract, std::string_view source,
     if (contract.file.generation >= 3 && !roles.empty())
         token.set("powerful_roles", Json::Array(roles.begin(), roles.end()));
     return token;
+}
+
+ContractParts split_contract(const Contract& contract, std::string_view source) {
+    Json::Array functions;
+    for (const auto& action : contract.actions) functions.push_back(payload(action, {}));
+    return {contract_payload(contract, source, {}), functions, source};
 }
 
 std::vector<int> source_lines(const Json& function_payload, const Lineage& lineage) {

@@ -8,6 +8,7 @@
 #include "base/json.hpp"
 #include "lang/diagnostic.hpp"
 #include "lang/generator.hpp"
+#include "lang/parts/split.hpp"
 #include "lang/syntax.hpp"
 #include "oisc/image.hpp"
 
@@ -65,6 +66,9 @@ base::Json payload(const CompiledAction& action, std::string_view source);
 /// tokens of its actions, in hex.  Requires: the source declares a `contract`.
 base::Json contract_payload(const Contract& contract, std::string_view source,
                             const std::vector<std::string>& function_ids);
+
+/// Requires: the file has parts.
+ContractParts split_contract(const Contract& contract, std::string_view source);
 
 /// Returns the source lines of a registered function, for line_at.  Compiles the source in its
 /// token for this.  The list is empty if there is no source, or if it compiles to another image.

@@ -274,9 +274,9 @@ TEST(Compiler, refuses_short_sources_that_expand_to_too_much) {
 TEST(Compiler, refuses_actions_that_no_network_would_register) {
     std::string collections;
     std::string writes;
-    for (char c = 'a'; c <= 'q'; ++c) {
-        collections += std::string{"collection c"} + c + ": int;";
-        writes += std::string{"c"} + c + "[\"k\"] = 1;";
+    for (int number = 0; number < 65; ++number) {
+        collections += "collection c" + std::to_string(number) + ": int;";
+        writes += 'c' + std::to_string(number) + "[\"k\"] = 1;";
     }
     const std::string opened(40, '[');
     const std::string closed(40, ']');

@@ -7,6 +7,8 @@
 #include <set>
 #include <utility>
 
+#include "contract/parts.hpp"
+#include "contract/role_limit.hpp"
 #include "contract/values.hpp"
 #include "lang/cursor.hpp"
 #include "lang/derived/derived_columns.hpp"
@@ -164,19 +166,22 @@ std::size_t find_description_limit(const File& file) {
 Json describe_collections(const File& file, std::string_view source, const TypeTable& types,
                           std::vector<Diagnostic>& diagnostics) {
     auto all = Json::object();
+    const auto count_max =
+        file.has_parts() ? contract::kPartedCollectionsMax : kDescribedCollectionsMax;
     for (const auto& collection : file.collections) {
         if (collection.is_foreign) continue;
         auto entry = describe_collection(collection, file, source, types);
         if (entry) all.set(collection.name, *entry);
-        if (entry && base::write_json(all).size() <= find_description_limit(file) &&
-            all.members()->size() <= kDescribedCollectionsMax &&
-            contract::depth_of(all) <= kDescribedDepthMax)
+        if (entry && all.members()->size() <= count_max &&
+            contract::depth_of(*entry) < kDescribedDepthMax &&
+            (file.has_parts() || base::write_json(all).size() <= find_description_limit(file)))
             continue;
         diagnostics.push_back(
             {collection.position,
              "with " + quoted(collection.name) + ", the collections of this contract are too large",
-             "a contract can have 64 collections, whose schemas have 22 levels and " +
-                 name_description_limit(file)});
+             "a contract can have " + std::to_string(count_max) +
+                 " collections, whose schemas have 22 levels" +
+                 (file.has_parts() ? "" : " and " + name_description_limit(file))});
         break;
     }
     return all;
@@ -195,12 +200,17 @@ Json describe_contract(const File& file, const Json& collections, const TypeTabl
                         Json::object({{"name", contracts.front()},
                                       {"tables", Json::Array(tables.begin(), tables.end())}}));
     }
-    if (file.generation >= 4 && list_powerful_roles(file).size() > kDescribedRolesMax)
-        diagnostics.push_back({{},
-                               "this contract has more than 64 roles that need approval",
-                               "these are the roles of `read` and of `for any owner`; one role "
-                               "with `if assigned == caller` can replace many"});
-    if (diagnostics.empty() &&
+    const auto role_limit =
+        file.has_parts() ? contract::kManyRoles : contract::RoleLimit{kDescribedRolesMax};
+    if (file.generation >= 4 && !role_limit.allows(list_powerful_roles(file)))
+        diagnostics.push_back(
+            {{},
+             "this contract has more than " + std::to_string(role_limit.count) +
+                 " roles that need approval" +
+                 (file.has_parts() ? ", or their names have more than 12,000 bytes" : ""),
+             "these are the roles of `read` and of `for any owner`; one role "
+             "with `if assigned == caller` can replace many"});
+    if (diagnostics.empty() && !file.has_parts() &&
         measure_description(collections, description) > find_description_limit(file))
         diagnostics.push_back({{},
                                "the description of this contract is too large",

@@ -19,7 +19,7 @@ base::Json describe_collections(const File& file, std::string_view source, const
 base::Json describe_contract(const File& file, const base::Json& collections,
                              const TypeTable& types, std::vector<Diagnostic>& diagnostics);
 
-/// Both count the bytes of these two members together.
+/// Both count the bytes of these two members together.  The limit is that of a whole contract.
 std::size_t measure_description(const base::Json& collections, const base::Json& description);
 std::size_t find_description_limit(const File& file);
 

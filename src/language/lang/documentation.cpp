@@ -123,18 +123,20 @@ std::string comment_above(std::string_view source, int line) {
     return join_comment(find_comment_lines(source), line - 1);
 }
 
-Documentation read_documentation(std::string_view source, std::string_view action) {
+Documentation read_documentation(std::string_view source) {
     std::vector<Diagnostic> diagnostics;
     auto file = parse(source, diagnostics);
     if (!diagnostics.empty()) return {};
     TypeTable types{file, diagnostics};
     resolve_collections(file, types);
     expand(file, types, diagnostics);
-    const auto found = std::ranges::find(file.functions, action, &Function::name);
-    if (found == file.functions.end()) return {};
     const auto comments = find_comment_lines(source);
-    return {join_comment(comments, 1), find_comment(comments, file, *found),
-            find_tested_calls(file, *found, types)};
+    Documentation found{join_comment(comments, 1), {}};
+    for (const auto& function : file.functions)
+        if (function.is_action)
+            found.actions.try_emplace(function.name, find_comment(comments, file, function),
+                                      find_tested_calls(file, function, types));
+    return found;
 }
 
 }  // namespace lang

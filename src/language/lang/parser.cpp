@@ -321,12 +321,16 @@ bool parse_own_key(Cursor& cursor) {
     return true;
 }
 
+Diagnostic describe_large_source(std::string_view source, std::size_t limit) {
+    return {{},
+            "this file is too large: " + std::to_string(source.size()) + " bytes; the limit is " +
+                std::to_string(limit),
+            "move some of the actions to another file"};
+}
+
 File parse(std::string_view source, std::vector<Diagnostic>& diagnostics) {
     if (source.size() > kSourceBytesMax) {
-        diagnostics.push_back({{},
-                               "this file is too large: " + std::to_string(source.size()) +
-                                   " bytes; the limit is " + std::to_string(kSourceBytesMax),
-                               "move some of the actions to another file"});
+        diagnostics.push_back(describe_large_source(source, kSourceBytesMax));
         return {};
     }
     auto tokens = lex(source, diagnostics);

@@ -26,8 +26,9 @@ struct Term;
 ///
 /// 1: jotchain 0.3.0 and earlier.  2: corrects what registers/faults.hpp lists, and prefers the
 /// newest of two former names.  3: all that only protocol version 3 has, such as sign-offs.
-/// 4: inherits a lineage, and corrects sign-offs, erasures and reasons.
-inline constexpr int kGeneration = 4;
+/// 4: inherits a lineage, and corrects sign-offs, erasures and reasons.  5: has the code of 4, the
+/// higher limits of protocol version 4, and the type `email`.  Its contracts consist of parts.
+inline constexpr int kGeneration = 5;
 
 /// Which of two operands of a port gets the addresses of its constants first.  Both orders give the
 /// same behaviour.  New code has `right_first`.  The other one reproduces the code of releases up
@@ -37,7 +38,8 @@ inline constexpr std::array kOperandOrders{OperandOrder::right_first, OperandOrd
 
 /// Returns the newest generation whose code a network of this protocol version accepts.
 constexpr int choose_generation(std::int64_t protocol_version) {
-    return protocol_version >= 3 ? kGeneration : 2;
+    if (protocol_version >= 4) return kGeneration;
+    return protocol_version == 3 ? 4 : 2;
 }
 
 /// Whose records a `ref` may name: `ref`, `ref(owner)` or `ref(any)`.
@@ -470,6 +472,8 @@ struct File {
     std::string name;  // of `contract NAME`; if it is empty, the actions are single functions
     std::int64_t version = 1;
     int generation = kGeneration;  // of the compiler whose code it gets
+    /// Single functions have their source in their tokens, and so have no parts.
+    [[nodiscard]] bool has_parts() const { return generation >= 5 && !name.empty(); }
     OperandOrder operand_order = OperandOrder::right_first;
     std::optional<UtcOffset> utc_offset = {};
     std::vector<TypeDeclaration> types;

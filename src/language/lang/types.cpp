@@ -52,11 +52,15 @@ bool names_format(const std::string& name) {
 
 /// Older sources can have declared types with these names, which then hide the built-in ones.
 bool names_later_format(const std::string& name) {
-    return name == "time" || name == "organisation" || name == "wallet";
+    return name == "time" || name == "organisation" || name == "wallet" || name == "email";
 }
 
 Json format_schema(const TypeExpr& type_expr) {
     const auto& name = type_expr.name;
+    // The formats of the protocol are frozen, and it ignores a title.
+    if (name == "email")
+        return Json::object(
+            {{"maxLength", 254}, {"minLength", 3}, {"title", name}, {"type", "string"}});
     auto schema = Json::object({{"format", name}, {"type", "string"}});
     if (name == "decimal") schema.set("format", "decimal:" + std::to_string(type_expr.decimals));
     if (name == "decimal" && type_expr.min && type_expr.max)
@@ -291,13 +295,15 @@ Type TypeTable::resolve_format(const TypeExpr& type_expr) {
 
 Type TypeTable::resolve_later_format(const TypeExpr& type_expr) {
     const auto& name = type_expr.name;
-    if (file_.generation < 3)
+    if (name == "email" && file_.generation < 5)
+        report(type_expr.position, "`email` needs protocol version 4", "write string(3..254)");
+    else if (file_.generation < 3)
         diagnostics_.push_back(describe_missing_protocol(type_expr.position, name));
     if (name == "time") return basic_type(instant);
     if (type_expr.min || !type_expr.choices.empty())
         report(type_expr.position, name + " cannot have limits");
     auto type = basic_type(text);
-    type.party = name == "wallet" ? Party::wallet : Party::organisation;
+    if (name != "email") type.party = name == "wallet" ? Party::wallet : Party::organisation;
     return type;
 }
 

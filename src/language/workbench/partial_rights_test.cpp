@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "lang/contract_size.hpp"
+#include "lang/parts/contract_size.hpp"
 #include "lang/registers/refusals.hpp"
 #include "workbench/coverage.hpp"
 #include "workbench/source_fixture.hpp"

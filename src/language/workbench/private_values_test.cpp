@@ -71,7 +71,7 @@ TEST(PrivateValues, need_a_type_that_nodes_can_check) {
     EXPECT_EQ(messages_of("action a(x: private [value]) { }"),
               "a private value cannot contain a `value`");
     std::string choices = "\"0\"";
-    for (int i = 1; i < 65; ++i) choices += ",\"" + std::to_string(i) + '"';
+    for (int i = 1; i < 257; ++i) choices += ",\"" + std::to_string(i) + '"';
     EXPECT_EQ(messages_of("action a(x: private string(" + choices + ")) { }"),
               "nodes could not check a private parameter of `a`");
 }

@@ -211,11 +211,11 @@ TEST(Documentation, has_comments_and_examples_for_generated_actions) {
     const auto source = std::string{kShop} + R"(test "t" {
         create_good({ id: "A", price: 1.5 }) by "ann";
         create_sale({ good: "A", day: 2020-01-01, units: 1 }) by "ann"; })";
-    const auto good = lang::read_documentation(source, "create_good");
-    EXPECT_EQ(good.action, "Something to sell.");
+    const auto good = lang::read_documentation(source).actions.at("create_good");
+    EXPECT_EQ(good.comment, "Something to sell.");
     EXPECT_EQ(base::write_json(good.calls), R"([{"record":{"id":"A","price":"1.500"}}])");
-    const auto sale = lang::read_documentation(source, "create_sale");
-    EXPECT_EQ(sale.action, "Records a sale.");
+    const auto sale = lang::read_documentation(source).actions.at("create_sale");
+    EXPECT_EQ(sale.comment, "Records a sale.");
     EXPECT_EQ(base::write_json(sale.calls),
               R"([{"record":{"day":"2020-01-01","good":"A","units":1}}])");
 }

@@ -106,9 +106,10 @@ test "an organisation skips only its own numbers" {
 TEST(RunningNumbers, the_action_that_skips_makes_no_source_invalid) {
     std::string source = "contract c; collection notes { key no: number; create; }";
     EXPECT_EQ(lang::compile(source, 3).value().actions.size(), 1U);
-    EXPECT_EQ(lang::compile(source + "action skip_notes_numbers() {}").value().file.generation, 4);
+    EXPECT_EQ(lang::compile(source + "action skip_notes_numbers() {}", 4).value().file.generation,
+              4);
     for (int i = 1; i < 64; ++i) source += "action a" + std::to_string(i) + "() {}";
-    EXPECT_EQ(lang::compile(source).value().file.generation, 4);
+    EXPECT_EQ(lang::compile(source, 4).value().file.generation, 4);
 }
 
 TEST(RunningNumbers, have_a_range_for_each_organisation_and_year) {

@@ -6,11 +6,15 @@
 #include <string>
 #include <vector>
 
+#include "contract/parts.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
 
-inline constexpr std::size_t kActionsMax = 64;  // of a file; each becomes a program of its own
+/// Returns how many actions the file can have.  Each becomes a program of its own.
+inline std::size_t limit_actions(const File& file) {
+    return file.has_parts() ? contract::kPartedFunctionsMax : 64;
+}
 
 /// Sets the types of the collections.
 void resolve_collections(File& file, TypeTable& types);

@@ -291,8 +291,9 @@ void write_skip_actions(const std::vector<Function>& functions, const File& file
     auto actions = static_cast<std::size_t>(std::ranges::count_if(functions, &Function::is_action));
     for (const auto& collection : file.collections) {
         const auto name = "skip_" + collection.name + "_numbers";
-        if (collection.numberer.empty() || collection.is_foreign || actions >= kActionsMax ||
-            !contract::is_name(name) || std::ranges::count(functions, name, &Function::name) > 0)
+        if (collection.numberer.empty() || collection.is_foreign ||
+            actions >= limit_actions(file) || !contract::is_name(name) ||
+            std::ranges::count(functions, name, &Function::name) > 0)
             continue;
         NumberWriter{collection, *find_number(collection), file, out}.write_skip(name);
         ++actions;

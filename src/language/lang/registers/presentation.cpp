@@ -247,16 +247,6 @@ OrDiagnostic<std::string> resolve_label(const Label& label, const File& file) {
     return name;
 }
 
-/// The names of members are ASCII, so `%` and all other bytes are written as in a URL.
-std::string escape_label_name(std::string_view name) {
-    std::string escaped;
-    for (const char c : name) {
-        const auto byte = static_cast<unsigned char>(c);
-        escaped += byte >= 0x80U || c == '%' ? fmt::format("%{:02X}", byte) : std::string(1, c);
-    }
-    return escaped;
-}
-
 Json describe_labels(const File& file, std::vector<Diagnostic>& diagnostics) {
     std::map<std::string, Json> languages;
     for (const auto& label : file.labels) {
@@ -317,6 +307,15 @@ Json describe_actions(const File& file, const TypeTable& types) {
 }
 
 }  // namespace
+
+std::string escape_label_name(std::string_view name) {
+    std::string escaped;
+    for (const char c : name) {
+        const auto byte = static_cast<unsigned char>(c);
+        escaped += byte >= 0x80U || c == '%' ? fmt::format("%{:02X}", byte) : std::string(1, c);
+    }
+    return escaped;
+}
 
 OrDiagnostic<Type> find_member_type(const Type& record, const Token& member) {
     if (!record.is(Type::Kind::record))

@@ -27,4 +27,7 @@ std::expected<base::Json::Array, Diagnostic> describe_filters(
 base::Json::Array list_member_paths(const std::vector<TypeExpr::Member>& members,
                                     const TypeTable& types);
 
+/// The names of members are ASCII, so `%` and all other bytes are written as in a URL.
+std::string escape_label_name(std::string_view name);
+
 }  // namespace lang

@@ -271,7 +271,7 @@ labels "de" { thing: "Ding"; things.parts.a."ü": "Ü"; a.z: "Z"; "Cheap": "Bill
         "defaults":{"price":"1.50","revision":0},"hints":{"price":"What it costs."},
         "members":["id","price","parts","revision"],"singular":"thing","title":"{id}",
         "order":["id","price","parts","parts.z","parts.a","revision"],"was":{"price":["cost"]}})"));
-    EXPECT_EQ(contract->description, *base::parse_json(R"({"compiler":4,
+    EXPECT_EQ(contract->description, *base::parse_json(R"({"compiler":5,
         "actions":{"a":{"order":["z","a"]},
         "delete_thing":{"collection":"things","condition":"price < 2","reason":"optional",
                         "verb":"delete"}},

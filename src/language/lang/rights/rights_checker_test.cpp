@@ -79,10 +79,12 @@ TEST(RightsChecker, that_cannot_be_enforced_are_errors_that_say_why) {
 TEST(RightsChecker, have_limits) {
     std::string rights;
     for (int i = 0; i < 64; ++i) rights += "read by r" + std::to_string(i) + ';';
-    expect_rights_errors(
-        {{rights, "accepted"},
-         {rights + "read by r0;", "too many rights"},
-         {"read by s, t;" + rights.substr(rights.find(';') + 1), "more than 64 roles"}});
+    const auto one_more = "read by s, t;" + rights.substr(rights.find(';') + 1);
+    expect_rights_errors({{rights, "accepted"},
+                          {rights + "read by r0;", "too many rights"},
+                          {one_more, "accepted"}});
+    EXPECT_THAT(find_rights_error(write_rights_source(one_more + "erase by boss;"), 4),
+                testing::HasSubstr("more than 64 roles"));
 }
 
 TEST(RightsChecker, never_include_an_undeclared_erase) {
@@ -169,7 +171,7 @@ labels "de" { "Go": "Los"; }
     EXPECT_EQ(base::write_json(part({"description", "labels", "de"})),
               R"({"step:Go":"Los","view:Go":"Los"})");
     EXPECT_EQ(format_source(source).value(), source);
-    EXPECT_EQ(read_documentation(source, "update_thing").action, "All things.");
+    EXPECT_EQ(read_documentation(source).actions.at("update_thing").comment, "All things.");
 }
 
 }  // namespace lang

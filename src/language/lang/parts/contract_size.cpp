@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "lang/contract_size.hpp"
+#include "lang/parts/contract_size.hpp"
 
 #include <algorithm>
 
@@ -19,8 +19,8 @@ std::size_t measure_largest_action(const Contract& contract) {
 std::size_t measure_usage(const Contract& contract, std::string_view source) {
     const auto described = measure_description(contract.collections, contract.description);
     return std::max({1000 * described / find_description_limit(contract.file),
-                     1000 * source.size() / kSourceBytesMax,
-                     1000 * contract.actions.size() / kActionsMax});
+                     1000 * source.size() / kWholeSourceBytesMax,
+                     1000 * contract.actions.size() / limit_actions(contract.file)});
 }
 
 }  // namespace lang

@@ -16,7 +16,7 @@ inline constexpr std::size_t kActionBytesMax = 36'200;
 std::size_t measure_largest_action(const Contract& contract);
 
 /// Returns the thousandths that the contract uses of its nearest limit: that of the description,
-/// of the source, or of the number of actions.
+/// of the source, or of the number of actions.  Requires: it has no parts.
 std::size_t measure_usage(const Contract& contract, std::string_view source);
 
 }  // namespace lang
