@@ -5,7 +5,8 @@ jot_module(node
     TESTS_USE testnet
     LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_version)
 jot_module(setup
-    USES base jose wire text templates ledger chain chain_store lang api store wallet miner http client node os)
+    USES base jose wire text templates contract ledger chain chain_store lang api store wallet miner http client node
+        os)
 jot_module(cli USES base wire text store client LINKS PkgConfig::toml jot_version)
 jot_module(launch
     USES base wire text ledger chain api store wallet log http mail oidc client node backup setup notary cli os

@@ -23,6 +23,6 @@ jot_module(sign_on
     USES base jose text contract ledger chain registers engine api store wallet log oidc os
     TESTS_USE testnet
     LINKS Threads::Threads)
-jot_module(service_accounts USES base jose text ledger registers engine api sign_on store log http os)
+jot_module(service_accounts USES base jose text contract ledger registers engine api sign_on store log http os)
 
 jot_embed(postgres FILES postgres/schema.sql)

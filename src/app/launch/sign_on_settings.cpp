@@ -16,7 +16,7 @@ namespace launch {
 
 namespace {
 
-static_assert(oidc::kAccountRolesMax == ledger::kRolesMax);
+static_assert(oidc::kAccountRolesMax == contract::kManyRoles.count);
 
 class SignOnChecker {
   public:
@@ -142,14 +142,16 @@ class SignOnChecker {
     void add_roles(const std::string& option, const std::string& list,
                    std::set<std::string>& roles) const {
         for (const auto& role : cli::split_list(list)) {
-            require(ledger::parse_roles(base::Json::Array{role}).has_value(), option,
+            require(ledger::parse_roles(base::Json::Array{role}, contract::kManyRoles).has_value(),
+                    option,
                     " has `" + role + "`, but a role has only a to z, digits and underscores.");
             require(!ledger::is_network_role(role) && role != "manager", option,
                     " cannot give " + role +
                         ". Admins, miners, witnesses and managers keep wallets of their own.");
             roles.insert(role);
         }
-        require(roles.size() <= ledger::kRolesMax, option, " gives more than 16 roles at once.");
+        require(roles.size() <= oidc::kAccountRolesMax, option,
+                " gives more than 320 roles at once.");
     }
 
     oidc::Settings settings_;

@@ -149,7 +149,8 @@ Outcome get_function(const NodeRequest& request) {
         version = parse_number(std::string_view{wanted}.substr(at + 1)).value_or(0);
         if (version == 0) return bad_request("The path must end with NAME or NAME@VERSION.");
     }
-    return FunctionRequest{wanted.substr(0, at), version};
+    return FunctionRequest{wanted.substr(0, at), version,
+                           query_value(request.http.query, "source") != "false"};
 }
 
 /// JOSE libraries use this to find the key that `kid` names.
@@ -476,7 +477,7 @@ constexpr std::array kEndpoints{
              "application/octet-stream", with_way("check", kTakesTable)},
     Endpoint{"POST", "/v1/design/compile", ask_table_jobs<TableRequest::Kind::compile>, signed_in,
              "Edits and compiles a source, and says what registering it would change.",
-             "application/json", with_way("check", {})},
+             "application/json", with_way("check", kTakesTable)},
     Endpoint{"POST", "/v1/design/cells", ask_table_jobs<TableRequest::Kind::cells>, signed_in,
              "Says which texts an import could not convert to a type.", "application/json",
              kTakesTable},
@@ -515,6 +516,9 @@ constexpr std::array kEndpoints{
              "Lists the contracts with their functions and collections."},
     Endpoint{"GET", "/v1/contracts/{contract}", get_contract, anyone,
              "Returns a contract with its source."},
+    Endpoint{
+        "GET", "/v1/uploads/{wallet}", list_uploaded_parts, anyone,
+        "Lists the parts of contracts that an admin has uploaded, and that are not registered."},
     Endpoint{"GET", "/v1/registers", list_parsed_registers, anyone,
              "Lists the contracts with their tables, columns, rights, views and forms."},
     Endpoint{"GET", "/v1/registers/{contract}", get_parsed_register, anyone,

@@ -13,6 +13,7 @@ namespace api {
 struct FunctionRequest {
     std::optional<std::string> name = {};  // nullopt: the list of all functions
     std::int64_t version = 0;              // 0: the current one
+    bool has_source = true;
 };
 
 /// A request that can compute for long or waits for the disk, so an HTTP thread must not handle it.

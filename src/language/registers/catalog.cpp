@@ -9,57 +9,88 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "contract/parts.hpp"
+#include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/parser/parser.hpp"
 
 namespace registers {
 
 namespace {
 
-/// Remembers the records that were parsed last.  A register follows from its text alone, so no
-/// caller can tell whether it was remembered.
+/// Remembers the records that were parsed last.  A head names its parts by their hashes.  So a
+/// register follows from its text alone, and no caller can tell whether it was remembered.
 class ParsedRecords {
   public:
     SharedRegister find(std::string_view record) {
         const std::scoped_lock lock{mutex_};
-        const auto found = std::ranges::find(newest_first_, record, &Entry::first);
+        const auto found = std::ranges::find(newest_first_, record, &Entry::record);
         if (found == newest_first_.end()) return nullptr;
         newest_first_.splice(newest_first_.begin(), newest_first_, found);
-        return found->second;
+        return found->parsed;
     }
 
-    void add(std::string_view record, SharedRegister parsed) {
+    void add(std::string_view record, SharedRegister parsed, bool is_joined) {
         const std::scoped_lock lock{mutex_};
-        newest_first_.emplace_front(record, std::move(parsed));
+        // A joined register can need megabytes, and only its last two versions are in use.
+        if (is_joined)
+            std::erase_if(newest_first_, [&](const Entry& old) {
+                return old.is_joined && old.parsed->name == parsed->name &&
+                       old.parsed->version + 1 < parsed->version;
+            });
+        newest_first_.emplace_front(std::string{record}, std::move(parsed), is_joined);
         if (newest_first_.size() > kRecordsMax) newest_first_.pop_back();
     }
 
   private:
-    using Entry = std::pair<std::string, SharedRegister>;
+    struct Entry {
+        std::string record;
+        SharedRegister parsed;
+        bool is_joined = false;
+    };
     static constexpr std::size_t kRecordsMax = 64;
 
     std::mutex mutex_;
     std::list<Entry> newest_first_;
 };
 
-}  // namespace
-
-SharedRegister share_register(std::string_view record) {
+/// Requires: the state has the parts of the record.
+SharedRegister share_register(std::string_view record, const contract::RecordView& state) {
     static auto& known = *new ParsedRecords;  // Threads may still use it while the program ends.
     if (auto found = known.find(record)) return found;
-    auto parsed = parse_register(base::parse_json(record).value_or(base::Json{}));
-    known.add(record, parsed);
+    auto stored = base::parse_json(record).value_or(base::Json{});
+    const bool is_joined = contract::has_parts(stored);
+    auto parsed = parse_register(ledger::join_contract(std::move(stored), state));
+    known.add(record, parsed, is_joined);
     return parsed;
+}
+
+}  // namespace
+
+SharedTable share_earlier_table(std::string_view record, const std::string& collection,
+                                const contract::RecordView& state) {
+    // Canonical JSON begins with the first member, and only a head has no `collections`.
+    if (record.starts_with(R"({"collections":)"))
+        return share_table(share_register(record, state), collection);
+    const auto head = base::parse_json(record).value_or(base::Json{});
+    const auto member = base::quote_json(collection) + ":{";
+    for (const auto& id : base::loose::list_texts(head, "parts"))
+        if (const auto part = state.get(ledger::description_part_key(id));
+            part && part->contains(member))
+            if (auto parsed = share_register(*part, state); parsed->find_table(collection))
+                return share_table(std::move(parsed), collection);
+    return share_table(share_register("null", state), collection);
 }
 
 SharedRegister find_register(const contract::RecordView& state, const std::string& name) {
     const auto record =
         contract::is_name(name) ? state.get(ledger::contract_key(name)) : std::nullopt;
-    return share_register(record.value_or("null"));
+    return share_register(record.value_or("null"), state);
 }
 
-SharedRegister find_owning_register(const ledger::State& state, const std::string& collection) {
+SharedRegister find_owning_register(const contract::RecordView& state,
+                                    const std::string& collection) {
     const auto owner = contract::is_name(collection)
                            ? ledger::find_collection_owner(state, collection)
                            : std::nullopt;
@@ -73,7 +104,8 @@ SharedTable find_table(const ledger::State& state, const std::string& collection
 Registers list_registers(const ledger::State& state) {
     const auto texts = list_contract_texts(state);
     Registers all(texts.size());
-    std::ranges::transform(texts, all.begin(), share_register);
+    std::ranges::transform(texts, all.begin(),
+                           [&](auto text) { return share_register(text, state); });
     return all;
 }
 
@@ -92,17 +124,44 @@ std::map<std::string, SharedTable> list_tables(const ledger::State& state) {
 
 std::vector<std::string_view> list_contract_texts(const ledger::State& state) {
     std::vector<std::string_view> texts;
-    const auto first = ledger::contract_key("");
-    state.for_each_from(first, [&](auto collection, auto key, auto /*text*/) {
-        if (collection != first.collection || !key.starts_with(first.key)) return false;
-        texts.push_back(state.get({first.collection, std::string{key}}).value());
+    const auto prefix = ledger::contract_key("");
+    // The parts of all versions lie among the contracts.
+    const auto first_part = ledger::description_part_key("");
+    const auto add = [&](auto collection, auto key, auto /*text*/) {
+        if (collection != prefix.collection || !key.starts_with(prefix.key)) return false;
+        texts.push_back(state.get({prefix.collection, std::string{key}}).value());
         return true;
+    };
+    const auto after_parts = ledger::description_part_key("~");
+    state.for_each_from(prefix, [&](auto collection, auto key, auto text) {
+        return key < first_part.key && add(collection, key, text);
     });
+    state.for_each_from(after_parts, add);
     return texts;
+}
+
+std::vector<int> find_source_lines(const base::Json& function, const contract::RecordView& state) {
+    constexpr std::size_t kRememberedMax = 256;
+    static auto& mutex = *new std::mutex;
+    static auto& known = *new std::map<std::string, std::vector<int>>;
+    const auto& owner = base::loose::member_or_null(function, "contract");
+    const auto key = *function.find("id")->string() + base::loose::text_or_empty(owner, "id");
+    if (const std::scoped_lock lock{mutex}; known.contains(key)) return known.at(key);
+    const auto contract = ledger::find_contract(state, base::loose::text_or_empty(owner, "name"));
+    auto lines = lang::source_lines(function, lang::read_lineage(contract.value_or(base::Json{})));
+    const std::scoped_lock lock{mutex};
+    if (known.size() == kRememberedMax) known.clear();
+    if (!lines.empty()) known[key] = lines;
+    return lines;
 }
 
 base::Json read_record(const contract::RecordView& state, const contract::RecordKey& key) {
     return base::parse_json(state.get(key).value_or("null")).value_or(base::Json{});
+}
+
+base::Json read_last_function(const contract::RecordView& state, const std::string& name) {
+    const auto version = read_version(read_record(state, {"functions", name}));
+    return read_record(state, {"functions", name + '@' + std::to_string(version)});
 }
 
 std::int64_t read_version(const base::Json& record) {

@@ -37,6 +37,7 @@ struct Register {
     std::int64_t version = 0;
     std::int64_t height = 0;  // 0 unless it is registered
     bool is_retired = false;
+    bool has_parts = false;
     std::string source_id = {};
     std::string token = {};                   // only the record in the state has it
     std::vector<std::string> functions = {};  // their names; their ids unless it is registered

@@ -246,6 +246,7 @@ class RegisterWriter {
                                   {"singular", table.singular},
                                   {"singular_label", write(table.singular_labels)},
                                   {"title", table.title}});
+        if (!table.menu_group.empty()) json.set("menu_group", table.menu_group);
         if (table.number_pattern) json.set("number_pattern", *table.number_pattern);
         if (table.history) json.set("history_years", table.history->years.value_or(0));
         if (table.rights.is_declared) json.set("rights", write(table.rights));

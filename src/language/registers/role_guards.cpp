@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "registers/role_guards.hpp"
 
-#include <fmt/format.h>
-
 #include "base/loose_json.hpp"
 #include "ledger/actions.hpp"
 #include "ledger/members.hpp"
@@ -40,8 +38,7 @@ std::vector<std::string> list_unguarded_roles(const ledger::State& state) {
     for (const auto& contract : list_registers(state))
         for (const auto& name : contract->functions) {
             if (contract->is_retired || !contract->action(name).is_for_any_owner) continue;
-            const auto function =
-                read_record(state, {"functions", fmt::format("{}@{}", name, contract->version)});
+            const auto function = read_last_function(state, name);
             for (auto& role : loose::list_texts(function, "roles")) roles.insert(std::move(role));
         }
     return keep_unguarded(roles, state);

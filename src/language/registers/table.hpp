@@ -104,6 +104,7 @@ struct Table {
     std::string comment = {};  // as the source has it
     Labels labels = {};
     Labels singular_labels = {};
+    std::string menu_group = {};  // empty if the table stands in none
     Labels comments = {};
     /// It differs between two versions if their descriptions do, also in a part that this program
     /// cannot read.  It leaves out `certificate`, `history`, `rights`, `sign_offs` and the labels.

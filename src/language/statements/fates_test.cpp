@@ -11,7 +11,7 @@
 
 #include "contract/disclosure.hpp"
 #include "ledger/apply.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/private_values/digest_index.hpp"
 #include "ledger/trails/head.hpp"

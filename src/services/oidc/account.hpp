@@ -16,7 +16,7 @@ namespace oidc {
 
 inline constexpr std::size_t kIdBytesMax = 255;
 inline constexpr std::size_t kNameLettersMax = 64;
-inline constexpr std::size_t kAccountRolesMax = 16;
+inline constexpr std::size_t kAccountRolesMax = 320;
 
 struct Account {
     std::string issuer;

@@ -29,9 +29,9 @@ TEST_F(Claims, groups_add_their_roles_to_the_default_ones) {
                 ElementsAre("clerk", "member", "reader"));
     EXPECT_THAT(roles(R"({"groups":"audit"})"), ElementsAre("member", "reader"));
     EXPECT_THAT(roles(R"({"groups":{"audit":{}}})"), ElementsAre("member", "reader"));
-    for (int number = 0; number < 14; ++number)
+    for (int number = 0; number < 318; ++number)
         settings.default_roles.insert("r" + std::to_string(number));
-    EXPECT_THAT(read("{}"), FailsWith(refused, "17 roles"));
+    EXPECT_THAT(read("{}"), FailsWith(refused, "321 roles"));
 }
 
 TEST_F(Claims, the_key_of_a_record_names_the_wallet) {

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "api/contracts/contract_reviews.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "private_data/acceptances.hpp"
 #include "registers/differences/offers.hpp"
 

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "ledger/contracts/records.hpp"
 #include "ledger/trails/entry.hpp"
 #include "read_model/page_filler.hpp"
 #include "read_model/schema.hpp"
@@ -22,7 +23,11 @@ namespace {
 constexpr std::int64_t kLogRowsMax = 50'000;
 
 /// The record functions/NAME has no trail, but a function without a contract has nothing else.
+/// The head of a contract stands for its parts.
 bool is_logged(const ledger::RecordKey& key, std::string_view actions) {
+    if (const auto parts = ledger::description_part_key("");
+        key.collection == parts.collection && key.key.starts_with(parts.key))
+        return false;
     return ledger::has_trail(key.collection, key.key) ||
            (key.collection == "functions" && !key.key.contains('@') &&
             !actions.contains(R"({"name":"contract.)"));

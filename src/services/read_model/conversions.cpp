@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 
 namespace read_model {
 
@@ -22,7 +22,7 @@ std::optional<registers::Lineage> read_conversions(const Collection& collection,
         "SELECT height, value FROM history WHERE collection = ? AND key = ? ORDER BY position DESC",
         {contract.collection, contract.key});
     while (row.next()) {
-        versions.push_back(share_stored_table(row.view(1), name));
+        versions.push_back(share_stored_table(collection.database, row.view(1), name));
         if (row.integer(0) <= at.value) break;
     }
     std::ranges::reverse(versions);

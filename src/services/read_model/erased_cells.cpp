@@ -116,7 +116,8 @@ bool ErasedCellWriter::was_corrected(const Collection& collection, const Write& 
         "position DESC",
         {collection.contract.collection, collection.contract.key, write.position});
     if (!row.next() || row.view(0).empty()) return false;
-    return registers::is_correction(*share_stored_table(row.view(0), collection.name), names);
+    return registers::is_correction(*share_stored_table(database_, row.view(0), collection.name),
+                                    names);
 }
 
 void ErasedCellWriter::undo_from(std::int64_t position) {

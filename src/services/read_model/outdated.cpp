@@ -86,7 +86,8 @@ void OutdatedWriter::find_since(Collection& collection) {
         return;
     collection.since = INT64_MAX;
     do {
-        const auto earlier = list_formulas(*share_stored_table(row.view(1), collection.name));
+        const auto earlier =
+            list_formulas(*share_stored_table(database_, row.view(1), collection.name));
         if (!std::ranges::includes(earlier, collection.formulas)) return;
         collection.since = row.integer(0);
     } while (row.next());

@@ -161,11 +161,36 @@ Json parse_members(std::string_view text, const registers::Table& description) {
                             : Json::object({{"value", *value}});
 }
 
-registers::SharedTable share_stored_table(std::string_view record, const std::string& collection) {
-    const auto version = registers::share_register(record);
-    if (version->name.empty() && !base::parse_json(record))
-        throw DamagedFile{"a record is not JSON"};
-    return registers::share_table(version, collection);
+namespace {
+
+/// Reads the description parts that the file has.  A text is valid until the next call.
+class StoredParts final : public contract::RecordView {
+  public:
+    explicit StoredParts(Database& database) : database_{database} {}
+
+    [[nodiscard]] std::optional<std::string_view> get(
+        const contract::RecordKey& key) const override {
+        auto row = database_.query(
+            "SELECT value FROM versions WHERE record = (SELECT records.id FROM collections JOIN "
+            "records ON collection = collections.id WHERE name = ? AND key = ?) LIMIT 1",
+            {key.collection, key.key});
+        if (!row.next()) return std::nullopt;
+        text_ = row.text(0);
+        return text_;
+    }
+
+  private:
+    Database& database_;
+    mutable std::string text_;
+};
+
+}  // namespace
+
+registers::SharedTable share_stored_table(Database& database, std::string_view record,
+                                          const std::string& collection) {
+    auto table = registers::share_earlier_table(record, collection, StoredParts{database});
+    if (table->name.empty() && !base::parse_json(record)) throw DamagedFile{"a record is not JSON"};
+    return table;
 }
 
 }  // namespace read_model

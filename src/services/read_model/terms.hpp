@@ -11,6 +11,8 @@
 
 namespace read_model {
 
+class Database;
+
 /// Changes whenever words, sort keys or look-alike keys can, so that the file is made again.
 std::string terms_version();
 
@@ -62,6 +64,7 @@ SortKeyRange sort_keys_like(const std::string& sort_key);
 /// `{"value":RECORD}`.  Throws DamagedFile.
 base::Json parse_members(std::string_view text, const registers::Table& description = {});
 /// Returns a table of a version of a contract, whose record is from the file.  Throws DamagedFile.
-registers::SharedTable share_stored_table(std::string_view record, const std::string& collection);
+registers::SharedTable share_stored_table(Database& database, std::string_view record,
+                                          const std::string& collection);
 
 }  // namespace read_model

@@ -9,7 +9,7 @@
 #include "api/records/lists.hpp"
 #include "api/records/old_blocks.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/trails/entry.hpp"
 #include "ledger/trails/head.hpp"
@@ -114,8 +114,10 @@ void Writer::follow_contracts(const ledger::State& state) {
         if (is_hidden) hidden_.insert(name);
         const auto owner = ledger::find_collection_owner(state, name);
         const auto contract = ledger::contract_key(owner ? owner->contract : "");
+        const auto described =
+            owner && !owner->part.empty() ? ledger::description_part_key(owner->part) : contract;
         index_.describe(id,
-                        registers::extract_table(registers::read_record(state, contract), name));
+                        registers::extract_table(registers::read_record(state, described), name));
         outdated_.describe(id, name, contract, *table);
         erased_cells_.describe(id, name, contract, table);
     }

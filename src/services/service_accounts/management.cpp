@@ -22,8 +22,10 @@
 #include "api/rights/read_rights.hpp"
 #include "base/invisible.hpp"
 #include "base/loose_json.hpp"
+#include "contract/role_limit.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "ledger/protocol.hpp"
 #include "ledger/tx.hpp"
 #include "os/random.hpp"
 #include "service_accounts/guard.hpp"
@@ -191,10 +193,11 @@ struct Management {
         if (chosen != nullptr && *chosen != Json(strings_to_json(listed)))
             return std::unexpected{"`roles` must be a list of names."};
         const std::set<std::string> roles(listed.begin(), listed.end());
-        if (roles.size() > ledger::kRolesMax)
+        const auto limit = contract::limit_wallet_roles(ledger::rules_at(state, {}).version);
+        if (!limit.allows(roles))
             return std::unexpected{fmt::format(
                 "The account would have {} roles; the limit is {}. Name those that it needs.",
-                roles.size(), ledger::kRolesMax)};
+                roles.size(), limit.count)};
         const auto givable = list_givable_roles(organisation, state);
         for (const auto& role : roles) {
             if (ledger::is_network_role(role))

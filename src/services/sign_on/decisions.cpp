@@ -13,6 +13,7 @@
 #include "api/functions/dry_run.hpp"
 #include "base/loose_json.hpp"
 #include "chain/next_block.hpp"
+#include "contract/role_limit.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "ledger/organisations/staff_actions.hpp"
@@ -285,7 +286,8 @@ void Decider::compare_roles(const Account& account, const std::vector<std::strin
     for (const auto& role : account.roles)
         if (managed_roles_.contains(role) && !std::ranges::binary_search(listed, role) &&
             ledger::may_give(organisation_, role, tip_.state) &&
-            listed.size() - change.take.size() + change.give.size() < ledger::kRolesMax)
+            listed.size() - change.take.size() + change.give.size() <
+                contract::limit_wallet_roles(tip_.rules.version).count)
             change.give.push_back(role);
 }
 

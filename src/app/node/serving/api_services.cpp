@@ -77,7 +77,7 @@ api::Response ApiServices::answer(api::WorkerRequest what, const api::Request& r
     const auto list = [&] { return join_requests_.list(tip.state, now); };
     switch (what) {
         case dry_run: return api::answer_dry_run(request, *view, now, os::random_bytes, cache_);
-        case parse_register: return api::answer_posted_contract(request);
+        case parse_register: return api::answer_posted_contract(request, tip.state);
         case attention:
             return api::answer_attention(request.query, *view, now, list(), cache_, refusals_,
                                          replacements_, contracts_, *info_.get());

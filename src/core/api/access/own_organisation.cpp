@@ -13,10 +13,12 @@
 #include "api/rights/read_rights.hpp"
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
+#include "contract/role_limit.hpp"
 #include "ledger/limits.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "ledger/protocol.hpp"
 #include "registers/catalog.hpp"
 
 namespace api {
@@ -98,10 +100,13 @@ std::set<std::string> list_roles_in_use(const ledger::State& state) {
 Json::Array plan_further_grants(const ledger::State& state, const std::vector<std::string>& own) {
     auto roles = list_roles_in_use(state);
     for (const auto& role : own) roles.erase(role);
+    const auto version = ledger::rules_at(state, {}).version;
     std::vector<Json::Array> lists;
-    for (auto count = own.size(); const auto& role : roles) {
-        if (++count > ledger::kGrantedRolesMax) break;
-        if (lists.empty() || lists.back().size() == ledger::kRolesMax) lists.emplace_back();
+    for (auto granted = own; const auto& role : roles) {
+        granted.push_back(role);
+        if (!contract::limit_granted_roles(version).allows(granted)) break;
+        if (lists.empty() || lists.back().size() == contract::limit_wallet_roles(version).count)
+            lists.emplace_back();
         lists.back().emplace_back(role);
     }
     return Json::Array(lists.begin(), lists.end());

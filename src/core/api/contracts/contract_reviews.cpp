@@ -7,13 +7,15 @@
 #include <utility>
 
 #include "api/contracts/contract_rights.hpp"
+#include "api/contracts/uploaded_draft.hpp"
 #include "api/functions/functions.hpp"
 #include "api/records/documents.hpp"
 #include "api/status/change_warnings.hpp"
 #include "base/loose_json.hpp"
+#include "contract/parts.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/document_difference.hpp"
 #include "registers/role_guards.hpp"
@@ -65,6 +67,17 @@ Json warn_of_source(const std::string& name, const std::string& problem) {
         fmt::format("The source of the contract {} may not show what it does: {}.", name, problem));
 }
 
+/// The ids of the description parts also fix the functions.
+std::string compare_parts(const registers::ContractDraft& draft, const lang::Contract& compiled,
+                          const std::string& source) {
+    if (!compiled.file.has_parts()) return "its compiler makes no parts";
+    const auto expected = lang::split_contract(compiled, source).token;
+    for (const char* name : {"name", "parts", "source", "version"})
+        if (loose::member_or_null(draft.payload, name) != *expected.find(name))
+            return fmt::format("it gives another member `{}` of the contract token", name);
+    return {};
+}
+
 }  // namespace
 
 static std::string find_mismatch_in(lang::OperandOrder order, const registers::ContractDraft& draft,
@@ -75,6 +88,7 @@ static std::string find_mismatch_in(lang::OperandOrder order, const registers::C
         lang::compile(source, generation, order, lang::read_lineage(draft.payload));
     if (!compiled) return "it does not compile";
     if (compiled->file.name.empty()) return "it declares no contract";
+    if (contract::has_parts(draft.payload)) return compare_parts(draft, *compiled, source);
     const auto expected = lang::contract_payload(*compiled, source, {});
     for (const char* name :
          {"collections", "description", "name", "powerful_roles", "source", "version"})
@@ -161,21 +175,27 @@ const ContractReviews::Review& ContractReviews::find_review(const std::string& t
     auto& review = reviews_[id];
     if (functions_hash_.empty()) read_functions();
     const auto author = find_token_author(token, state_);
-    const auto uploads = state_.get({ledger::kContractsCollection, "uploads." + author});
-    const auto basis = functions_hash_ + base::hex(base::sha256(uploads.value_or("")));
-    if (review.basis == basis) return review;
     const auto payload = payload_of(token).value();
     const auto& name = *payload.find("name")->string();
-    const auto prefix = "upload." + author + '.';
-    const auto& source = *payload.find("source")->string();
+    auto records = functions_hash_;
+    for (const ledger::RecordKey& key :
+         {ledger::contract_key(name),
+          ledger::RecordKey{ledger::kContractsCollection, "uploads." + author},
+          ledger::RecordKey{ledger::kContractsCollection, "uploaded." + author}})
+        records += state_.get(key).value_or("-");
+    const auto basis = base::hex(base::sha256(records));
+    if (review.basis == basis) return review;
+    const auto source_keys = list_source_keys(payload, author, state_);
     review.basis.clear();
     review.warnings.clear();
     review.roles.clear();
-    review.item = Json::object({{"name", name},
-                                {"source_id", source},
-                                {"source_key", prefix + source},
-                                {"verified", false},
-                                {"version", *payload.find("version")}});
+    review.item =
+        Json::object({{"name", name},
+                      {"source_id", *payload.find("source")},
+                      {"source_keys", Json::Array(source_keys.begin(), source_keys.end())},
+                      {"verified", false},
+                      {"version", *payload.find("version")}});
+    if (!contract::has_parts(payload)) review.item.set("source_key", source_keys.front());
     registers::set_sentences(review.item, "sentences",
                              {registers::announce_contract(payload, state_)});
     if (reviews_left_ == 0) {
@@ -188,25 +208,16 @@ const ContractReviews::Review& ContractReviews::find_review(const std::string& t
         return review;
     }
     --reviews_left_;
-    complete(review, payload, prefix);
+    complete(review, payload, author);
     review.basis = basis;
     return review;
 }
 
-/// `uploads` is how the keys of the author's uploads begin.
 void ContractReviews::complete(Review& review, const Json& payload,
-                               const std::string& uploads) const {
+                               const std::string& author) const {
     const auto& name = *payload.find("name")->string();
-    const auto read = [&](const std::string& id) {
-        return *base::parse_json(
-            state_.get({ledger::kContractsCollection, uploads + id}).value_or("null"));
-    };
-    registers::ContractDraft draft{payload, {}};
-    for (const auto& id : loose::list_texts(payload, "functions"))
-        draft.functions.push_back(read(id));
-    const auto source = read(*payload.find("source")->string());
-    const auto is_function = [](const Json& upload) { return upload.find("token") != nullptr; };
-    if (!source.find("source") || !std::ranges::all_of(draft.functions, is_function))
+    const auto uploaded = read_uploaded_draft(payload, author, state_);
+    if (!uploaded)
         return review.warnings.push_back(make_warning(
             "contract_incomplete",
             make_sentence({"review.incomplete",
@@ -214,7 +225,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
                            "withdraw this change, and register the contract again."},
                           name),
             true));
-    draft.source = loose::text_or_empty(source, "source");
+    const auto& draft = *uploaded;
     if (!review.mismatch) review.mismatch = find_contract_mismatch(draft, draft.source);
     review.item.set("verified", review.mismatch->empty());
     const auto difference = registers::compare_contract(draft, state_, functions_, sources_);

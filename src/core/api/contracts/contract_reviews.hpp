@@ -44,7 +44,7 @@ class ContractReviews {
     };
 
     const Review& find_review(const std::string& token);
-    void complete(Review& review, const base::Json& payload, const std::string& uploads) const;
+    void complete(Review& review, const base::Json& payload, const std::string& author) const;
     void read_functions();
 
     ledger::State state_;

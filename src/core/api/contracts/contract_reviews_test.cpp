@@ -9,7 +9,7 @@
 #include "chain/test_network.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/functions.hpp"
 #include "registers/differences/offline_registry.hpp"
 

@@ -15,12 +15,13 @@
 #include "lang/compiler.hpp"
 #include "lang/registers/faults.hpp"
 #include "ledger/actions.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/catalog.hpp"
 #include "registers/parser/earlier_sources.hpp"
+#include "registers/parser/parser.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
 #include "templates/adaptations.hpp"
@@ -85,7 +86,7 @@ Json::Array warn_of_role_holders(std::set<std::string> roles, const Json::Array&
         for (auto& role : registers::read_role_guard(action)) guarded.insert(std::move(role));
         if (loose::text_or_empty(action, "action") != "contract.register") continue;
         const auto payload = payload_of(loose::text_or_empty(action, "token")).value_or(Json{});
-        const auto proposed = registers::share_register(base::write_json(payload));
+        const auto proposed = registers::parse_register(ledger::join_contract(payload, state));
         readers.merge(proposed->list_reading_roles());
         guarded.insert(proposed->powerful_roles.begin(), proposed->powerful_roles.end());
     }
@@ -119,7 +120,7 @@ std::string describe_rights_faults(const registers::Register& contract, const st
     if (faults.size() > kNamedFaultsMax)
         faults.erase(faults.begin() + kNamedFaultsMax, faults.end());
     for (const auto& fault : faults) {
-        const auto& [position, message, hint, is_warning] = fault.diagnostic;
+        const auto& [position, message, hint, is_warning, needs_protocol_4] = fault.diagnostic;
         text += fmt::format(" Line {}: {}{}{}.", position.line, message, hint.empty() ? "" : "; ",
                             hint);
     }

@@ -8,5 +8,7 @@ namespace api {
 Response list_contracts(const ChainRequest& request);
 /// GET /v1/contracts/{contract}
 Response get_contract(const ChainRequest& request);
+/// GET /v1/uploads/{wallet}
+Response list_uploaded_parts(const ChainRequest& request);
 
 }  // namespace api

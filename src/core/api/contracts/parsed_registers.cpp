@@ -10,6 +10,7 @@
 #include "api/json_response.hpp"
 #include "base/loose_json.hpp"
 #include "jose/jws.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/catalog.hpp"
 #include "registers/parser/parser.hpp"
 #include "registers/register_json.hpp"
@@ -49,7 +50,7 @@ Response get_parsed_register(const ChainRequest& request) {
     return json_response(registers::write_register(*parsed, language));
 }
 
-Response answer_posted_contract(const Request& request) {
+Response answer_posted_contract(const Request& request, const ledger::State& state) {
     const auto body = base::parse_json(request.body).value_or(Json{});
     if (!base::has_members(body, {"contract"}, {"language"}) ||
         body.find("contract")->members() == nullptr ||
@@ -59,8 +60,8 @@ Response answer_posted_contract(const Request& request) {
             R"(token or the record of a contract. It can also have "language":CODE.)");
     const auto language = base::loose::text_or_empty(body, "language");
     if (auto refusal = refuse_label_language(language)) return std::move(*refusal);
-    return json_response(
-        registers::write_register(*registers::parse_register(*body.find("contract")), language));
+    const auto contract = ledger::join_contract(*body.find("contract"), state);
+    return json_response(registers::write_register(*registers::parse_register(contract), language));
 }
 
 }  // namespace api

@@ -11,7 +11,7 @@
 
 #include "api/node_fixture.hpp"
 #include "lang/compiler.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/parser/parser.hpp"
 #include "registers/register_json.hpp"
 
@@ -38,7 +38,8 @@ struct ParsedRegisters : testing::Test {
     }
 
     static Response post(const std::string& body) {
-        return answer_posted_contract({"POST", "/v1/registers", "", body, "127.0.0.1", "h"});
+        return answer_posted_contract({"POST", "/v1/registers", "", body, "127.0.0.1", "h"},
+                                      ledger::State{});
     }
 
     TestNode node;

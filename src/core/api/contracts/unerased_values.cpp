@@ -14,6 +14,7 @@
 #include "api/records/record_request.hpp"
 #include "api/status/stop_guard.hpp"
 #include "base/loose_json.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/members.hpp"
 #include "ledger/private_values/index_entries.hpp"
 #include "registers/catalog.hpp"
@@ -77,7 +78,7 @@ std::set<std::string> list_guarded_tables(const Json& action, const ledger::Stat
                           : payload_of(loose::text_or_empty(action, "token")).value_or(Json{});
     const auto present = registers::find_register(state, loose::text_or_empty(next, "name"));
     if (std::ranges::none_of(present->tables, &registers::Table::is_closed)) return {};
-    const auto successor = registers::parse_register(next);
+    const auto successor = registers::parse_register(ledger::join_contract(next, state));
     std::set<std::string> tables;
     bool has_closed = false;
     for (const auto& table : present->tables) {

@@ -15,19 +15,11 @@ using base::Json;
 
 namespace {
 
-/// Adds `contract`, `description` and `examples` to a `function_document`.
-void add_documentation(Json& function) {
-    lang::Documentation found;
-    if (const Json* source = function.find("source")) {
-        found = lang::read_documentation(*source->string(), *function.find("name")->string());
-        auto contract = function.find("contract") ? *function.find("contract") : Json::object();
-        contract.set("id", base::hex(base::sha256(*source->string())));
-        if (!found.contract.empty()) contract.set("description", found.contract);
-        function.set("contract", std::move(contract));
-    }
+/// Adds `description` and `examples` to a `function_document`.
+void add_documentation(Json& function, const lang::ActionDocumentation& found) {
     const Json params = *function.find("params");
-    if (!found.action.empty())
-        function.set("description", found.action);
+    if (!found.comment.empty())
+        function.set("description", found.comment);
     else if (const Json* description = params.find("description"))
         function.set("description", *description);
     function.set("examples", registers::choose_examples(params, found.calls));
@@ -54,9 +46,25 @@ std::shared_ptr<const Response> FunctionCatalog::respond(const FunctionRequest& 
         update_list(tip);
         return list_;
     }
-    if (const auto* entry = find(tip, *request.name, request.version)) return entry->response;
-    return std::make_shared<const Response>(
-        problem(404, "Not Found", "There is no such function."));
+    const auto* entry = find(tip, *request.name, request.version);
+    if (entry == nullptr)
+        return std::make_shared<const Response>(
+            problem(404, "Not Found", "There is no such function."));
+    if (!request.has_source || !entry->source) return entry->response;
+    // A copy of a large source for each of its functions would need too much memory.
+    auto whole = *entry->response;
+    whole.body.insert(entry->source_offset, R"(,"source":)" + entry->source->quoted);
+    return std::make_shared<const Response>(std::move(whole));
+}
+
+std::shared_ptr<const FunctionCatalog::Source> FunctionCatalog::share_source(
+    const std::string& text) {
+    const auto id = base::hex(base::sha256(text));
+    auto& source = sources_[id];
+    if (!source)
+        source = std::make_shared<const Source>(id, base::quote_json(text),
+                                                lang::read_documentation(text));
+    return source;
 }
 
 const FunctionCatalog::Entry* FunctionCatalog::find(const chain::ValidBlock& tip,
@@ -70,13 +78,29 @@ const FunctionCatalog::Entry* FunctionCatalog::find(const chain::ValidBlock& tip
     if (entry.record == *record) return &entry;
     auto function = function_document(tip, name, version);
     if (!function) return nullptr;
-    add_documentation(*function);
+    std::shared_ptr<const Source> source;
+    lang::ActionDocumentation found;
+    if (const Json* text = function->find("source")) {
+        source = share_source(*text->string());
+        auto owner = function->find("contract") ? *function->find("contract") : Json::object();
+        owner.set("id", source->id);
+        if (const auto& [comment, actions] = source->documentation; actions.contains(name)) {
+            found = actions.at(name);
+            if (!comment.empty()) owner.set("description", comment);
+        }
+        function->set("contract", std::move(owner));
+        function->erase("source");
+    }
+    add_documentation(*function, found);
     if (auto opened = find_opened_arguments(*function->find("params"),
                                             read_earlier_versions(tip.state, name, version)))
         function->set("opened", std::move(*opened));
     auto response = std::make_shared<const Response>(json_response(*function));
-    for (const char* member : {"cells", "image", "source", "token"}) function->erase(member);
-    entry = {std::string{*record}, std::move(*function), std::move(response)};
+    const auto source_offset =
+        response->body.rfind(function->find("token") ? R"(,"token":)" : R"(,"version":)");
+    for (const char* member : {"cells", "image", "token"}) function->erase(member);
+    entry = {std::string{*record}, std::move(*function), std::move(response), std::move(source),
+             source_offset};
     return &entry;
 }
 

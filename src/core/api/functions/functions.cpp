@@ -11,7 +11,8 @@
 #include "base/loose_json.hpp"
 #include "lang/compiler.hpp"
 #include "lang/registers/refusals.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
+#include "registers/catalog.hpp"
 #include "templates/catalog.hpp"
 
 namespace api {
@@ -164,11 +165,7 @@ Json describe_failed_call(const chain::ValidBlock& tip, const std::string& name,
         function_document(tip, name, height ? find_version_before(tip.state, name, *height) : 0);
     if (!function) return failure;
     failure.set("version", *function->find("version"));
-    const auto owner =
-        base::loose::text_or_empty(base::loose::member_or_null(*function, "contract"), "name");
-    const auto lineage =
-        lang::read_lineage(ledger::find_contract(tip.state, owner).value_or(Json{}));
-    const int line = lang::line_at(lang::source_lines(*function, lineage), receipt.pc);
+    const int line = lang::line_at(registers::find_source_lines(*function, tip.state), receipt.pc);
     if (line == 0) return failure;
     const auto text = lang::line_of(*function->find("source")->string(), line);
     failure.set("line", line);

@@ -11,7 +11,7 @@
 #include "base/loose_json.hpp"
 #include "contract/disclosure.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/catalog.hpp"
 #include "statements/clearings.hpp"
 #include "statements/fates.hpp"
@@ -57,8 +57,9 @@ std::vector<statements::Retention> read_retentions(Queries& queries,
     std::vector<statements::Retention> retentions;
     for (const auto& name : contracts)
         for (const auto& one : read(ledger::contract_key(name))) {
-            const auto version = registers::share_register(one.version.text.value_or(""));
-            if (const auto* table = version->find_table(collection))
+            const auto table = registers::share_earlier_table(one.version.text.value_or(""),
+                                                              collection, queries.block().state);
+            if (!table->name.empty())
                 retentions.push_back(statements::Retention::read(one.version.height.value, *table));
         }
     std::ranges::stable_sort(retentions, {}, &statements::Retention::height);

@@ -8,7 +8,7 @@
 #include "api/json_response.hpp"
 #include "api/rights/read_rights.hpp"
 #include "base/loose_json.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/acceptances.hpp"
 #include "registers/catalog.hpp"

@@ -127,10 +127,10 @@ TEST(Advice, names_each_problem) {
          [](StatusSources& n) {
              auto other = std::make_shared<chain::ValidBlock>(*n.view.tip, n.view.tip->parent,
                                                               n.view.tip->state);
-             other->rules.version = 4;
+             other->rules.version = 5;
              n.view.tip = other;
          },
-         "the network uses protocol version 4"},
+         "the network uses protocol version 5"},
         {"no miner",
          [](StatusSources& n) {
              n.view.pending_count = 1;

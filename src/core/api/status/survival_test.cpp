@@ -14,7 +14,7 @@
 #include "chain/test_network.hpp"
 #include "lang/compiler.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/members.hpp"
 #include "ledger/witnesses.hpp"
 

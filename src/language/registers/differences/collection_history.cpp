@@ -10,7 +10,6 @@
 #include "lang/compiler.hpp"
 #include "lang/description.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/catalog.hpp"
 

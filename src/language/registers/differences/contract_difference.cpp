@@ -9,7 +9,7 @@
 
 #include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/organisations/record_lists.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/audit_difference.hpp"
@@ -55,16 +55,15 @@ class ContractComparison {
           draft_{draft},
           later_{*draft.parsed},
           name_{later_.name},
-          record_(read_record(state, ledger::contract_key(name_))),
+          record_(ledger::find_contract(state, name_).value_or(Json{})),
           earlier_{find_register(state, name_)} {
         for (const Json& function : draft.functions)
             actions_.emplace(text_or_empty(function, "name"), &function);
         for (const auto& name : functions) {
             const auto current = read_record(state, {"functions", name});
-            registered_[name] = {
-                read_record(state,
-                            {"functions", fmt::format("{}@{}", name, read_version(current))}),
-                text_or_empty(current, "contract"), current.find("retired") != nullptr};
+            registered_[name] = {read_last_function(state, name),
+                                 text_or_empty(current, "contract"),
+                                 current.find("retired") != nullptr};
         }
     }
 
@@ -282,11 +281,22 @@ ContractDifference compare_contract(const ContractDraft& draft, const contract::
     return difference;
 }
 
-ContractDraft read_registered_version(const Json& record, const contract::RecordView& state) {
-    ContractDraft version{record, {}, read_stored_source(record, state)};
-    for (const auto& name : loose::list_texts(record, "functions"))
+ContractDraft read_registered_version(const Json& record, const ledger::State& state) {
+    ContractDraft version{
+        ledger::join_contract(record, state), {}, read_stored_source(record, state)};
+    for (const auto& name : version.parsed->functions) {
+        // A function that the version has kept has a lower number.
+        const auto prefix = name + '@';
+        std::int64_t last = 0;
+        state.for_each_from({"functions", prefix}, [&](auto collection, auto key, auto /*text*/) {
+            if (collection != "functions" || !key.starts_with(prefix)) return false;
+            const std::int64_t number = std::stoll(std::string{key.substr(prefix.size())});
+            if (number <= version.parsed->version) last = std::max(last, number);
+            return true;
+        });
         version.functions.push_back(
-            read_record(state, {"functions", fmt::format("{}@{}", name, read_version(record))}));
+            read_record(state, {"functions", prefix + std::to_string(last)}));
+    }
     return version;
 }
 

@@ -9,6 +9,7 @@
 
 #include "base/json.hpp"
 #include "contract/contract.hpp"
+#include "ledger/state.hpp"
 #include "registers/parser/parser.hpp"
 #include "registers/sentence.hpp"
 
@@ -16,14 +17,14 @@ namespace registers {
 
 /// A version of a contract.  It has passed the checks of its tokens.
 struct ContractDraft {
-    base::Json payload;           // of the contract token
+    base::Json payload;           // of the contract token, joined with its parts
     base::Json::Array functions;  // the payloads of the function tokens
     std::string source = {};
     SharedRegister parsed = parse_register(payload);
 };
 
 /// Adds its functions and its source to the record of a present or an earlier version.
-ContractDraft read_registered_version(const base::Json& record, const contract::RecordView& state);
+ContractDraft read_registered_version(const base::Json& record, const ledger::State& state);
 
 struct ContractDifference {
     /// All differences.  It is empty if only the version and the source differ.

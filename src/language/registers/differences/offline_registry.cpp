@@ -4,7 +4,7 @@
 #include "base/assert.hpp"
 #include "base/loose_json.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/functions.hpp"
 #include "ledger/organisations/record_lists.hpp"
 

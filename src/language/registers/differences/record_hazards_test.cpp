@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/description_difference.hpp"
 #include "registers/differences/offline_registry.hpp"

@@ -9,7 +9,7 @@
 #include "lang/compiler.hpp"
 #include "lang/description.hpp"
 #include "lang/parser.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 
 namespace registers {
 

@@ -179,7 +179,8 @@ std::map<std::string, Labels> parse_labels(const Json& contract) {
     std::map<std::string, Labels> labels;
     for (const auto& [language, texts] :
          loose::members_or_none(loose::part_or_null(contract, {"description", "labels"}))) {
-        if (language == kColourLanguage || language == kZoneLanguage) continue;
+        if (language == kColourLanguage || language == kGroupLanguage || language == kZoneLanguage)
+            continue;
         for (const auto& [subject, text] : loose::members_or_none(texts))
             if (text.string() != nullptr && !text.string()->empty())
                 labels[base::percent_decode(subject).value_or("")].by_language[language] =
@@ -191,6 +192,8 @@ std::map<std::string, Labels> parse_labels(const Json& contract) {
 void add_labels(const Json& contract, Register& parsed) {
     const LabelReader reader{contract};
     label_tables(reader, parsed);
+    const Json& groups = loose::part_or_null(contract, {"description", "labels", kGroupLanguage});
+    for (auto& table : parsed.tables) table.menu_group = loose::text_or_empty(groups, table.name);
     label_actions(reader, parsed);
     for (auto& view : parsed.views) view.labels = reader.find("view:" + view.name);
     for (auto& form : parsed.forms) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "contract/parts.hpp"
 #include "lang/compiler.hpp"
 #include "registers/parser/parts.hpp"
 
@@ -47,6 +48,7 @@ void add_record(const Json& contract, Register& parsed) {
     parsed.version = loose::number_or(contract, "version", 0);
     parsed.height = loose::number_or(contract, "height", 0);
     parsed.is_retired = contract.find("retired") != nullptr;
+    parsed.has_parts = contract::has_parts(contract);
     // In an answer of the API, `source` is the text.
     parsed.source_id =
         loose::text_or_empty(contract, contract.find("source_id") ? "source_id" : "source");

@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "lang/compiler.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/catalog.hpp"
 #include "registers/register_json.hpp"
 
@@ -142,9 +143,15 @@ TEST(ParsedRegister, stays_small_if_a_description_repeats_a_long_text) {
 }
 
 TEST(ParsedRegister, is_shared_by_all_readers_of_one_version) {
-    const std::string record = R"({"name":"shared","version":1})";
-    EXPECT_EQ(share_register(record), share_register(std::string{record}));
-    EXPECT_EQ(share_register(R"({"name":"shared","version":2})")->version, 2);
+    const ledger::State empty;
+    ledger::Overlay records{&empty};
+    const auto find_version = [&](int version) {
+        records.put(ledger::contract_key("shared"),
+                    base::Json::object({{"name", "shared"}, {"version", version}}));
+        return find_register(records, "shared");
+    };
+    EXPECT_EQ(find_version(1), find_version(1));
+    EXPECT_EQ(find_version(2)->version, 2);
 }
 
 }  // namespace registers
