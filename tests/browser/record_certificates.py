@@ -120,7 +120,7 @@ wait_until_final(node, anna)
 
 # The site has no secret, and a second run changes nothing.
 assert publish()["issued"] == 4
-assert publish() == {"issued": 4, "outdated": 0, "withdrawn": 0, "written": 0, "deleted": 0}
+assert (again := publish()) == {"issued": 4, "outdated": 0, "withdrawn": 0, "written": 0, "deleted": 0}, again
 page.see("Can be checked")
 everything = "".join(file.name + file.read_text() for file in site.folder.glob("*.*") if file.is_file())
 assert not any(secret in everything for secret in ("Brewery", link[-43:]))

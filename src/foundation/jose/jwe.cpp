@@ -33,8 +33,6 @@ constexpr std::size_t kTagSize = 16;
 constexpr std::size_t kSaltSize = 16;
 constexpr std::size_t kSaltSizeMin = 8;  // RFC 7518 section 4.8.1.1
 constexpr std::size_t kSaltSizeMax = 64;
-/// Key files have about 3 kB.
-constexpr std::size_t kJweBytesMax = 64 * 1024;
 
 /// PBKDF2 with HMAC-SHA-512; the salt is UTF8(alg) || 0x00 || p2s (RFC 7518 section 4.8.1.1).
 void derive_key(std::string_view passphrase, std::string_view p2s, int iterations, Secret& key) {
@@ -179,8 +177,9 @@ struct Parts {
     std::string tag;
 };
 
-base::Result<Parts> split(std::string_view jwe, std::size_t wrapped_size = kWrappedSize) {
-    if (jwe.size() > kJweBytesMax || std::ranges::count(jwe, '.') != 4) return Fault::bad_jwe;
+base::Result<Parts> split(std::string_view jwe, std::size_t wrapped_size = kWrappedSize,
+                          std::size_t bytes_max = kJweBytesMax) {
+    if (jwe.size() > bytes_max || std::ranges::count(jwe, '.') != 4) return Fault::bad_jwe;
     const auto header = jwe.substr(0, jwe.find('.'));
     std::array<std::string, 4> parts;
     jwe.remove_prefix(header.size() + 1);
@@ -354,9 +353,10 @@ std::string encrypt_directly(std::string_view plaintext, const Secret& key,
     return write_value_jwe(direct_header(), "", key, random_bytes(kIvSize), plaintext);
 }
 
-base::Result<std::string> decrypt_directly(std::string_view jwe, const Secret& key) {
+base::Result<std::string> decrypt_directly(std::string_view jwe, const Secret& key,
+                                           std::size_t bytes_max) {
     JOT_ASSERT(key.bytes.size() == kKeySize);
-    const auto parts = split(jwe, 0);
+    const auto parts = split(jwe, 0, bytes_max);
     if (!parts || members_of(*parts) != direct_header()) return Fault::bad_jwe;
     return read_value_jwe(*parts, key);
 }

@@ -12,13 +12,17 @@
 
 namespace jose {
 
+/// Key files have about 3 kB.
+inline constexpr std::size_t kJweBytesMax = 64 * 1024;
+
 /// Returns this number of cryptographically secure random bytes.
 using RandomBytes = std::function<std::string(std::size_t)>;
 
 /// With the algorithm `dir` (RFC 7518 section 4.5).  Requires: the key has 32 bytes.
 std::string encrypt_directly(std::string_view plaintext, const Secret& key,
                              const RandomBytes& random_bytes);
-base::Result<std::string> decrypt_directly(std::string_view jwe, const Secret& key);
+base::Result<std::string> decrypt_directly(std::string_view jwe, const Secret& key,
+                                           std::size_t bytes_max = kJweBytesMax);
 
 /// Returns the public JWK (RFC 8037) of a private X25519 key of 32 bytes.
 base::Json agreement_jwk(const Secret& private_key);

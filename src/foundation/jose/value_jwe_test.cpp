@@ -32,9 +32,18 @@ TEST_F(ValueJwe, opens_only_with_its_key_and_its_algorithm) {
     EXPECT_FALSE(decrypt_as_recipient(direct, key));
 }
 
+TEST_F(ValueJwe, opens_a_large_text_only_for_a_caller_who_expects_one) {
+    const std::string text(kJweBytesMax, 'x');
+    const auto large = encrypt_directly(text, key, random);
+    EXPECT_FALSE(decrypt_directly(large, key));
+    EXPECT_EQ(decrypt_directly(large, key, large.size()).value_or(""), text);
+}
+
 TEST_F(ValueJwe, refuses_any_changed_or_missing_character) {
-    for (const auto& [jwe, decrypt] :
-         {std::pair{direct, &decrypt_directly}, {agreed, &decrypt_as_recipient}})
+    const auto decrypt = [](const std::string& jwe, const Secret& secret) {
+        return decrypt_directly(jwe, secret) || decrypt_as_recipient(jwe, secret);
+    };
+    for (const auto& jwe : {direct, agreed})
         for (std::size_t at = 0; at < jwe.size(); ++at) {
             auto changed = jwe;
             changed[at] = jwe[at] == 'A' ? 'B' : 'A';

@@ -154,7 +154,8 @@ void Publication::read(const std::string& collection, const RecordSelection& sel
 }
 
 std::string Publication::read_credential(const CredentialFile& file) const {
-    return jose::decrypt_directly(directory_.read(file.name), jose::Secret{file.key}).value_or("");
+    const auto jwe = directory_.read(file.name);  // which has its own limit
+    return jose::decrypt_directly(jwe, jose::Secret{file.key}, jwe.size()).value_or("");
 }
 
 void Publication::write_credential(const CredentialFile& file, const std::string& credential) {
