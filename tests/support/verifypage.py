@@ -21,22 +21,22 @@ require("readline").createInterface({input: process.stdin}).on("line", (line) =>
     });
 });
 """
-SCRIPT = FOLDER / "verify_page.cjs"
 
 
 @functools.cache
-def start_page():
-    page = (TESTS.parent / "web/verify.html").read_text()
+def start_page(sources=TESTS.parent):
+    page = (sources / "web/verify.html").read_text()
+    file = FOLDER / f"verify_page_{sources.name}.cjs"
     (script,) = re.findall(r"<script>(.*?)</script>", page, re.S)
     # Node.js 18 has WebCrypto only in a module.
-    SCRIPT.write_text('globalThis.crypto ??= require("crypto").webcrypto;\n' + script + RUN)
-    return subprocess.Popen(["node", SCRIPT], env=ENV, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+    file.write_text('globalThis.crypto ??= require("crypto").webcrypto;\n' + script + RUN)
+    return subprocess.Popen(["node", file], env=ENV, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
 
-def verify_in_page(file, known, **options):
+def verify_in_page(file, known, sources=TESTS.parent, **options):
     """`known` is the network id or HEIGHT.ID.  Returns what the proof shows, or the reason as a text if the page
     refuses it.  For a statement, it returns the report, and the options are the files `earlier` and `authority`."""
-    process = start_page()
+    process = start_page(sources)
     files = {name: str(path) for name, path in options.items() if path}
     print(json.dumps([str(file), known, files]), file=process.stdin, flush=True)
     answer = process.stdout.readline()

@@ -9,7 +9,7 @@ export const isProtocolAction = (name) => ["approve_change", "evidence", "propos
   "contract.upload", "organisation.appoint", "organisation.confirm", "organisation.create",
   "organisation.grant", "organisation.leave", "organisation.resume", "organisation.suspend",
   "staff.add", "staff.restore", "staff.revoke", "staff.set_manager", "staff.set_roles",
-  "organisation.accept", "organisation.cancel",
+  "organisation.accept", "organisation.cancel", "contract.discard",
 ].includes(name);
 
 /** @param {string[]} roles */

@@ -8,7 +8,7 @@ import {isObject} from "./encoding.js";
 import {findGeneratedUpdate} from "./generated_update.js";
 import {ignoreAbsent, prepareDryRun} from "./readers.js";
 import {omitRepeatedValues} from "./repeated_values.js";
-import {apiPath} from "./transport.js";
+import {functionPath} from "./transport.js";
 
 /** @param {Action} call */
 const hasReadRecord = ({record}) => isObject(record) && "revision" in record;
@@ -20,7 +20,7 @@ const hasReadRecord = ({record}) => isObject(record) && "revision" in record;
  */
 async function adaptCalls(client, name, calls) {
   /** @type {LedgerFunction | undefined} */
-  const called = await client.request(apiPath("functions", name)).catch(ignoreAbsent);
+  const called = await client.request(functionPath(name)).catch(ignoreAbsent);
   if (!called) return []; // A dry run explains an unknown function better.
   const own = calls.filter((call) => call.action === name);
   const update = own.some(hasReadRecord) && (await findGeneratedUpdate(client, called));

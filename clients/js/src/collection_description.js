@@ -80,6 +80,8 @@ export class CollectionDescription {
   #successors = new Map();
   /** The record of the contract, which also has the labels. @type {any} */
   contract;
+  /** Each record that has described the collection, the oldest first. @type {any[]} */
+  versions = [];
   /** @type {{height: number, seconds: number}[]} */
   periods = [];
   /** By member. `since` is a height. @type {Map<string, {text: string, since: number}>} */
@@ -94,6 +96,7 @@ export class CollectionDescription {
       this.periods.push({height, seconds: readPeriod(entryIn(value))});
       if (value.height < this.contract?.height) continue;
       this.contract = value;
+      this.versions.push(value);
       this.#addVersion(value.height, entryIn(value));
     }
     /** The description itself. */

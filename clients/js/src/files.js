@@ -20,7 +20,7 @@ import {
   isFile,
 } from "./file_values.js";
 import {isRestricted} from "./schema.js";
-import {apiPath} from "./transport.js";
+import {apiPath, functionPath} from "./transport.js";
 
 const FILE_BYTES_MAX = 2_000_000_000;
 const NAME_BYTES_MAX = 255;
@@ -56,7 +56,7 @@ async function checkOrganisation(client, readers) {
  */
 async function checkArgument(client, {action, argument = "", readers = [], signal}, file) {
   /** @type {T.LedgerFunction} */
-  const {params} = await client.request(apiPath("functions", String(action)), {signal});
+  const {params} = await client.request(functionPath(String(action)), {signal});
   const path = argument.split(".");
   /** @type {T.Schema | undefined} */
   let schema = params;

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The action `update` of a collection (docs/CONTRACTS.md, "Generated actions").
 /** @import {Client} from "./client.js" */
-/** @import {LedgerFunction, Schema} from "./types.js" */
+/** @import {Contract, LedgerFunction, Schema} from "./types.js" */
 import {findDigests} from "./disclosures.js";
 import {hashText, toBytes} from "./encoding.js";
 import {isSameValue} from "./private_value.js";
-import {apiPath} from "./transport.js";
 
 const RECORD_KEY_BYTES_MAX = 128;
 
@@ -86,10 +85,23 @@ export class GeneratedUpdate {
   }
 }
 
+/**
+ * Returns the contracts that may describe a collection.  A node of release 0.6.0 answers with all.
+ * @param {Client} client @param {string} collection @returns {Promise<Contract[]>}
+ */
+export const requestContractsOf = async (client, collection) =>
+  (await client.request(`/v1/contracts?collection=${encodeURIComponent(collection)}`)).contracts;
+
 /** Returns nothing for any other function. @param {Client} client @param {LedgerFunction} called */
 export async function findGeneratedUpdate(client, called) {
-  if (!called.contract?.name) return undefined;
-  const contract = await client.request(apiPath("contracts", called.contract.name));
-  const {verb, collection} = contract.description?.actions?.[called.name] ?? {};
-  return verb === "update" ? new GeneratedUpdate(collection, contract, called.params) : undefined;
+  const owner = called.contract?.name;
+  for (const used of owner ? called.collections : []) {
+    const contract = (await requestContractsOf(client, used)).find(({name}) => name === owner);
+    const action = Object(contract?.description).actions?.[called.name];
+    if (contract && action)
+      return action.verb === "update"
+        ? new GeneratedUpdate(action.collection, contract, called.params)
+        : undefined;
+  }
+  return undefined;
 }

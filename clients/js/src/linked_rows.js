@@ -60,10 +60,14 @@ export function fitsOneProof({contract}, sources, find) {
       return [name, schema && privateSchema(schema) ? SEALED : value];
     }),
   );
+  // In a contract in parts, each further collection needs its owner and its part.
+  const further = partOf(contract, "parts")
+    ? new Set(sources.map((one) => one.collection)).size - 1
+    : 0;
   return (
-    distinct.size <= SOURCES_MAX &&
+    distinct.size + 2 * further <= SOURCES_MAX &&
     // `jotchain site` also escapes these characters.
-    query.replace(/[!'()*]/g, "%00").length <= QUERY_BYTES_MAX &&
+    query.replace(/[!'()*]/g, "%00").length + 256 * further <= QUERY_BYTES_MAX &&
     toBytes(JSON.stringify(stored)).length <= RECORD_BYTES_MAX
   );
 }

@@ -6,15 +6,15 @@
 /** @import {Action, FollowOptions, Schema, SubmitOptions} from "./types.js" */
 import {ApiError, ArgumentError, InputError} from "./errors.js";
 import {fileLimits} from "./file_values.js";
-import {GeneratedUpdate} from "./generated_update.js";
+import {GeneratedUpdate, requestContractsOf} from "./generated_update.js";
 import {hasPrivatePart} from "./private_parts.js";
 import {isEmptyCell} from "./private_value.js";
 import {privateSchema} from "./schema.js";
-import {apiPath} from "./transport.js";
+import {apiPath, functionPath} from "./transport.js";
 
 /** @param {Client} client @param {string} collection */
 async function findAction(client, collection) {
-  for (const contract of await client.contracts()) {
+  for (const contract of await requestContractsOf(client, collection)) {
     for (const [action, about] of Object.entries(Object(contract.description).actions ?? {}))
       if (!contract.retired && about.verb === "update" && about.collection === collection)
         return {action, contract};
@@ -101,7 +101,7 @@ function followRenames(update, changes) {
  */
 export async function prepareUpdate(client, collection, key, changes, {reason} = {}) {
   const {action, contract} = await findAction(client, collection);
-  const {params} = await client.request(apiPath("functions", action));
+  const {params} = await client.request(functionPath(action));
   const update = new GeneratedUpdate(collection, contract, params);
   const stored = await client.record(collection, key);
   if (!stored) throw new InputError(`The collection ${collection} has no record ${key}.`);

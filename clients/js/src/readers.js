@@ -6,7 +6,7 @@ import {isProtocolAction} from "./actions.js";
 import {isObject} from "./encoding.js";
 import {NewReadersError, WrongOrganisationError, isAbsent} from "./errors.js";
 import {READERS, Sealer, findArgument, isRestricted, listReaderSources} from "./schema.js";
-import {apiPath} from "./transport.js";
+import {functionPath} from "./transport.js";
 
 /** @param {unknown} error @returns {undefined} */
 export function ignoreAbsent(error) {
@@ -16,7 +16,7 @@ export function ignoreAbsent(error) {
 /** @param {Client} client @param {Action} call */
 async function hasRestrictedValues(client, {action, ...values}) {
   if (isProtocolAction(action)) return false;
-  const {params} = await client.request(apiPath("functions", action));
+  const {params} = await client.request(functionPath(action));
   const sealer = new Sealer();
   if (isRestricted(params)) await sealer.seal(params, values);
   return sealer.disclosures.length > 0;
@@ -79,7 +79,7 @@ export async function prepareDryRun(client, sender, actions) {
         async (name) =>
           /** @type {const} */ ([
             name,
-            (await client.request(apiPath("functions", name)).catch(ignoreAbsent))?.params,
+            (await client.request(functionPath(name)).catch(ignoreAbsent))?.params,
           ]),
       ),
     ),

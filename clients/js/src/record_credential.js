@@ -11,6 +11,7 @@ import {findDigests} from "./disclosures.js";
 import {decodeJson, isObject} from "./encoding.js";
 import {verify} from "./errors.js";
 import {hasValidRows} from "./linked_rows.js";
+import {ProvenContract} from "./proven_contract.js";
 import {computeShownFormulas} from "./shown_formulas.js";
 import {hashShownValues, readShownValues} from "./shown_values.js";
 import {isSignedBy, signingInput, thumbprint} from "./tokens.js";
@@ -46,6 +47,13 @@ class ProvenRecords {
     const value = this.find(collection, key);
     verify(isObject(value), `A record of ${collection} does not exist.`);
     return value;
+  }
+
+  /** Leaves out the records that the proof shows to be absent. @param {string} collection */
+  listKeys(collection) {
+    return this.#records.flatMap((one) =>
+      one.collection === collection && one.value ? one.key : [],
+    );
   }
 
   /** @param {string} kid */
@@ -115,8 +123,8 @@ export async function verifyRecordCredential(credential, trust) {
   const proven = await verifyFromPins(proof, trust);
   const records = new ProvenRecords(proven);
   const collection = vct.split(":").at(-1);
-  const {contract} = records.get("epochs", `collection.${collection}`);
-  const kind = readCertificateKind(records.get("epochs", `contract.${contract}`), collection);
+  const contract = new ProvenContract(records, collection);
+  const kind = readCertificateKind(contract.description, collection);
   verify(kind, "The registered contract does not declare this certificate.");
 
   const issued = /** @type {T.IssuedRecord} */ (records.get(kind.issued, id));
@@ -124,7 +132,11 @@ export async function verifyRecordCredential(credential, trust) {
     issued.state === "issued" && Array.isArray(issued.members),
     "The certificate is not issued.",
   );
-  const find = records.find.bind(records);
+  /** @param {string} table @param {string} key */
+  function find(table, key) {
+    contract.requireDescribed(table);
+    return records.find(table, key);
+  }
   verify(hasValidRows(kind, issued, find), "A row does not belong to the certificate.");
   const values = readShownValues(kind, issued, find, stated);
   verify(

@@ -10,7 +10,7 @@ import {findGeneratedUpdate} from "./generated_update.js";
 import {isSameValue} from "./private_value.js";
 import {findOrganisation, hasPrivateValues} from "./readers.js";
 import {READERS, findArgument, isRestricted, listReaderSources} from "./schema.js";
-import {apiPath} from "./transport.js";
+import {apiPath, functionPath} from "./transport.js";
 
 /** The node limits the size of a request. */
 const KEY_CHARACTERS_MAX = 3_000;
@@ -80,7 +80,7 @@ function omitInCall(params, call, {stored, shown, items}, named) {
  * @returns {Promise<[Action, Action][]>}
  */
 async function omitInCalls(client, sender, name, calls) {
-  const called = await client.request(apiPath("functions", name));
+  const called = await client.request(functionPath(name));
   const {params} = called;
   const own = calls.filter(
     (call) => call.action === name && hasPrivateValues(params, {record: call.record}),

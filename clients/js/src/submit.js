@@ -19,7 +19,7 @@ import {findRival} from "./rivals.js";
 import {READERS, Sealer} from "./schema.js";
 import {CLOCK_TOLERANCE_SECONDS, nowSeconds} from "./time.js";
 import {signingInput} from "./tokens.js";
-import {apiPath} from "./transport.js";
+import {apiPath, functionPath} from "./transport.js";
 
 const ACTIONS_MAX = 64;
 const LIFETIME_SECONDS = 86_400;
@@ -50,7 +50,7 @@ export async function sealEach(client, sender, actions, options) {
   const {functions: expected = [], acceptNewReaders} = options;
   /** @param {string} name */
   const requestSchema = async (name) => {
-    const called = await client.request(apiPath("functions", name));
+    const called = await client.request(functionPath(name));
     if (expected.some((one) => one.name === name && one.version !== called.version))
       throw new FunctionChangedError(`The function ${name} now has version ${called.version}.`);
     if (!acceptNewReaders) await checkReaders(client, sender, called);

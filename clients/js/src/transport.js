@@ -18,6 +18,9 @@ export function apiPath(...parts) {
   return `/v1/${parts.map(encodeURIComponent).join("/")}`;
 }
 
+/** The source of a large contract would be most of the answer. @param {string} name */
+export const functionPath = (name) => `${apiPath("functions", name)}?source=false`;
+
 /** @param {Record<string, unknown>} query */
 function formatQuery(query) {
   const pairs = Object.entries(query).flatMap(([name, values]) => [values ?? []].flat()

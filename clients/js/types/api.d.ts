@@ -249,8 +249,10 @@ export interface components {
             sentences: string[];
             version?: number;
             source_id?: components["schemas"]["Hash"];
-            /** @description The key of the source in the collection `epochs`. */
+            /** @description The key of the source in the collection `epochs`. A contract in parts has none. */
             source_key?: string;
+            /** @description The keys of the records in `epochs` whose `source`, or `part.source`, together give the source. */
+            source_keys?: string[];
             /** @description The source gives exactly this contract. */
             verified?: boolean;
         };
@@ -390,8 +392,11 @@ export interface components {
             } & {
                 [key: string]: unknown;
             };
-            /** @description The payloads of the function tokens, without `iat`. */
+            /** @description The payloads of the function tokens, without `iat`. It is empty if the draft has `uploads`. */
             functions: Record<string, unknown>[];
+            /** @description With `signer`, for a contract in parts: the actions that must come before its registration. `contract` is then the whole payload without `iat`. */
+            uploads?: components["schemas"]["Action"][];
+            register?: components["schemas"]["Register"];
             coded_sentences?: components["schemas"]["CodedTexts"];
             /** @description All differences from the registered version. */
             sentences: string[];
@@ -410,7 +415,7 @@ export interface components {
              * @description `correct` makes only the corrections that each edit includes. HTTP.md describes the others.
              * @enum {string}
              */
-            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone";
+            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone" | "set_group";
             collection: string;
             /** @description The one that changes. */
             member?: string;
@@ -419,7 +424,7 @@ export interface components {
             /** @description The label in this language changes too. */
             language?: string;
             /** @enum {string} */
-            type?: "string" | "text" | "int" | "decimal" | "date" | "bool" | "choice" | "ref" | "file" | "time" | "organisation" | "wallet";
+            type?: "string" | "text" | "int" | "decimal" | "date" | "bool" | "choice" | "ref" | "file" | "time" | "organisation" | "wallet" | "email";
             decimals?: number;
             choices?: string[];
             /** @description The collection of a `ref`. */
@@ -468,6 +473,8 @@ export interface components {
             text: string;
             message: string;
             hint: string;
+            /** @description The source would compile for this protocol version. */
+            needs_protocol?: number;
         };
         DesignGrant: {
             wallet: string;
@@ -588,9 +595,13 @@ export interface components {
             edits?: components["schemas"]["DesignEdit"][];
             /** @description That of `formulas` in the answer. */
             language?: string;
-            /** @description The roles that up to 100 wallets are to get. The refusal `too_many_roles` names one that would have more than 16. */
+            /** @description The roles that up to 100 wallets are to get. The refusal `too_many_roles` names one that would have too many. */
             grants?: components["schemas"]["DesignGrant"][];
-            /** @description A built-in template with one contract. Pass either this member alone, or `source`. */
+            /** @description The id of the wallet that would register it. With it, the draft of a contract in parts has `uploads`. */
+            signer?: string;
+            /** @description With it, the draft has `register`, whose labels are in this language. */
+            labels?: string;
+            /** @description A built-in template with one contract. It replaces `source`, and takes only `signer` and `labels`. */
             template?: string;
         };
         /**
@@ -2203,6 +2214,8 @@ export interface components {
             /** @description The name of one record. */
             singular: string;
             singular_label: string;
+            /** @description The name of the group of tables in which it stands. */
+            menu_group?: string;
             /** @description No record has other columns, and its actions are generated. */
             declared: boolean;
             hidden: boolean;
@@ -2256,12 +2269,17 @@ export interface components {
             description?: Record<string, unknown>;
             /** @description Roles of its actions for any owner. Giving them needs approval. */
             powerful_roles?: string[];
+            /** @description The ids of the description parts from which the node has joined it. */
+            parts?: components["schemas"]["Hash"][];
             /** @description It has known faults from its template, or from the compiler of release 0.4.0. The list leaves this out. */
             needs_correction?: boolean;
             source_id: components["schemas"]["Hash"];
             source?: string;
             height: components["schemas"]["Height"];
             retired?: components["schemas"]["Height"];
+        };
+        UploadedParts: {
+            parts: components["schemas"]["Hash"][];
         };
         RegisteredWallet: {
             id: components["schemas"]["Thumbprint"];
@@ -3336,6 +3354,7 @@ export type RegisterStep = components['schemas']['RegisterStep'];
 export type RegisterTable = components['schemas']['RegisterTable'];
 export type RegisterView = components['schemas']['RegisterView'];
 export type RegisteredContract = components['schemas']['RegisteredContract'];
+export type UploadedParts = components['schemas']['UploadedParts'];
 export type RegisteredWallet = components['schemas']['RegisteredWallet'];
 export type ReorgEvent = components['schemas']['ReorgEvent'];
 export type RuleFailure = components['schemas']['RuleFailure'];

@@ -3,6 +3,8 @@ export class CollectionDescription {
     constructor(name?: string, bodies?: any[]);
     /** The record of the contract, which also has the labels. @type {any} */
     contract: any;
+    /** Each record that has described the collection, the oldest first. @type {any[]} */
+    versions: any[];
     /** @type {{height: number, seconds: number}[]} */
     periods: {
         height: number;

@@ -38,7 +38,9 @@ export class GeneratedUpdate {
     stripRecord(client: Client, record: Members): Promise<Members>;
     #private;
 }
+export function requestContractsOf(client: Client, collection: string): Promise<Contract[]>;
 export type Members = Record<string, any>;
 import type { Client } from "./client.js";
 import type { LedgerFunction } from "./types.js";
 import type { Schema } from "./types.js";
+import type { Contract } from "./types.js";

@@ -3,6 +3,7 @@ export function apiPath(...parts: string[]): string;
 /** @param {string} text */
 export function parseAnswer(text: string): any;
 export function fitsInPath(part: string): boolean;
+export function functionPath(name: string): string;
 /** Sends requests to one origin.  It follows no redirects, so credentials stay there. */
 export class Transport {
     /** @param {string} url @param {ClientOptions} options */

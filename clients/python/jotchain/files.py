@@ -10,7 +10,7 @@ from typing import Any, BinaryIO
 
 from .errors import ApiError, ArgumentError, InputError, NetworkError, WrongOrganisationError, verify
 from .schema import READERS
-from .transport import api_path
+from .transport import api_path, function_path
 
 ROOT = "@file"
 # Not every Python knows these.
@@ -69,7 +69,7 @@ def upload(client: Any, wallet: str, path: Path, *, action: str | None = None, a
     if not (size := file.stat().st_size) or not file.is_file():
         raise InputError(f"{file} is empty or not a regular file, so it cannot be attached.")
     if action:
-        params = client.request(api_path("functions", action))["params"]
+        params = client.request(function_path(action))["params"]
         private = _check_argument(params, argument, size, media_type)
         if private and READERS in params["properties"]:
             _check_organisation(client, wallet, readers)

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The action `update` of a collection (docs/CONTRACTS.md, "Generated actions")."""
 from typing import Any, NamedTuple
+from urllib.parse import quote
 
 from .disclosures import find_digests
 from .encoding import canonical_json, sha256
-from .transport import api_path
 
 RECORD_KEY_BYTES_MAX = 128
 
@@ -51,13 +51,19 @@ class GeneratedUpdate(NamedTuple):
         return {**self.entry.get("defaults", {}), **self.rename(stored or {})}
 
 
+def request_contracts_of(client: Any, collection: str) -> list[Document]:
+    """Returns the contracts that may describe a collection.  A node of release 0.6.0 answers with all."""
+    return list(client.request("/v1/contracts?collection=" + quote(collection, safe=""))["contracts"])
+
+
 def find_generated_update(client: Any, function: Document) -> GeneratedUpdate | None:
     """Returns None for any other function."""
-    if "name" not in function.get("contract", {}):
-        return None
-    contract = client.request(api_path("contracts", function["contract"]["name"]))
-    action = contract.get("description", {}).get("actions", {}).get(function["name"], {})
-    if action.get("verb") != "update":
-        return None
-    collection = action["collection"]
-    return GeneratedUpdate(collection, contract["collections"][collection], function["params"]["properties"]["record"])
+    owner = function.get("contract", {}).get("name")
+    for used in function["collections"] if owner else []:
+        contract: Document = next((one for one in request_contracts_of(client, used) if one["name"] == owner), {})
+        if action := contract.get("description", {}).get("actions", {}).get(function["name"]):
+            if action.get("verb") != "update":
+                return None
+            return GeneratedUpdate(action["collection"], contract["collections"][action["collection"]],
+                                   function["params"]["properties"]["record"])
+    return None

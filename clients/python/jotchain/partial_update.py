@@ -5,17 +5,17 @@ from http import HTTPStatus
 from typing import Any
 
 from .errors import ApiError, ArgumentError, InputError
-from .generated_update import Document, GeneratedUpdate
+from .generated_update import Document, GeneratedUpdate, request_contracts_of
 from .schema import find_private_schema
-from .transport import api_path
+from .transport import api_path, function_path
 
 
 def _find_update(client: Any, collection: str) -> tuple[str, str, GeneratedUpdate]:
     """Also returns the names of the contract and of the action."""
-    for contract in client.contracts():
+    for contract in request_contracts_of(client, collection):
         for name, action in contract.get("description", {}).get("actions", {}).items():
             if "retired" not in contract and (action.get("verb"), action.get("collection")) == ("update", collection):
-                schema = client.request(api_path("functions", name))["params"]["properties"]["record"]
+                schema = client.request(function_path(name))["params"]["properties"]["record"]
                 entry = contract["collections"][collection]
                 return contract["name"], name, GeneratedUpdate(collection, entry, schema)
     raise InputError(f"No contract has a generated update for {collection}. Check the name, or use `submit`.")

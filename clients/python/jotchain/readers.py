@@ -7,13 +7,13 @@ from typing import Any
 from .errors import ApiError, NewReadersError, WrongOrganisationError
 from .schema import READERS, Sealer
 from .transactions import PROTOCOL_ACTIONS
-from .transport import api_path
+from .transport import api_path, function_path
 
 
 def _has_restricted_values(client: Any, call: dict[str, Any]) -> bool:
     if call["action"] in PROTOCOL_ACTIONS:
         return False
-    schema, sealer = client.request(api_path("functions", call["action"]))["params"], Sealer()
+    schema, sealer = client.request(function_path(call["action"]))["params"], Sealer()
     if READERS in schema.get("properties", {}):
         sealer.seal(schema, {name: value for name, value in call.items() if name != "action"})
     return bool(sealer.disclosures)
@@ -94,7 +94,7 @@ def add_declared_readers(client: Any, sender: str, actions: Sequence[dict[str, A
 def check_readers(client: Any, actions: Iterable[dict[str, Any]]) -> None:
     """Raises NewReadersError if staff may rely on an earlier version, which kept arguments within an organisation."""
     for name in sorted({call["action"] for call in actions}.difference(PROTOCOL_ACTIONS)):
-        opened = client.request(api_path("functions", name)).get("opened", {})
+        opened = client.request(function_path(name)).get("opened", {})
         if opened.get("restricted"):
             raise NewReadersError(f"In version {opened['version']} of {name}, only your organisation and those that "
                                   f"you named could read {', '.join(opened['arguments'])}. Now others can, so nothing "

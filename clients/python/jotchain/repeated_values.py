@@ -12,7 +12,7 @@ from .errors import ApiError, ArgumentError, SignedOutError
 from .generated_update import Document, find_generated_update
 from .readers import changes_readers, has_private_values
 from .schema import READERS, Sealer
-from .transport import api_path
+from .transport import api_path, function_path
 
 KEY_CHARACTERS_MAX = 3_000  # The node limits the size of a request.
 
@@ -53,7 +53,7 @@ def _omit_in_call(params: Document, call: Document, record: _Record, named: list
 
 
 def _omit_in_calls(client: Any, sender: str, name: str, calls: list[Document]) -> None:
-    function = client.request(api_path("functions", name))
+    function = client.request(function_path(name))
     params = function["params"]
     calls = [call for call in calls if has_private_values(params, {"record": call["record"]})]
     if not calls or not (update := find_generated_update(client, function)):

@@ -11,7 +11,7 @@ from .errors import (ApiError, ArgumentError, InputError, JotchainError, LostErr
                      SignedOutError, UnconfirmedError, VerificationError)
 from .outcome import decide_outcome
 from .schema import Sealer
-from .transport import api_path
+from .transport import api_path, function_path
 
 ACTIONS_MAX = 64
 POLL_SECONDS = 0.2
@@ -22,7 +22,7 @@ PROTOCOL_ACTIONS = {"approve_change", "evidence", "propose_change", "register_fu
                     "organisation.appoint", "organisation.confirm", "organisation.create", "organisation.grant",
                     "organisation.leave", "organisation.resume", "organisation.suspend", "staff.add", "staff.restore",
                     "staff.revoke", "staff.set_manager", "staff.set_roles", "organisation.accept",
-                    "organisation.cancel"}
+                    "organisation.cancel", "contract.discard"}
 
 
 def _check_proposal(proposal):
@@ -37,7 +37,7 @@ def _check_proposal(proposal):
 
 def cache_functions(client: Any) -> Callable[[str], dict[str, Any]]:
     """Use the result for one transaction only, because a new version can make an argument private."""
-    return functools.cache(lambda name: client.request(api_path("functions", name)))
+    return functools.cache(lambda name: client.request(function_path(name)))
 
 
 def seal_actions(client, actions, function_of=None):

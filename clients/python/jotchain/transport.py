@@ -23,6 +23,11 @@ def api_path(*parts):
     return "/v1/" + "/".join(quote(part, safe="") for part in parts)
 
 
+def function_path(name: str) -> str:
+    """The source of a large contract would be most of the answer."""
+    return api_path("functions", name) + "?source=false"
+
+
 def backoff_seconds(failures):
     """The pause is random, so that clients do not all return at once."""
     return 2 ** min(failures, 4) / 4 * random.uniform(1, 2)

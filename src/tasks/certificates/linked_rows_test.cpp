@@ -191,7 +191,7 @@ TEST(LinkedRows, must_fit_one_proof) {
         ShownContent content;
         for (int i = 0; i < count; ++i)
             content.sources.try_emplace({"flights", fmt::format("{:0{}}", i, key_bytes)});
-        return fits_one_proof(content);
+        return fits_one_proof(content, false);
     };
     EXPECT_TRUE(fits(249, 40));
     EXPECT_FALSE(fits(250, 3));

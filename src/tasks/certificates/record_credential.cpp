@@ -17,7 +17,7 @@
 #include "client/proofs.hpp"
 #include "contract/formats.hpp"
 #include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 
 namespace certificates {
 
@@ -26,16 +26,20 @@ using base::Json;
 
 namespace {
 
+std::set<std::string> list_read_collections(const DeclaredCertificate& declared,
+                                            const ShownContent& content) {
+    std::set collections{declared.collection()};
+    if (!declared.row_collection().empty()) collections.insert(declared.row_collection());
+    for (const auto& source : content.sources) collections.insert(source.first.collection);
+    return collections;
+}
+
 /// Makes the proof of a credential.  The final records must be those that the publication has read.
 class CredentialProver {
   public:
-    CredentialProver(const Publication& publication, const Site& site)
+    CredentialProver(const Publication& publication, const Site& site, const ShownContent& content)
         : publication_{publication}, site_{site}, declared_{site.declared.value()} {
-        const auto& contract = declared_.contract();
-        expect(ledger::collection_owner_key(declared_.collection()),
-               Json::object({{"contract", contract.name}}), {"contract"});
-        expect(ledger::contract_key(contract.name), Json::object({{"version", contract.version}}),
-               {"version"});
+        add_description(list_read_collections(declared_, content));
         expect(site.key, site.record, {"name", "url"});
         add_signer();
     }
@@ -78,6 +82,27 @@ class CredentialProver {
 
     void add_state(const ledger::RecordKey& key, std::vector<std::string> members) {
         expect(key, publication_.node().get(record_path("/v1/state", key)), std::move(members));
+    }
+
+    /// Proves the whole contract, or the parts that describe these collections.
+    void add_description(const std::set<std::string>& collections) {
+        const auto& contract = declared_.contract();
+        const auto head = ledger::contract_key(contract.name);
+        if (!contract.has_parts) {
+            expect(ledger::collection_owner_key(declared_.collection()),
+                   Json::object({{"contract", contract.name}}), {"contract"});
+            return expect(head, Json::object({{"version", contract.version}}), {"version"});
+        }
+        for (const auto& collection : collections) {
+            const auto key = ledger::collection_owner_key(collection);
+            add_state(key, {"contract", "part"});
+            if (const Json* part = expected_.at(key).first.find("part"))
+                expect(ledger::description_part_key(*part->string()),
+                       Json::object({{"name", contract.name}}), {"name"});
+        }
+        if (number_of(publication_.node().get(record_path("/v1/state", head)), "version") !=
+            contract.version)
+            refuse(head, "has just changed");
     }
 
     void add_signer() {
@@ -134,14 +159,20 @@ std::optional<std::int64_t> find_expiry(const Json& issued, const registers::Reg
     return day ? std::optional{declaring.utc_offset.start_of(*day + 1).seconds} : std::nullopt;
 }
 
-bool fits_one_proof(const ShownContent& content) {
+bool fits_one_proof(const ShownContent& content, bool has_parts) {
     // The rest is for the contract, its collection, the site, the certificate and those who sign.
     constexpr std::size_t kSourcesMax = chain::kProofRecordsMax - 7;
     constexpr std::size_t kQueryBytesMax = 14'500;
     std::string query;
-    for (const auto& source : content.sources)
+    std::set<std::string> collections;
+    for (const auto& source : content.sources) {
         query += "&record=" + base::percent_encode(record_name(source.first));
-    return content.sources.size() <= kSourcesMax && query.size() <= kQueryBytesMax;
+        collections.insert(source.first.collection);
+    }
+    // Each further collection needs its owner and its part.
+    const auto further = has_parts && !collections.empty() ? collections.size() - 1 : 0;
+    return content.sources.size() + (2 * further) <= kSourcesMax &&
+           query.size() + (256 * further) <= kQueryBytesMax;
 }
 
 std::string sign_record_credential(const Publication& publication, const Site& site,
@@ -149,7 +180,7 @@ std::string sign_record_credential(const Publication& publication, const Site& s
                                    const SourceRecords& records) {
     const auto& declared = site.declared.value();
     const ledger::RecordKey own{declared.issued_collection(), issued.key};
-    CredentialProver prover{publication, site};
+    CredentialProver prover{publication, site, content};
     prover.expect(own, issued.stored);
     prover.add_wallet(text_of(issued.stored, "issued_by"));
     if (const auto* digest = contract::digest_in(member_of(issued.stored, "shows")))

@@ -17,7 +17,7 @@ std::optional<std::int64_t> find_expiry(const base::Json& issued,
 
 /// Returns whether one request for a proof can name all sources.  clients/js/src/linked_rows.js
 /// applies the same limits before a certificate is issued.
-bool fits_one_proof(const ShownContent& content);
+bool fits_one_proof(const ShownContent& content, bool has_parts);
 
 /// Signs with the wallet of the publication.  `content` is what `issued` shows of `records`.
 /// Throws RefusedError if a record is not final, or if the node has no proof.

@@ -222,7 +222,7 @@ bool RecordPublisher::write_credential(const ListedRecord& issued, const ShownCo
                                        const std::set<std::string>& signers) {
     const auto file = find_credential_file(issued);
     if (!file) return leave_out(issued.key, "Its link is not valid.");
-    if (!fits_one_proof(content))
+    if (!fits_one_proof(content, declared_.contract().has_parts))
         return leave_out(issued.key, "Its records do not fit into one proof.");
     auto credential = publication_.read_credential(*file);
     const auto reveals_key = [this](const auto& source) {
