@@ -5,6 +5,7 @@
 #include <filesystem>
 
 #include "client/clock.hpp"
+#include "client/contracts/upload_plan.hpp"
 #include "client/errors.hpp"
 #include "client/sealing.hpp"
 #include "lang/compiler.hpp"
@@ -18,8 +19,6 @@ using namespace client;
 using base::Json;
 
 namespace {
-
-constexpr std::size_t kTemplateRolesMax = ledger::kRolesMax - 3;  // admin, miner and witness
 
 Source read_template_file(const std::string& file, int generation) {
     if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored))
@@ -39,7 +38,15 @@ std::string sign_template_token(jose::Signer& admin, jose::Typ typ, Json payload
     return jose::sign_token(admin, typ, base::write_json(payload));
 }
 
-void add_contract_actions(const Source& source, jose::Signer& admin, std::vector<Json>& actions) {
+/// Returns the payload of the contract token.
+Json add_part_uploads(const Source& source, std::vector<Json>& actions) {
+    const auto parts = lang::split_contract(source.contract, source.text);
+    for (const Json& part : parts.list()) actions.push_back(make_part_upload(part));
+    return parts.token;
+}
+
+/// Returns the payload of the contract token.
+Json add_whole_uploads(const Source& source, jose::Signer& admin, std::vector<Json>& actions) {
     actions.push_back(Json::object({{"action", "contract.upload"}, {"source", source.text}}));
     std::vector<std::string> ids;
     for (const auto& action : source.contract.actions) {
@@ -48,8 +55,14 @@ void add_contract_actions(const Source& source, jose::Signer& admin, std::vector
         ids.push_back(base::hex(base::sha256(token)));
         actions.push_back(Json::object({{"action", "contract.upload"}, {"token", token}}));
     }
-    const auto token = sign_template_token(
-        admin, jose::Typ::contract, lang::contract_payload(source.contract, source.text, ids));
+    return lang::contract_payload(source.contract, source.text, ids);
+}
+
+void add_contract_actions(const Source& source, jose::Signer& admin, std::vector<Json>& actions) {
+    const auto payload = source.contract.file.has_parts()
+                             ? add_part_uploads(source, actions)
+                             : add_whole_uploads(source, admin, actions);
+    const auto token = sign_template_token(admin, jose::Typ::contract, payload);
     actions.push_back(Json::object({{"action", "contract.register"}, {"token", token}}));
 }
 
@@ -63,12 +76,14 @@ NetworkTemplate::NetworkTemplate(const std::string& name, std::int64_t protocol_
     else
         for (const auto& [path, text] : built_in_->choose_sources(generation))
             sources_.push_back(compile_template(path, text, find_utc_offset(), generation));
-    choose_roles();
+    choose_roles(contract::limit_wallet_roles(protocol_version));
 }
 
-void NetworkTemplate::choose_roles() {
-    const auto give = [this](const std::string& role) {
-        (admin_roles_.size() < kTemplateRolesMax ? admin_roles_ : surplus_roles_).insert(role);
+void NetworkTemplate::choose_roles(contract::RoleLimit limit) {
+    const auto give = [&](const std::string& role) {
+        auto held = admin_roles_;
+        held.insert({"admin", "miner", "witness", role});
+        (limit.allows(held) ? admin_roles_ : surplus_roles_).insert(role);
     };
     for (const auto& source : sources_) all_roles_.merge(find_reader_roles(source.contract.file));
     std::ranges::for_each(all_roles_, give);

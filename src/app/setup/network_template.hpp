@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "client/contract_source.hpp"
+#include "contract/role_limit.hpp"
 #include "jose/jws.hpp"
 #include "ledger/protocol_version.hpp"
 #include "templates/catalog.hpp"
@@ -43,7 +44,7 @@ class NetworkTemplate {
     [[nodiscard]] std::vector<base::Json> sign_registration(jose::Signer& admin) const;
 
   private:
-    void choose_roles();
+    void choose_roles(contract::RoleLimit limit);
 
     std::string name_;
     const templates::BuiltIn* built_in_ = nullptr;

@@ -26,10 +26,10 @@ std::string_view source_of(const char* name) {
     return templates::find_built_in(name)->sources.at(0).text;
 }
 
-NetworkTemplate load_source(const std::string& text) {
+NetworkTemplate load_source(const std::string& text, std::int64_t protocol_version = 4) {
     const TemporaryFolder folder;
     os::write_file(folder / "own.jot", text, 0600);
-    return NetworkTemplate{folder / "own.jot"};
+    return NetworkTemplate{folder / "own.jot", protocol_version};
 }
 
 TEST(NetworkTemplate, calibration_has_at_most_100_lines_without_its_tests) {
@@ -76,8 +76,9 @@ TEST(NetworkTemplate, gives_an_admin_only_the_roles_that_it_lacks) {
     std::string many;
     for (char letter = 'a'; letter < 'p'; ++letter)
         many += std::string{"action do_"} + letter + "() by role_" + letter + " {}\n";
-    EXPECT_THAT(load_source(many).admin_roles(), SizeIs(13));
-    EXPECT_THAT(load_source(many).surplus_roles(), ElementsAre("role_n", "role_o"));
+    EXPECT_THAT(load_source(many).admin_roles(), SizeIs(15));
+    EXPECT_THAT(load_source(many, 3).admin_roles(), SizeIs(13));
+    EXPECT_THAT(load_source(many, 3).surplus_roles(), ElementsAre("role_n", "role_o"));
 }
 
 TEST(NetworkTemplate, says_what_it_needs) {

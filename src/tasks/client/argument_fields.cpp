@@ -75,6 +75,7 @@ std::string describe_value_mistake(Mistake mistake, const Json& schema, const st
         case Mistake::too_many_bytes:
             return path + " is too long. A private value has at most 12,000 bytes as JSON in "
                           "UTF-8, where a letter can need several bytes.";
+        case Mistake::no_email_address:
         case Mistake::skipped_time:
         case Mistake::outside_schema: break;
     }

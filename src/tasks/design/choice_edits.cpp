@@ -11,6 +11,7 @@
 #include "base/json.hpp"
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
+#include "design/names.hpp"
 #include "design/rights/right_edits.hpp"
 #include "registers/labels.hpp"
 
@@ -57,12 +58,8 @@ void replace_retired(EditedCollection& edited, const std::string& name,
 }
 
 /// An empty language means all.
-void add_choice_label(EditedCollection& edited, const std::string& column,
-                      const std::string& choice, const std::string& language,
-                      const std::string& label) {
-    auto& text = edited.text();
-    const auto statement = fmt::format("{}.{}.{}: {};", edited.collection().name, column,
-                                       base::quote_json(choice), base::quote_json(label));
+void add_label_statement(SourceText& text, const std::string& language,
+                         const std::string& statement) {
     const auto declarations = text.list_declarations();
     for (const auto block : declarations)
         if (text.is(block.first, "labels") &&
@@ -73,6 +70,14 @@ void add_choice_label(EditedCollection& edited, const std::string& column,
                    fmt::format("\nlabels {}{{\n    {}\n}}",
                                language.empty() ? "" : base::quote_json(language) + ' ',
                                statement));
+}
+
+void add_choice_label(EditedCollection& edited, const std::string& column,
+                      const std::string& choice, const std::string& language,
+                      const std::string& label) {
+    add_label_statement(edited.text(), language,
+                        fmt::format("{}.{}.{}: {};", edited.collection().name, column,
+                                    base::quote_json(choice), base::quote_json(label)));
 }
 
 bool is_label_of_choice(const SourceText& text, TokenRange entry, const std::string& choice) {
@@ -137,6 +142,24 @@ void apply_change(EditedCollection& edited, const ColourChoice& change) {
                                   : text.replace(entry.last - 1, base::quote_json(label));
     if (!colour.empty())
         add_choice_label(edited, change.column, change.choice, registers::kColourLanguage, label);
+}
+
+void apply_change(EditedCollection& edited, const SetGroup& change) {
+    auto& text = edited.text();
+    const auto& table = edited.collection().name;
+    const auto name = make_label(change.name);
+    for (const auto block : text.list_declarations()) {
+        if (!text.is(block.first, "labels") ||
+            text.at(block.first + 1).text != registers::kGroupLanguage)
+            continue;
+        for (const auto entry : text.list_items(block))
+            if (text.at(entry.first).text == table && text.is(entry.first + 1, ":"))
+                return name.empty() ? text.remove(entry)
+                                    : text.replace(entry.last - 1, base::quote_json(name));
+    }
+    if (!name.empty())
+        add_label_statement(text, registers::kGroupLanguage,
+                            fmt::format("{}: {};", table, base::quote_json(name)));
 }
 
 void apply_change(EditedCollection& edited, const RetireChoice& change) {

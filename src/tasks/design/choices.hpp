@@ -81,6 +81,8 @@ struct Choices {
     AuditChoices audit = {};
     /// Running numbers, formulas and the type `time` need protocol version 3.
     bool has_protocol_3 = false;
+    /// One contract then has room for all sheets.
+    bool has_protocol_4 = false;
     std::string number_label = "No.";  // of a running number
     /// The user sees each list of choices and confirms it, so private columns can get one too.
     bool takes_drop_downs = false;

@@ -212,6 +212,10 @@ struct SetTimeZone {
     std::string name;  // empty for none
 };
 
+struct SetGroup {
+    std::string name;  // of the group of tables; empty for none
+};
+
 /// Makes a version that has only the corrections of corrections.hpp.
 struct NoChange {};
 
@@ -220,7 +224,7 @@ using Change =
                  SetRequired, SetFormula, AddChoices, RenameChoice, ColourChoice, RetireChoice,
                  SetFirstState, AddCheck, RemoveCheck, AddSignOff, SetCertificate, AddView,
                  PublishView, RemoveView, SetForm, RemoveForm, SetRight, SetStep, RemoveStep,
-                 AddTable, CloseTable, CloseAllTables, RemoveTable, SetTimeZone>;
+                 AddTable, CloseTable, CloseAllTables, RemoveTable, SetTimeZone, SetGroup>;
 
 struct Edit {
     std::string table;  // NoChange and SetTimeZone need none

@@ -21,8 +21,6 @@ namespace design {
 
 namespace {
 
-constexpr std::size_t kPrivateColumnsMax = 64;  // of a collection
-
 template <class Enum>
 std::optional<Enum> parse_spelling(const char* option, const std::string& value,
                                    const auto& names) {
@@ -71,8 +69,10 @@ std::string choose_block_title(const SheetSurvey& survey) {
     return survey.sheet;
 }
 
-tables::Remark describe_sheet_limit() {
-    return {"too_many_sheets", "A register can have 15 sheets."};
+tables::Remark describe_sheet_limit(const Choices& choices) {
+    const auto limit = static_cast<std::int64_t>(limit_sheets(choices));
+    return {"too_many_sheets", fmt::format("A register can have {} sheets.", limit),
+            base::Json::object({{"limit", limit}})};
 }
 
 tables::Remark describe_side_block() {
@@ -112,8 +112,8 @@ class FileSurveyor {
         for (const auto& sheet : sheets_) surveys.push_back(survey_sheet(sheet));
         for (auto& block : blocks_) {
             if (block.is_left_out) continue;
-            if (included_ >= kSheetsMax && choices_.of(block.name).is_left_out != false)
-                leave_out(block, describe_sheet_limit());
+            if (included_ >= limit_sheets(choices_) && choices_.of(block.name).is_left_out != false)
+                leave_out(block, describe_sheet_limit(choices_));
             else
                 count_table();
         }
@@ -134,9 +134,10 @@ class FileSurveyor {
 
   private:
     void count_table() {
-        if (++included_ > kSheetsMax)
-            refuse("too_many_sheets",
-                   fmt::format("A register can have {} sheets. Leave some out.", kSheetsMax));
+        if (++included_ <= limit_sheets(choices_)) return;
+        auto remark = describe_sheet_limit(choices_);
+        remark.message += " Leave some out.";
+        throw tables::ImportError{std::move(remark)};
     }
 
     /// If the file is unreadable, `survey_sheet` says why.
@@ -150,10 +151,11 @@ class FileSurveyor {
     SheetSurvey survey_sheet(const sheets::SheetChoice& sheet) {
         SheetSurvey survey{.name = sheet.name, .sheet = sheet.name};
         const auto is_left_out = choices_.of(sheet.name).is_left_out;
-        survey.is_left_out = is_left_out.value_or(sheet.is_hidden || included_ == kSheetsMax);
+        survey.is_left_out =
+            is_left_out.value_or(sheet.is_hidden || included_ == limit_sheets(choices_));
         if (survey.is_left_out && !is_left_out)
             survey.why_left_out = sheet.is_hidden ? tables::Remark{"hidden_sheet", "It is hidden."}
-                                                  : describe_sheet_limit();
+                                                  : describe_sheet_limit(choices_);
         // The user may want only another block of a sheet.
         const bool is_named = std::ranges::any_of(choices_.sheets, [&sheet](const auto& one) {
             return one.first == sheet.name || names_block_of(one.first, sheet.name);
@@ -221,7 +223,9 @@ class FileSurveyor {
                                   "It has no rows below a row with the names of columns."};
         if (chosen.columns.empty() && is_about_workbook(survey, sheets_))
             return tables::Remark{"no_table", "It looks like an index or like notes."};
-        if (chosen.columns.empty() && columns > kPrivateColumnsMax)
+        const auto is_filled = [](const ColumnSurvey& column) { return column.filled > 0; };
+        if (chosen.columns.empty() && columns > kPrivateColumnsMax &&
+            std::cmp_greater(std::ranges::count_if(survey.columns, is_filled), kPrivateColumnsMax))
             return tables::Remark{"too_many_columns", "It has more than 64 columns."};
         const bool may_get_number = choices_.has_protocol_3 && columns > 1;
         if (chosen.columns.empty() && !may_get_number && find_key(survey, chosen).empty())

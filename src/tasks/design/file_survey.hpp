@@ -15,8 +15,14 @@
 
 namespace design {
 
-/// A wallet has at most 16 roles: one to write, and one to read each table.
+/// Before protocol version 4, a wallet has at most 16 roles: one to write, and one to read each
+/// table.
 inline constexpr std::size_t kSheetsMax = 15;
+inline std::size_t limit_sheets(const Choices& choices) {
+    return choices.has_protocol_4 ? 100 : kSheetsMax;
+}
+/// Of a collection.  A sheet with more columns loses its empty ones.
+inline constexpr std::size_t kPrivateColumnsMax = 64;
 inline constexpr std::size_t kSurveyedCellsMax = 10'000'000;
 inline constexpr std::size_t kKeptTextBytesMax = 64 << 20;
 
@@ -73,7 +79,7 @@ struct SheetSurvey {
 void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why);
 
 /// Returns the main table of each sheet, and then the other blocks.
-/// Hidden sheets, and those after the first kSheetsMax, are left out unless the user chooses them.
+/// Hidden sheets, and those beyond `limit_sheets`, are left out unless the user chooses them.
 /// So is a sheet that cannot be read, is too large, can get no key, or is an index or notes, if
 /// another one is a table.  It calls `tick` for each column, which may throw to stop it.  Throws
 /// tables::ImportError.

@@ -14,7 +14,7 @@
 #include "design/blocks/sheet_blocks.hpp"
 #include "design/names.hpp"
 #include "design/proposed_source.hpp"
-#include "lang/contract_size.hpp"
+#include "lang/parts/contract_size.hpp"
 #include "lang/registers/outline.hpp"
 
 namespace design {
@@ -23,6 +23,7 @@ namespace {
 
 constexpr std::size_t kPlannedUsageMax = 800;  // in thousandths
 constexpr std::size_t kNarrowColumnsMax = 24;
+constexpr int kWholeGeneration = lang::choose_generation(3);
 
 using SheetGroup = std::vector<std::size_t>;
 
@@ -53,10 +54,10 @@ std::string write_outline(const Proposal& proposal, std::size_t contracts) {
 
 /// Returns the usage of its contract, or why nobody could register it.
 std::expected<std::size_t, std::string> measure_source(const std::string& source) {
-    const auto compiled = compile_to_fit(source, lang::kGeneration, {});
+    const auto compiled = compile_to_fit(source, kWholeGeneration, {});
     if (!compiled) return std::unexpected{compiled.error()};
     // A contract that has fallen back to older code must not pass it on to other groups.
-    if (compiled->file.generation < lang::kGeneration) return kPlannedUsageMax;
+    if (compiled->file.generation < kWholeGeneration) return kPlannedUsageMax;
     return lang::measure_usage(*compiled, source);
 }
 
@@ -86,6 +87,14 @@ tables::Remark describe_large_group(const Proposal& proposal, const SheetGroup& 
             params};
 }
 
+tables::Remark describe_large_register(const std::string& cause) {
+    return {"register_too_large",
+            fmt::format("The sheets do not fit into a contract: {}. Leave out columns with --omit, "
+                        "or make some public with --public.",
+                        cause),
+            base::Json::object({{"cause", cause}})};
+}
+
 Partition distribute_groups(const Proposal& proposal, const Choices& choices,
                             const std::function<void()>& tick) {
     std::vector<ProposedContract> contracts;
@@ -97,6 +106,12 @@ Partition distribute_groups(const Proposal& proposal, const Choices& choices,
         return write_source(name_part(proposal.contract, part), write_outline(proposal, parts),
                             proposal, group, choices);
     };
+    if (choices.has_protocol_4) {
+        auto source = write(0, 1, proposal.order);
+        if (const auto compiled = compile_to_fit(source, lang::kGeneration, {}); !compiled)
+            return std::unexpected{describe_large_register(compiled.error())};
+        return std::vector{ProposedContract{proposal.contract, proposal.order, std::move(source)}};
+    }
     const auto groups = find_linked_groups(proposal);
     std::vector<std::size_t> usages;
     for (const auto& group : groups | std::views::values) {
@@ -127,7 +142,8 @@ std::expected<lang::Contract, std::string> compile_to_fit(const std::string& sou
         const auto& error = compiled.error().front();
         return std::unexpected{error.message + (error.hint.empty() ? "" : " (" + error.hint + ')')};
     }
-    if (lang::measure_largest_action(*compiled) > lang::kActionBytesMax)
+    if (!compiled->file.has_parts() &&
+        lang::measure_largest_action(*compiled) > lang::kActionBytesMax)
         return std::unexpected{"an action does not fit into a transaction of 64 KiB"};
     return std::move(*compiled);
 }

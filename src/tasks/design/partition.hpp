@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Distributes the sheets of a proposal over contracts.
 //
-// The description of a contract must fit into one transaction, and a reference cannot leave its
-// contract.  So the sheets that references link form a group, the compiler measures each group, and
-// it goes into the first contract that still keeps a fifth free for later changes.  A larger group
-// gets a contract of its own.
+// From protocol version 4 on, they all get one contract.  Before, the description of a contract
+// must fit into one transaction, and a reference cannot leave its contract.  So the sheets that
+// references link form a group, the compiler measures each group, and it goes into the first
+// contract that still keeps a fifth free for later changes.  A larger group gets a contract of its
+// own.
 #pragma once
 #include <cstddef>
 #include <expected>

@@ -38,10 +38,12 @@ void link_sheets(NamedTables& named, std::size_t from, std::size_t to) {
     named[from].second[1].push_back(fmt::format("K{}", to));
 }
 
-Partition partition_audited(const NamedTables& named, bool has_protocol_3 = true) {
+Partition partition_audited(const NamedTables& named, bool has_protocol_3 = true,
+                            bool has_protocol_4 = false) {
     const Choices choices{.title = "Survey",
                           .audit = {.needs_reasons = true, .sign_off = SignOffChoices{"Checked"}},
-                          .has_protocol_3 = has_protocol_3};
+                          .has_protocol_3 = has_protocol_3,
+                          .has_protocol_4 = has_protocol_4};
     const auto surveys = survey_file(make_workbook(named), choices, [] {});
     auto proposal = propose(surveys, choices);
     return partition_register(surveys, proposal, choices, [] {});
@@ -102,14 +104,21 @@ TEST(Partition, names_what_is_too_large_and_the_limit) {
                 testing::ContainsRegex("sheet S with its 65 columns.*about 70 private columns"));
 }
 
+TEST(Partition, gives_one_contract_for_all_sheets_in_protocol_version_4) {
+    const auto contracts =
+        partition_audited(make_wide_sheets(std::vector<int>(17, 6)), true, true).value();
+    ASSERT_EQ(contracts.size(), 1U);
+    EXPECT_EQ(contracts[0].sheets.size(), 17U);
+}
+
 TEST(Partition, gives_a_register_with_a_table_of_64_columns_that_works_as_one) {
     const auto named = make_wide_sheets({63, 2});
     const auto contracts = partition_audited(named).value();
     ASSERT_EQ(contracts.size(), 2U);
-    EXPECT_EQ(lang::compile(contracts[0].source).value().file.generation, lang::kGeneration);
-    const test_node::TestNode node{
-        {.source = contracts[0].source,
-         .users = {{"alice", {"clerk", "reads_site_0", "reads_site_1"}}}}};
+    EXPECT_EQ(lang::compile(contracts[0].source, 4).value().file.generation, 4);
+    const test_node::TestNode node{{.source = contracts[0].source,
+                                    .users = {{"alice", {"clerk", "reads_site_0", "reads_site_1"}}},
+                                    .protocol_version = 3}};
     const auto& founder = node.user("founder");
     const auto& alice = node.user("alice");
     founder.register_source(contracts[1].source);

@@ -144,7 +144,9 @@ class Proposer {
         member.is_key = std::ranges::count(sheets_[sheet].key, index) > 0;
         member.label = make_label(chosen.label.empty() ? survey.header : chosen.label);
         column.is_left_out =
-            chosen.is_left_out || (member.label.empty() && survey.filled == 0 && !member.is_key);
+            chosen.is_left_out ||
+            (survey.filled == 0 && !member.is_key &&
+             (member.label.empty() || surveys_[sheet].columns.size() > kPrivateColumnsMax));
         const TypeChooser types{surveys_[sheet], {sheet, index}, choices_, references_};
         column.types = types.list(sheets_[sheet].key);
         column.type = types.choose(column.types);

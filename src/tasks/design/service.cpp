@@ -2,6 +2,7 @@
 #include "design/service.hpp"
 
 #include <chrono>
+#include <optional>
 #include <utility>
 #include <variant>
 
@@ -9,6 +10,7 @@
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
 #include "client/contracts/role_limit.hpp"
+#include "client/contracts/upload_plan.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
 #include "design/corrections.hpp"
@@ -22,6 +24,7 @@
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/signed_writes.hpp"
 #include "registers/period.hpp"
+#include "registers/register_json.hpp"
 #include "registers/sentence.hpp"
 #include "tables/preview_json.hpp"
 #include "templates/catalog.hpp"
@@ -34,6 +37,7 @@ namespace {
 
 constexpr std::size_t kChoicesBytesMax = 1 << 20;
 constexpr std::size_t kCellsBytesMax = 4 << 20;
+constexpr std::size_t kCompiledBodyBytesMax = 4 << 20;
 constexpr std::size_t kGrantsMax = 100;
 constexpr std::chrono::seconds kDesignTimeMax{120};
 
@@ -69,7 +73,8 @@ void add_contracts(const Partition& partition, Json& proposal) {
 api::Response answer_proposal(const tables::TableCall& call) {
     const std::string_view body = call.body;
     const auto end = body.find('\n');
-    const bool has_trails = client::request_generation(call.node) >= 3;
+    const int generation = client::request_generation(call.node);
+    const bool has_trails = generation >= 3;
     Choices choices;
     try {
         choices = parse_choices(
@@ -85,6 +90,7 @@ api::Response answer_proposal(const tables::TableCall& call) {
         refuse("needs_protocol_3", "History, reasons and sign-offs need protocol version 3. The "
                                    "admins switch with `jotchain network params "
                                    "--protocol-version 3`.");
+    choices.has_protocol_4 = generation >= 5;
     choices.retired = request_retired_names(call.node);
     const auto surveys = survey_file(body.substr(end + 1), choices, tick);
     Json described;
@@ -105,11 +111,13 @@ api::Response answer_proposal(const tables::TableCall& call) {
 
 Json describe_errors(const std::vector<lang::Diagnostic>& diagnostics, const std::string& source) {
     Json::Array list;
-    for (const auto& one : diagnostics)
+    for (const auto& one : diagnostics) {
         list.push_back(Json::object({{"hint", one.hint},
                                      {"line", one.position.line},
                                      {"message", one.message},
                                      {"text", lang::line_of(source, one.position.line)}}));
+        if (one.needs_protocol_4) list.back().set("needs_protocol", 4);
+    }
     return Json::object({{"errors", std::move(list)}, {"source", source}});
 }
 
@@ -128,8 +136,38 @@ std::vector<registers::Sentence> list_draft_warnings(const lang::File& file) {
     return warnings;
 }
 
+/// What a request wants beside the compiled contract.
+struct DraftOptions {
+    /// Throws RefusedError for a wrong member.
+    explicit DraftOptions(const Json& request) {
+        if (request.find("signer") != nullptr) signer = client::text_of(request, "signer");
+        if (request.find("labels") != nullptr) language = client::text_of(request, "labels");
+        if (signer && !base::id_from_text<base::WalletId>(*signer))
+            throw client::RefusedError{"`signer` is no id."};
+    }
+
+    std::optional<std::string> signer;
+    std::optional<std::string> language;
+};
+
+Json describe_draft(const client::Node& node, const registers::ContractDraft& contract,
+                    bool has_parts, const DraftOptions& options) {
+    auto draft = Json::object({{"functions", Json::Array{}}});
+    if (has_parts && options.signer) {
+        const lang::ContractParts parts{contract.payload, contract.functions, contract.source};
+        draft.set("contract", parts.token);
+        draft.set("uploads", client::plan_uploads(node, *options.signer, parts));
+    } else {
+        draft.set("contract", contract.payload);
+        draft.set("functions", contract.functions);
+    }
+    if (options.language)
+        draft.set("register", registers::write_register(*contract.parsed, *options.language));
+    return draft;
+}
+
 /// Does what `jotchain contract register` does before it signs, except that it runs no tests.
-Json compile_draft(const client::Node& node, const std::string& source,
+Json compile_draft(const client::Node& node, const std::string& source, const DraftOptions& options,
                    const std::function<void()>& tick) try {
     auto compiled = lang::compile(source, client::request_generation(node));
     tick();
@@ -138,11 +176,11 @@ Json compile_draft(const client::Node& node, const std::string& source,
         refuse("no_contract", "The source must begin with `contract NAME`.");
     auto answer = Json::object({{"source", source}});
     registers::set_sentences(answer, "warnings", list_draft_warnings(compiled->file));
+    const bool has_parts = compiled->file.has_parts();
     const client::ComparedContract contract{node, {"", source, std::move(*compiled)}};
     const auto& difference = contract.difference;
-    auto draft = Json::object({{"contract", contract.draft.payload},
-                               {"functions", contract.draft.functions},
-                               {"guards", difference.guards}});
+    auto draft = describe_draft(node, contract.draft, has_parts, options);
+    draft.set("guards", difference.guards);
     registers::set_sentences(draft, "new_readers", difference.new_readers);
     registers::set_sentences(draft, "obstacles", difference.obstacles);
     registers::set_sentences(draft, "sentences", difference.sentences);
@@ -154,7 +192,8 @@ Json compile_draft(const client::Node& node, const std::string& source,
 }
 
 /// The template gets the time zone of the other contracts, so that the days of reports stay.
-api::Response answer_template(const tables::TableCall& call, const Json& name) {
+api::Response answer_template(const tables::TableCall& call, const Json& name,
+                              const DraftOptions& options) {
     const auto* found = templates::find_built_in(name.string() != nullptr ? *name.string() : "");
     if (found == nullptr || found->sources.size() != 1) return refuse_design_body("a DesignSource");
     const auto tick = start_time_limit(call);
@@ -162,7 +201,7 @@ api::Response answer_template(const tables::TableCall& call, const Json& name) {
     const auto& file = found->sources.front();
     const auto source = client::compile_template(file.path, file.text, zone, lang::kGeneration);
     return api::json_response(
-        Json::object({{"compiled", compile_draft(call.node, source.text, tick)}}));
+        Json::object({{"compiled", compile_draft(call.node, source.text, options, tick)}}));
 }
 
 client::RoleGrants parse_grants(const Json::Array& list) {
@@ -179,20 +218,26 @@ void check_grants(const client::Node& node, const client::RoleGrants& grants) {
     if (!excess) return;
     throw tables::ImportError{{"too_many_roles", excess->describe(),
                                Json::object({{"count", static_cast<std::int64_t>(excess->count)},
+                                             {"limit", static_cast<std::int64_t>(excess->limit)},
                                              {"name", excess->name}})}};
 }
 
 api::Response answer_compiler(const tables::TableCall& call) {
+    if (call.body.size() > kCompiledBodyBytesMax)
+        return api::problem(413, "Payload Too Large", "The body has more than 4 MiB.");
     const auto json = base::parse_json(call.body).value_or(Json{});
-    if (base::has_members(json, {"template"})) return answer_template(call, *json.find("template"));
+    const bool is_template = base::has_members(json, {"template"}, {"labels", "signer"});
+    std::optional<DraftOptions> options;
     std::string source;
     std::string language;
     std::vector<Edit> edits;
     client::RoleGrants grants;
     try {
-        if (!base::has_members(json, {"source"}, {"edits", "grants", "language"}))
+        if (!is_template && !base::has_members(json, {"source"},
+                                               {"edits", "grants", "labels", "language", "signer"}))
             return refuse_design_body("a DesignSource");
-        source = client::text_of(json, "source");
+        options.emplace(json);
+        if (!is_template) source = client::text_of(json, "source");
         if (json.find("language") != nullptr) language = client::text_of(json, "language");
         if (json.find("grants") != nullptr) grants = parse_grants(client::list_of(json, "grants"));
         if (json.find("edits") != nullptr)
@@ -201,9 +246,10 @@ api::Response answer_compiler(const tables::TableCall& call) {
     } catch (const client::RefusedError&) {
         return refuse_design_body("a DesignSource");
     }
+    if (is_template) return answer_template(call, *json.find("template"), *options);
     if (source.size() > lang::kSourceBytesMax)
         return api::problem(413, "Payload Too Large",
-                            "The source is larger than 32 KiB. Split the contract.");
+                            "The source is larger than 1 MiB. Split the contract.");
     const auto tick = start_time_limit(call);
     check_grants(call.node, grants);
     for (auto& edit : edits)
@@ -213,7 +259,7 @@ api::Response answer_compiler(const tables::TableCall& call) {
                                     : correct_source(edit_source(source, edits),
                                                      client::request_generation(call.node));
     tick();
-    auto compiled = compile_draft(call.node, next.source, tick);
+    auto compiled = compile_draft(call.node, next.source, *options, tick);
     if (compiled.find("draft") != nullptr)
         compiled.set("formulas", describe_formulas(next.source, language));
     registers::set_sentences(compiled, "corrections", next.sentences);

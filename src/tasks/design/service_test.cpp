@@ -46,20 +46,22 @@ Json ask_compiler(const test_node::User& user, const Json& request) {
 }
 
 TEST(DesignService, says_what_is_full_if_only_the_earlier_names_leave_no_room_for_a_column) {
-    const test_node::TestNode node{{.source = write_office(1, 0)}};
+    const test_node::TestNode node{{.source = write_office(1, 0), .protocol_version = 3}};
     const auto counts = std::views::iota(0, 128);
     const int most = *std::ranges::partition_point(counts, [](int count) {
-        return lang::compile(write_office(2, count)).has_value();
+        return lang::compile(write_office(2, count), 4).has_value();
     }) - 1;
     const auto edit = Json::object({{"collection", "t1s"}, {"label", "A"}, {"verb", "add"}});
     const auto answer = ask_compiler(
         node.user("founder"),
         Json::object({{"edits", Json::Array{edit}}, {"source", write_office(2, most - 1)}}));
     const Json& compiled = client::member_of(answer, "compiled");
-    EXPECT_TRUE(lang::compile(client::text_of(compiled, "source"))) << "it fits as a first version";
+    EXPECT_TRUE(lang::compile(client::text_of(compiled, "source"), 4))
+        << "it fits as a first version";
     const Json& error = client::list_of(compiled, "errors").at(0);
     EXPECT_EQ(client::text_of(error, "message"), "the description of this contract is too large");
     EXPECT_THAT(client::text_of(error, "hint"), testing::HasSubstr("29 KiB"));
+    EXPECT_EQ(client::number_of(error, "needs_protocol"), 4);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include "api/records/documents.hpp"
 #include "api/request.hpp"
+#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "base/time_text.hpp"
 #include "cli/common_options.hpp"
@@ -83,14 +84,25 @@ void print_sources(const Change& change) {
     }
 }
 
+std::optional<std::string> request_proposed_source(const Node& node, const Json& review) {
+    auto keys = base::loose::list_texts(review, "source_keys");
+    if (keys.empty() && review.find("source_key")) keys.push_back(text_of(review, "source_key"));
+    if (keys.empty()) return std::nullopt;
+    std::string source;
+    for (const auto& key : keys) {
+        const auto record = node.find("/v1/state/epochs/" + base::percent_encode(key));
+        if (!record) return std::nullopt;
+        source += text_of(record->find("part") ? *record->find("part") : *record, "source");
+    }
+    return source;
+}
+
 /// The signed change names each source by its hash, so the node cannot show another one.
 void print_contract_sources(const Node& node, const OpenChanges& changes, const Change& change) {
     for (const Json& review : changes.list_contracts(change)) {
-        if (!review.find("source_key")) continue;
-        const auto upload =
-            node.find("/v1/state/epochs/" + base::percent_encode(text_of(review, "source_key")));
-        if (!upload) continue;  // a warning says so
-        const auto source = text_of(*upload, "source");
+        const auto found = request_proposed_source(node, review);
+        if (!found) continue;  // a warning says so
+        const auto& source = *found;
         const auto names_source = [id = Json{base::hex(base::sha256(source))}](const Json& action) {
             return text_of(action, "action") == "contract.register" &&
                    member_of(api::payload_of(text_of(action, "token")).value_or(Json{}),

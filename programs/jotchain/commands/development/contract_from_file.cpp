@@ -10,13 +10,13 @@
 #include "client/clock.hpp"
 #include "client/contract_source.hpp"
 #include "client/user_files.hpp"
+#include "contract/role_limit.hpp"
 #include "design/blocks/sheet_blocks.hpp"
 #include "design/columns/drop_downs.hpp"
 #include "design/names.hpp"
 #include "design/partition.hpp"
 #include "design/proposal.hpp"
 #include "design/second_workbook/extension.hpp"
-#include "ledger/limits.hpp"
 #include "node/files/file_versions.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -98,12 +98,13 @@ design::AuditChoices choose_audit(const ProposalOptions& options) {
     return audit;
 }
 
-bool has_protocol_3(const ProposalOptions& options) {
-    if (options.protocol_version) return *options.protocol_version == 3;
+int choose_generation(const ProposalOptions& options) {
+    if (options.protocol_version) return lang::choose_generation(*options.protocol_version);
     const auto& common = options.common;
     if (!options.add_to.empty() || !common.node_url.empty())
-        return request_generation(common.node()) >= 3;
-    return node::find_protocol_version(common.home).value_or(3) >= 3;
+        return request_generation(common.node());
+    const auto version = node::find_protocol_version(common.home);
+    return version ? lang::choose_generation(*version) : lang::kGeneration;
 }
 
 class ProposalCommand {
@@ -118,7 +119,9 @@ class ProposalCommand {
         choices_.encoding = options.encoding;
         // A script that answers the question has not seen the lists that it would publish.
         choices_.takes_drop_downs = options.takes_drop_downs || is_at_terminal();
-        choices_.has_protocol_3 = has_protocol_3(options);
+        const int generation = choose_generation(options);
+        choices_.has_protocol_3 = generation >= 3;
+        choices_.has_protocol_4 = generation >= 5;
         choices_.stated = {!options.role.empty(), choices_.audit.keeps_history,
                            !options.erase_role.empty(), choices_.audit.needs_reasons};
         if (!options.numbered.empty() && !choices_.has_protocol_3)
@@ -450,11 +453,12 @@ class ProposalCommand {
             if (proposal_.sheets[index].has_private_members())
                 roles.push_back("reads_" + proposal_.sheets[index].collection);
         constexpr std::size_t kFounderRoles = 3;  // admin, miner and witness
-        if (roles.size() + kFounderRoles > ledger::kRolesMax)
+        const auto limit = contract::limit_wallet_roles(choices_.has_protocol_4 ? 4 : 3).count;
+        if (roles.size() + kFounderRoles > limit)
             print_error(fmt::format(
                 "warning: Writing and reading all tables takes {} of the {} roles of a wallet. "
                 "That is too many for one that is also admin, miner and witness.",
-                roles.size(), ledger::kRolesMax));
+                roles.size(), limit));
         print("Created " + path + ". An admin registers it, gives its roles and imports the rows:");
         print("  jotchain contract register " + path);
         print("  jotchain roles WALLET --give " + join(roles, ","));

@@ -103,9 +103,10 @@ void add_contract_new(cli::CommandLine& line) {
                      "give private columns their choices, whose lists are public (default: only if "
                      "it asks at a terminal)");
     command.add_list("--omit COLUMN", from.omitted, "column to leave out");
-    command.add_number("--protocol-version NUMBER", from.protocol_version, {2, 3},
-                       "of the network; 3 adds running numbers, formulas and times "
-                       "(default: that of the data directory, or else 3)");
+    command.add_number(
+        "--protocol-version NUMBER", from.protocol_version, {2, 4},
+        "of the network; 3 adds running numbers, formulas and times, and 4 has room for "
+        "100 sheets in one contract (default: that of the data directory, or else 4)");
     command.add_list("--number COLLECTION", from.numbered,
                      "collection whose key is a running number, although a column could be one");
     command.add_text("--role NAME", from.role, "role that may write (default: clerk)");

@@ -5,10 +5,12 @@
 #include "api/request.hpp"
 #include "base/percent.hpp"
 #include "cli/common_options.hpp"
+#include "client/changes/node_records.hpp"
 #include "client/client.hpp"
 #include "client/contract_source.hpp"
 #include "client/errors.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "registers/catalog.hpp"
 
 namespace programs {
 
@@ -27,9 +29,9 @@ void verify_contract(const ContractVerifyOptions& options) {
     const auto version = number_of(contract, "version");
     registers::ContractDraft draft{contract, {}};
     draft.payload.set("source", text_of(contract, "source_id"));
+    const NodeRecords records{node};
     for (const auto& name : texts_of(contract, "functions"))
-        draft.functions.push_back(node.get(
-            "/v1/state/functions/" + base::percent_encode(fmt::format("{}@{}", name, version))));
+        draft.functions.push_back(registers::read_last_function(records, name));
     if (const auto mismatch = api::find_contract_mismatch(draft, text_of(contract, "source"));
         !mismatch.empty())
         throw RefusedError{fmt::format("The contract {} version {} does not match its source: {}.",

@@ -77,7 +77,8 @@ void print_template_advice(const setup::NewNetwork& network, const std::string& 
         print("For the template, your wallet has the roles " + list(contracts.admin_roles(), ", ") +
               '.');
     if (!contracts.surplus_roles().empty())
-        print("A wallet can have 16 roles, so give these to others with `jotchain roles`: " +
+        print("One wallet cannot have that many roles, so give these to others with `jotchain "
+              "roles`: " +
               list(contracts.surplus_roles(), ", "));
     if (const auto& id = network.organisation.id; !id.empty())
         return print("You are the manager of the organisation " + id +

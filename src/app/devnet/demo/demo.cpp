@@ -57,15 +57,20 @@ void wait_until(const std::string& what, const std::function<bool()>& condition)
     }
 }
 
-/// Returns the tokens of the functions and wallets that a block registers.
-std::vector<std::string> registration_tokens(const chain::Block& block) {
-    std::vector<std::string> tokens;
+struct Registrations {
+    std::vector<std::string> tokens;  // of contracts and wallets
+    int functions = 0;                // that the contracts have
+};
+
+Registrations read_registrations(const chain::Block& block) {
+    Registrations found;
     for (const auto& entry : block.entries)
         if (const auto tx = ledger::parse_tx(entry))
-            for (const auto& action : tx->actions)
-                if (action.find("token") && text_of(action, "action") != "contract.register")
-                    tokens.push_back(text_of(action, "token"));
-    return tokens;
+            for (const auto& action : tx->actions) {
+                if (action.find("token")) found.tokens.push_back(text_of(action, "token"));
+                if (action.find("part") && action.find("part")->find("image")) ++found.functions;
+            }
+    return found;
 }
 
 class Demo {
@@ -182,10 +187,10 @@ class Demo {
         const auto genesis = read_bytes(home + "/registration_blocks.txt", text::kBlocksLimit);
         std::string_view rest{genesis};
         (void)chain::read_next_block(rest);  // block 0 has no entries
-        const auto functions = registration_tokens(*chain::read_next_block(rest));
-        const auto wallets = registration_tokens(*chain::read_next_block(rest));
+        const auto contracts = read_registrations(*chain::read_next_block(rest));
+        const auto wallets = read_registrations(*chain::read_next_block(rest)).tokens;
         line(fmt::format("   Function Registration Token: {}…   {} functions in block 1",
-                         functions.at(0).substr(0, 32), functions.size()));
+                         contracts.tokens.at(0).substr(0, 32), contracts.functions));
         line(fmt::format(
             "   Wallet Registration Token: {}…     {} wallets in block 2; the wallet of "
             "peer 1 is in block 0",

@@ -13,7 +13,7 @@
 #include "client/changes/node_records.hpp"
 #include "client/errors.hpp"
 #include "client/records.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/records.hpp"
 #include "registers/catalog.hpp"
 #include "registers/differences/collection_history.hpp"
 #include "registers/differences/document_difference.hpp"

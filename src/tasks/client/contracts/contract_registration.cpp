@@ -10,12 +10,12 @@
 #include "base/percent.hpp"
 #include "client/client.hpp"
 #include "client/contracts/function_registration.hpp"
+#include "client/contracts/upload_plan.hpp"
 #include "client/errors.hpp"
 #include "client/open_changes.hpp"
 #include "client/organisations/staff.hpp"
 #include "client/transactions.hpp"
-#include "ledger/approvals.hpp"
-#include "ledger/contracts/registration.hpp"
+#include "ledger/contracts/payloads.hpp"
 #include "ledger/contracts/uploads.hpp"
 
 namespace client {
@@ -27,7 +27,6 @@ namespace {
 /// Returns the uploads of the wallet by id.  Leaves out those that could expire while a change is
 /// open, and those that the uploads of one more contract could displace.
 std::map<std::string, Json> request_lasting_uploads(const Node& node, const std::string& wallet) {
-    constexpr auto kAgeMax = (ledger::kUploadSeconds - ledger::kChangeSeconds) / 2;
     constexpr auto kNewest = ledger::kUploadsMax - ledger::kContractFunctionsMax - 1;
     std::map<std::string, Json> uploads;
     const auto list = node.find("/v1/state/epochs/uploads." + wallet);
@@ -35,7 +34,8 @@ std::map<std::string, Json> request_lasting_uploads(const Node& node, const std:
     for (const Json& item :
          list_of(*list, "uploads") | std::views::reverse | std::views::take(kNewest)) {
         const auto id = text_of(item, "id");
-        if (number_of(item, "iat") < node.clock().now().seconds - kAgeMax) continue;
+        if (number_of(item, "iat") < node.clock().now().seconds - ledger::kReusedUploadSeconds)
+            continue;
         const auto key = fmt::format("upload.{}.{}", wallet, id);
         if (auto record = node.find("/v1/state/epochs/" + base::percent_encode(key)))
             uploads.emplace(id, std::move(*record));
@@ -50,8 +50,46 @@ Json make_upload_action(const jose::PublicKey& key, const char* kind, const std:
         throw RefusedError{what +
                            " does not fit into a transaction of 64 KiB, whose encoding adds a "
                            "third. Shorten it, or split the contract. If a table generates it, "
-                           "move some columns to another table."};
+                           "move some columns to another table. Protocol version 4 has more room."};
     return action;
+}
+
+struct Registration {
+    Json::Array uploads;  // the actions
+    Json payload;         // of the contract token
+};
+
+Registration prepare_parts(const Node& node, const std::string& wallet,
+                           const registers::ContractDraft& draft) {
+    const lang::ContractParts parts{draft.payload, draft.functions, draft.source};
+    return {plan_uploads(node, wallet, parts), parts.token};
+}
+
+Registration prepare_whole(const Node& node, const std::string& wallet, jose::Signer& signer,
+                           const registers::ContractDraft& draft) {
+    const auto& key = signer.key();
+    const auto uploads = request_lasting_uploads(node, wallet);
+    Json::Array missing;
+    if (!uploads.contains(text_of(draft.payload, "source")))
+        missing.push_back(make_upload_action(key, "source", draft.source, "The source"));
+    std::vector<std::string> ids;
+    for (const Json& function : draft.functions) {
+        const auto found = std::ranges::find_if(uploads, [&](const auto& upload) {
+            return is_same_program(function, upload.second) &&
+                   member_of(upload.second, "version") == member_of(function, "version");
+        });
+        if (found != uploads.end()) {
+            ids.push_back(found->first);
+            continue;
+        }
+        const auto token = sign_payload(signer, jose::Typ::function, function, node.clock().now());
+        ids.push_back(base::hex(base::sha256(token)));
+        missing.push_back(
+            make_upload_action(key, "token", token, "The action " + text_of(function, "name")));
+    }
+    auto payload = draft.payload;
+    payload.set("functions", Json::Array(ids.begin(), ids.end()));
+    return {std::move(missing), std::move(payload)};
 }
 
 }  // namespace
@@ -68,40 +106,17 @@ std::string find_contract_proposal(const Node& node, const ComparedContract& con
 
 Json::Array upload_contract(const Node& node, jose::Signer& signer, const Source& source,
                             const ComparedContract& contract) {
-    const auto& payload = contract.draft.payload;
-    const auto& functions = contract.draft.functions;
-    if (functions.size() > ledger::kContractFunctionsMax)
-        throw RefusedError{"A contract has at most 64 actions. Split it."};
-    const auto& key = signer.key();
-    const auto uploads =
-        request_lasting_uploads(node, text_of(request_own_wallet(node, signer), "id"));
-    Json::Array missing;
-    if (!uploads.contains(text_of(payload, "source")))
-        missing.push_back(make_upload_action(key, "source", source.text, "The source"));
-    std::vector<std::string> ids;
-    for (const Json& function : functions) {
-        const auto found = std::ranges::find_if(uploads, [&](const auto& upload) {
-            return is_same_program(function, upload.second) &&
-                   member_of(upload.second, "version") == member_of(function, "version");
-        });
-        if (found != uploads.end()) {
-            ids.push_back(found->first);
-            continue;
-        }
-        const auto token = sign_payload(signer, jose::Typ::function, function, node.clock().now());
-        ids.push_back(base::hex(base::sha256(token)));
-        missing.push_back(
-            make_upload_action(key, "token", token, "The action " + text_of(function, "name")));
-    }
-    for (const auto& together : split_into_transactions(node, key, missing, false))
+    const auto wallet = text_of(request_own_wallet(node, signer), "id");
+    const auto [uploads, payload] = source.contract.file.has_parts()
+                                        ? prepare_parts(node, wallet, contract.draft)
+                                        : prepare_whole(node, wallet, signer, contract.draft);
+    for (const auto& together : split_into_transactions(node, signer.key(), uploads, false))
         wait_for_block(node, text_of(submit_transaction(signer, node, together), "id"),
                        kBlockWaitSeconds);
     Json::Array change;
     for (const auto& name : contract.difference.cut_off)
         change.push_back(Json::object({{"action", "retire_function"}, {"name", name}}));
-    auto whole = payload;
-    whole.set("functions", Json::Array(ids.begin(), ids.end()));
-    const auto token = sign_payload(signer, jose::Typ::contract, whole, node.clock().now());
+    const auto token = sign_payload(signer, jose::Typ::contract, payload, node.clock().now());
     change.push_back(Json::object({{"action", "contract.register"}, {"token", token}}));
     std::ranges::copy(contract.difference.guards, std::back_inserter(change));
     return change;

@@ -17,6 +17,7 @@ using RoleGrants = std::map<std::string, std::set<std::string>>;
 struct RoleExcess {
     std::string name;       // of the wallet
     std::size_t count = 0;  // with its present roles
+    std::size_t limit = 0;
 
     [[nodiscard]] std::string describe() const;
 };

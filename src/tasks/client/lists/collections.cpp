@@ -7,11 +7,10 @@
 
 #include "base/nearest.hpp"
 #include "base/percent.hpp"
+#include "client/changes/node_records.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
 #include "contract/contract.hpp"
-#include "ledger/contracts/ownership.hpp"
-#include "ledger/contracts/registration.hpp"
 #include "registers/catalog.hpp"
 #include "registers/parser/parser.hpp"
 
@@ -20,10 +19,6 @@ namespace client {
 using base::Json;
 
 namespace {
-
-std::optional<Json> find_state_record(const Node& node, const ledger::RecordKey& key) {
-    return node.find("/v1/state/" + key.collection + '/' + base::percent_encode(key.key));
-}
 
 registers::SharedTable read_listed_table(const Json& item) {
     registers::Table table{text_of(item, "name")};
@@ -57,12 +52,7 @@ registers::SharedRegister request_register(const Node& node, const std::string& 
 }
 
 registers::SharedRegister request_owning_register(const Node& node, const std::string& collection) {
-    const auto owner = find_state_record(node, ledger::collection_owner_key(collection));
-    const auto record =
-        owner && owner->find("contract")
-            ? find_state_record(node, ledger::contract_key(text_of(*owner, "contract")))
-            : std::nullopt;
-    return registers::share_register(base::write_json(record.value_or(Json{})));
+    return registers::find_owning_register(NodeRecords{node}, collection);
 }
 
 registers::SharedTable request_table(const Node& node, const std::string& collection) {

@@ -147,7 +147,7 @@ std::optional<std::size_t> add_list_table(SheetSurvey table, std::vector<SheetSu
     });
     if (same == surveys.end()) {
         if (std::cmp_greater_equal(std::ranges::count(surveys, false, &SheetSurvey::is_left_out),
-                                   kSheetsMax))
+                                   limit_sheets(choices)))
             return std::nullopt;
         table.is_left_out =
             choices.sheets.contains(table.name) && choices.of(table.name).is_left_out == true;

@@ -107,14 +107,14 @@ TEST(Upgrades, a_correction_that_does_not_fit_leaves_the_register_changeable) {
 
 TEST(Upgrades, a_full_register_keeps_its_generation_rather_than_get_a_correction) {
     auto source = read_template_of_0_6_0("faculty");
-    const auto room = lang::compile(source).value();
+    const auto room = lang::compile(source, 4).value();
     const auto spare = lang::find_description_limit(room.file) -
                        lang::measure_description(room.collections, room.description);
     // A comment above a table is a part of its description.
     source.insert(source.find("collection students"), "// " + std::string(spare - 30, 'x') + '\n');
-    ASSERT_EQ(lang::compile(source).value().file.generation, 4);
-    const auto corrected = correct_source(source);
-    EXPECT_EQ(lang::compile(corrected.source).value().file.generation, 4);
+    ASSERT_EQ(lang::compile(source, 4).value().file.generation, 4);
+    const auto corrected = correct_source(source, 4);
+    EXPECT_EQ(lang::compile(corrected.source, 4).value().file.generation, 4);
     EXPECT_THAT(corrected.sentences.at(0).text, testing::HasSubstr("only a developer"));
 }
 
@@ -189,7 +189,7 @@ TEST(Upgrades, exactly_the_affected_templates_are_corrected) {
         const client::Source old{"", text, lang::compile(text, 3).value()};
         const auto next_text = lang::with_version(correct_source(text).source, 99);
         const client::Source next{"", next_text, lang::compile(next_text).value()};
-        EXPECT_EQ(next.contract.file.generation, 4) << file;
+        EXPECT_EQ(next.contract.file.generation, lang::kGeneration) << file;
         if (!file.starts_with("contracts/") || old.contract.file.name.empty()) continue;
         const auto faults = api::describe_rights_faults(
             *registers::parse_register(lang::contract_payload(old.contract, text, {})), text);

@@ -26,7 +26,10 @@ using testing::Not;
 
 class SecondWorkbook : public testing::Test {
   protected:
-    SecondWorkbook() { node.user("alice").import_table("people", test_node::make_people_csv(12)); }
+    explicit SecondWorkbook(std::int64_t protocol_version = 4)
+        : node{{.protocol_version = protocol_version}} {
+        node.user("alice").import_table("people", test_node::make_people_csv(12));
+    }
 
     /// Returns the proposal or the refusal.
     [[nodiscard]] Json request(const std::string& file,
@@ -132,7 +135,12 @@ TEST_F(SecondWorkbook, follows_a_register_of_organisations_that_has_no_records) 
         EXPECT_THAT(source, HasSubstr(part));
 }
 
-TEST_F(SecondWorkbook, says_that_the_contract_is_missing_or_has_no_room) {
+class SecondWorkbookInVersion3 : public SecondWorkbook {
+  protected:
+    SecondWorkbookInVersion3() : SecondWorkbook{3} {}
+};
+
+TEST_F(SecondWorkbookInVersion3, says_that_the_contract_is_missing_or_has_no_room) {
     for (const std::string name : {"other", "../status"})
         EXPECT_EQ(client::text_of(request("Id\n1\n", R"({"add_to":")" + name + "\"}"), "code"),
                   "no_register");
