@@ -17,7 +17,7 @@ import {labelOf} from "../texts/format";
 export const RIGHTS = ["wallets", "roles"],
   CONTRACTS = ["epochs", "functions"];
 /** The node sends hashes in place of these members of the protocol.  Their beginning is enough. */
-const HASHED = new Set(["jwk", "collections", "description", "source"]);
+const HASHED = new Set(["jwk", "collections", "description", "parts", "source"]);
 
 export type Log = {changes: LoggedChange[]; hasMore: boolean; offset: number; beginsAt?: number};
 

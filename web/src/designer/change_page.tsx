@@ -4,6 +4,7 @@ import type {Register, RegisteredContract} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
 import type {JSX} from "preact";
 import {useEffect, useRef, useState} from "preact/hooks";
+import {SwitchOffer, canSwitch} from "../members/protocol_switch";
 import {
   describeCollection,
   findContract,
@@ -23,12 +24,14 @@ import {NodeText} from "../texts/node_text";
 import {Button, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Approval, useOpenChange} from "./approval";
-import {CollectionForm, type Edits, NewCollections} from "./collection_form";
+import type {Edits} from "./collection_edits";
+import {CollectionForm, NewCollections} from "./collection_form";
 import {hasProtocol3} from "./columns";
 import {isCompleteEdit} from "./edit_forms";
 import {Applied, type Sent, useNextVersion} from "./next_version";
 import {RetireButton} from "./retiring/buttons";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
+import {useTableChoice} from "./table_choice";
 import {TimeZoneField} from "./time_zone_field";
 
 type Props = {contract: Register; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
@@ -83,7 +86,11 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   const sent = onlyCorrects ? [{verb: "correct" as const}] : edits;
   const next = useNextVersion(source, edits.every(isCompleteEdit) ? sent : []);
   const names = listTables([contract]);
+  const {shown, field} = useTableChoice(names);
   if (names.length === 0) return <Note kind="lock" title={t.designer.notDeclared} />;
+  // An edit that is out of sight could keep the change incomplete.
+  const isEdited = (name: string): boolean =>
+    edits.some(({verb, collection}) => collection === name && verb !== "add_collection");
   const shared = {edits: entered, onChange: setEntered};
   const submit = (
     <Submit
@@ -102,13 +109,22 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
       {onlyCorrects ? submit : isOld && <OldNote notices={notices} />}
       {onlyCorrects && next.summary}
       <p class={onlyCorrects ? "under after" : "under"}>{t.column.inMenus}</p>
-      {names.map((name) => (
-        <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
-      ))}
+      {field}
+      {names
+        .filter((name) => shown.includes(name) || isEdited(name))
+        .map((name) => (
+          <CollectionForm key={name} collection={describeCollection(name)} {...shared} />
+        ))}
       <NewCollections collection={describeCollection(names[0])} {...shared} />
       {hasProtocol3() && <TimeZoneField contract={contract} {...shared} />}
       {!onlyCorrects && next.summary}
       {!onlyCorrects && submit}
+      {canSwitch() && !next.compiled?.isFull && (
+        <details>
+          <summary>{t.designer.largerRegisters}</summary>
+          <SwitchOffer />
+        </details>
+      )}
     </>
   );
 }

@@ -12,7 +12,7 @@ import {Approval, useOpenChange} from "./approval";
 import type {TypedColumn} from "./columns";
 import {Applied, type Sent, useNextVersion} from "./next_version";
 import type {Edit} from "./requests";
-import {Objections, describeRefusal, listObstacles} from "./submit";
+import {Objections, describeRefusal, isAboutLimit, listObstacles} from "./submit";
 
 /** `source` is the version that the user has seen.  The node refuses it once there is a later one. */
 export type ChangeBasis = {title: string; collection: string; source: string};
@@ -41,18 +41,22 @@ export function ChangeSheet({
   const [otherChange] = useOpenChange(contract);
   const [isSending, setSending] = useState(false);
   const [sent, setSent] = useState<Sent>();
+  const [excess, setExcess] = useState<unknown>();
   const {compiled, error, isLoading, summary, send} = useNextVersion(source, edits, ticks);
   const [formulas] = useState(listFormulas(collection).join());
   const isApplied = sent?.sourceId === contract.source_id;
   const recalculates = edits[0]?.verb === "compute" && listFormulas(collection).join() !== formulas;
   const isDone = isApplied && sent.roles.read.length === 0 && !recalculates;
   useEffect(() => (isDone ? onDone() : undefined), [isDone]);
+  useEffect(() => setExcess(undefined), [compiled]);
   async function submit(): Promise<boolean> {
     setSending(true);
+    setExcess(undefined);
     try {
       setSent(await send());
     } catch (cause) {
-      throw new Error(describeRefusal(cause), {cause});
+      if (!isAboutLimit(cause)) throw new Error(describeRefusal(cause), {cause});
+      setExcess(cause);
     } finally {
       setSending(false);
     }
@@ -89,7 +93,7 @@ export function ChangeSheet({
         {summary}
         <Objections
           versions={compiled ? [compiled] : []}
-          errors={[error]}
+          errors={[error, excess]}
           advice={compiled?.errors && changesColumn ? t.column.isUsed : t.designer.cannotChange}
         />
         <p class="under" role="status">

@@ -10,24 +10,16 @@ import {t} from "../texts";
 import {labelOf, labelOfView} from "../texts/format";
 import {Button} from "../ui/basics";
 import {CertificateButton} from "./certificate/sheet";
+import {type Edits, withEdit} from "./collection_edits";
 import {hasProtocol3, listColumns} from "./columns";
 import {startConditions} from "./conditions";
 import {EditForm, hasForm} from "./edit_forms";
+import {GroupField} from "./group_field";
 import type {Edit} from "./requests";
 import {RetireButton} from "./retiring/buttons";
 import {startSignOff} from "./trail_form";
 
-/** The edits of all collections, by a text that identifies their controls. */
-export type Edits = Map<string, Edit>;
-
 type Props = {collection: Description; edits: Edits; onChange: (edits: Edits) => void};
-
-export function withEdit(edits: Edits, id: string, edit?: Edit): Edits {
-  const changed = new Map(edits);
-  if (edit) changed.set(id, edit);
-  else changed.delete(id);
-  return changed;
-}
 
 function Rules({collection: {name, checks}, edits, onChange}: Props): JSX.Element | null {
   const {designer} = t;
@@ -100,6 +92,7 @@ export function CollectionForm(props: Props): JSX.Element {
       <h2>
         <bdi>{labelOf(collection.name)}</bdi>
       </h2>
+      {hasProtocol3() && <GroupField {...props} />}
       <Rules {...props} />
       {[...edits]
         .filter(

@@ -13,6 +13,9 @@ export {nameType} from "../registers/kinds";
 export type TypedColumn = Member & {kind: string; decimals: number};
 
 export const hasProtocol3 = (): boolean => network.value.protocol_version >= 3;
+/** Returns the types of columns that only protocol version 4 has. */
+export const listNewestKinds = (): string[] =>
+  network.value.protocol_version >= 4 ? ["email"] : [];
 
 export const listColumns = (collection: string): TypedColumn[] =>
   withDerived(collection, listMembers(collection))
@@ -61,7 +64,15 @@ export function listNextTypes(collection: Description, column: TypedColumn): str
       ? ["decimal"]
       : []
     : ["string", "text", "choice"].includes(kind)
-      ? ["choice", "int", "decimal", "date", "bool", ...listReferenceTypes(collection.name)]
+      ? [
+          "choice",
+          "int",
+          "decimal",
+          "date",
+          "bool",
+          ...listNewestKinds(),
+          ...listReferenceTypes(collection.name),
+        ]
       : [];
   return [
     ...new Set([

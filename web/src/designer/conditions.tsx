@@ -38,7 +38,7 @@ export const isCompleteCondition = (one: Condition): boolean =>
 
 /** The node refuses to compare it with a text, which would be in the source. */
 const isSecretText = ({isPrivate, kind}: TypedColumn): boolean =>
-  isPrivate && ["string", "text"].includes(kind);
+  isPrivate && ["string", "text", "email"].includes(kind);
 
 function listRelations(column: TypedColumn): Condition["op"][] {
   if (isSecretText(column) || ["", "ref", "time"].includes(column.kind))

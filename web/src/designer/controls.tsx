@@ -23,9 +23,16 @@ export const Tick = (
   </label>
 );
 
-type TextProps = Control<string> & {type?: "date" | "number"; placeholder?: string};
+type TextProps = Control<string> & {type?: "date" | "number"; placeholder?: string; list?: string};
 
-export const TextField = ({label, value, onChange, type, placeholder}: TextProps): JSX.Element => (
+export const TextField = ({
+  label,
+  value,
+  onChange,
+  type,
+  placeholder,
+  list,
+}: TextProps): JSX.Element => (
   <label class="field">
     {label}
     <input
@@ -34,6 +41,7 @@ export const TextField = ({label, value, onChange, type, placeholder}: TextProps
       dir="auto"
       value={value ?? ""}
       placeholder={placeholder}
+      list={list}
       autocapitalize="off"
       spellcheck={false}
       onInput={({currentTarget}) => onChange(currentTarget.value)}

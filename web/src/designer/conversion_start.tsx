@@ -17,6 +17,7 @@ import {ChoicesField, DecimalsField, type Option, SelectField, Tick} from "./con
 import type {Conversion} from "./conversion";
 import {type Survey, excludesAuthors} from "./conversion_survey";
 import {Misfits, useCheck} from "./misfits";
+import {RefusedRecords, useRefusals} from "./refused_records";
 import {register} from "./registration";
 import {type Compiled, type Edit, compile, requestSource, useAnswer} from "./requests";
 import {Submit, titleChange} from "./submit";
@@ -106,6 +107,8 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
     schema,
     isRequiredColumn(collection.name, column.name),
   );
+  const refusals = useRefusals(collection.name, survey);
+  const canSaveAll = !refusals.isLoading && refusals.data?.length === 0 && survey.locked === 0;
   const roles = {write: [], read: listNewReadingRoles(answer.data)};
   const consequences = listConsequences(collection, column, edit, survey, successor);
   const isConfirmed = confirmed === consequences.join();
@@ -154,6 +157,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
       </section>
       <section>
         {check.last && survey.texts.length > 0 && <h2>{words.values}</h2>}
+        <RefusedRecords collection={collection.name} query={refusals} />
         <Misfits conversion={conversion} cells={survey.cells} check={check} />
         {survey.others.length > 0 && (
           <p class="under after">{words.othersLater(formatNumber(survey.others.length))}</p>
@@ -180,7 +184,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
         compiled={answer.data}
         error={answer.error}
         onSubmit={submit}
-        isReady={!answer.isLoading && check.isReady && isConfirmed && survey.locked === 0}
+        isReady={!answer.isLoading && check.isReady && isConfirmed && canSaveAll}
         labels={[words.begin, t.designer.proposeChange]}
         advice={t.designer.cannotChange}
       />

@@ -5,12 +5,15 @@ import {useState} from "preact/hooks";
 import type {ChosenFile} from "../import/file_drop";
 import {valuesOf} from "../import/preview";
 import {describeFailure} from "../import/remarks";
+import {SwitchOffer} from "../members/protocol_switch";
 import {findOwnZone} from "../registers/time_zone";
 import {contracts} from "../state/descriptions";
 import {attention} from "../state/network";
 import {listParts} from "../state/registers";
 import {linkTo, useLeaveWarning} from "../state/router";
 import {t} from "../texts";
+import {asSentence} from "../texts/format";
+import {NodeText} from "../texts/node_text";
 import {Button, Loading, Note} from "../ui/basics";
 import {type Ticks, followRegister, planGrants} from "./access";
 import {TextField} from "./controls";
@@ -58,11 +61,32 @@ function SizeNote({proposal}: {proposal: Proposal}): JSX.Element | null {
     );
   if (proposal.obstacle) {
     const {code} = proposal.obstacle;
+    if (code === "register_too_large")
+      return (
+        <Note kind="bad" title={designer.registerTooLarge}>
+          <NodeText text={asSentence(String(proposal.obstacle.params.cause))} />
+        </Note>
+      );
     const describe = code === "group_too_large" ? designer.groupTooLarge : designer.sheetTooLarge;
     return <Note kind="bad" title={describe(valuesOf(proposal.obstacle))} />;
   }
   const count = proposal.contracts.length;
   return count > 1 ? <Note kind="lock" title={designer.hasParts(count)} /> : null;
+}
+
+/** Says what the limits of a register do to the workbook. */
+function Limits({proposal}: {proposal: Proposal}): JSX.Element {
+  const {obstacle, sheets, contracts: parts} = proposal;
+  const omission = sheets.find((one) => one.why_left_out?.code === "too_many_sheets")?.why_left_out;
+  // The limits of one table are the same in all versions of the protocol.
+  const isTooLarge = !!obstacle && obstacle.code !== "sheet_too_large";
+  return (
+    <>
+      {omission && <Note kind="warn" title={t.designer.tooManySheets(valuesOf(omission))} />}
+      <SizeNote proposal={proposal} />
+      {(omission || isTooLarge || parts.length > 1) && <SwitchOffer />}
+    </>
+  );
 }
 
 /** Says why the contract cannot be registered under its name now, or returns null. */
@@ -126,7 +150,7 @@ function Form({answer, choices, onChange, onBack, onProposed}: FormProps): JSX.E
         />
       )}
       {conflict}
-      <SizeNote proposal={proposal} />
+      <Limits proposal={proposal} />
       {proposal.sheets.map((sheet) => (
         <SheetSection
           key={sheet.name}

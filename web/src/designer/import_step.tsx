@@ -198,13 +198,13 @@ export function ImportStep({plan, file, onFile, onChange}: Props): JSX.Element {
   }
   return (
     <>
-      <div role="status">
+      {next && showNext(next)}
+      <div role="status" class={next && "after"}>
         {!next && <Note kind="good" title={t.designer.ready} />}
         {plan.sheets.map(
           (sheet) => sheet.result && <Result sheet={sheet} job={jobs.get(sheet.action)} />,
         )}
       </div>
-      {next && showNext(next)}
     </>
   );
 }

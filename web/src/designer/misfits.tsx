@@ -11,11 +11,10 @@ import {formatNumber} from "../texts/format";
 import {Note} from "../ui/basics";
 import type {CheckedTexts, Conversion} from "./conversion";
 import type {Cell, Survey} from "./conversion_survey";
-import {RecordLink} from "./record_link";
+import {RecordLinks} from "./record_link";
 import {type Answer, useAnswer} from "./requests";
 
 const LINES_MAX = 50;
-const LINKS_MAX = 3;
 
 export type Check = Answer<CheckedTexts | undefined> & {
   /** The findings are those of the present texts, and leave nothing to correct or to answer. */
@@ -82,15 +81,7 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
         <bdi>{first.text}</bdi>
       </th>
       <td data-name={words.records}>
-        <span>
-          {cells.slice(0, LINKS_MAX).map(({key}, at) => (
-            <>
-              {at > 0 && ", "}
-              <RecordLink collection={conversion.collection} id={key} />
-            </>
-          ))}
-          {cells.length > LINKS_MAX && ` ${words.andMore(formatNumber(cells.length - LINKS_MAX))}`}
-        </span>
+        <RecordLinks collection={conversion.collection} records={cells} />
       </td>
       <td data-name={words.correction}>
         <input

@@ -4,7 +4,7 @@ import {useState} from "preact/hooks";
 import {readTableRights} from "../members/table_rights";
 import {language, t} from "../texts";
 import {type ChangeBasis, ChangeSheet} from "./change_sheet";
-import {hasProtocol3, listReferenceTypes, nameType} from "./columns";
+import {hasProtocol3, listNewestKinds, listReferenceTypes, nameType} from "./columns";
 import {
   ChoicesField,
   DecimalsField,
@@ -75,6 +75,7 @@ export function NewColumnSheet({basis}: {basis: ChangeBasis}): JSX.Element {
   const types = [
     ...KINDS,
     ...(hasProtocol3() ? KINDS_OF_PROTOCOL_3 : []),
+    ...listNewestKinds(),
     ...listReferenceTypes(collection),
   ];
   const isComplete =

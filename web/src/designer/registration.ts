@@ -2,39 +2,45 @@
 // Signs what `jotchain contract register` signs: the uploads, and then one change.
 import {hashText} from "jotchain/encoding";
 import {nowSeconds} from "jotchain/time";
-import type {Action, Schema} from "jotchain/types";
+import type {Action} from "jotchain/types";
 import {staySignedIn} from "../state/activity";
-import {countFitting, measure} from "../state/batch";
+import {costOf, countFitting} from "../state/batch";
 import {save} from "../state/changes";
 import {network} from "../state/network";
 import {client} from "../state/session";
-import {t} from "../texts";
+import {FUNCTION_TYPE, listUploads} from "./draft_size";
 import type {Compiled, Draft} from "./requests";
 
 const UPLOAD_GAS = 40_000;
-const UPLOAD_SCHEMA: Schema = {
-  type: "object",
-  properties: {source: {type: "string"}, token: {type: "string"}},
-};
+/** A node keeps at most 256 pending transactions of one wallet. */
+const PENDING_UPLOADS_MAX = 64;
 
 const sign = (type: string, payload: object): Promise<string> =>
   client.signer!.signToken(type, {...payload, iat: nowSeconds()});
 
-/** The node executes the pending transactions of a wallet in order, so none needs to wait. */
+/** The node executes the pending transactions of a wallet in order, so several can wait. */
 async function uploadParts(actions: Action[]): Promise<void> {
-  const costs = await Promise.all(
-    actions.map(async (action) => {
-      const cost = await measure(UPLOAD_SCHEMA, action, UPLOAD_GAS);
-      if (countFitting([cost]) === 0) throw new Error(t.designer.tooLarge);
-      return cost;
-    }),
-  );
-  const sent: Promise<unknown>[] = [];
+  const costs = actions.map((sealed) => costOf({sealed, disclosures: []}, UPLOAD_GAS));
+  let sent: Promise<unknown>[] = [];
   for (let at = 0, count = 0; at < actions.length; at += count) {
-    count = countFitting(costs.slice(at), network.value.params.tx_gas_max);
+    count = countFitting(costs.slice(at), network.value.params.tx_gas_max) || 1;
     sent.push(client.submit(actions.slice(at, at + count)));
+    if (sent.length < PENDING_UPLOADS_MAX) continue;
+    await Promise.all(sent);
+    sent = [];
   }
   await Promise.all(sent);
+}
+
+/** Returns the payload of the contract token. */
+async function uploadDraft(source: string, draft: Draft): Promise<object> {
+  if (draft.uploads) {
+    await uploadParts(draft.uploads);
+    return draft.contract;
+  }
+  const tokens = await Promise.all(draft.functions.map((one) => sign(FUNCTION_TYPE, one)));
+  await uploadParts(listUploads(source, tokens));
+  return {...draft.contract, functions: await Promise.all(tokens.map(hashText))};
 }
 
 async function signAndSave(
@@ -43,14 +49,7 @@ async function signAndSave(
   grants: Action[],
   title: string,
 ): Promise<string> {
-  const tokens = await Promise.all(draft.functions.map((one) => sign("function+jwt", one)));
-  await uploadParts(
-    [{source}, ...tokens.map((token) => ({token}))].map((part) =>
-      Object.assign(part, {action: "contract.upload"}),
-    ),
-  );
-  const functions = await Promise.all(tokens.map(hashText));
-  const token = await sign("contract+jwt", {...draft.contract, functions});
+  const token = await sign("contract+jwt", await uploadDraft(source, draft));
   const change = await save([{action: "contract.register", token}, ...draft.guards, ...grants], {
     title,
   });

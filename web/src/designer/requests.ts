@@ -23,10 +23,12 @@ import {apiPath} from "jotchain/transport";
 import type {Schema, With} from "jotchain/types";
 import {useRef} from "preact/hooks";
 import {type LastLine, throwIfRefused, withOptions} from "../import/preview";
-import {parseContract} from "../state/proposed";
+import {network} from "../state/network";
 import {type Query, useQuery} from "../state/query";
-import {client} from "../state/session";
+import {client, walletId} from "../state/session";
 import {readLines, rethrow, upload} from "../state/upload";
+import {language as pageLanguage} from "../texts";
+import {exceedsProtocol} from "./draft_size";
 
 const TYPING_PAUSE_SECONDS = 0.4;
 
@@ -57,11 +59,13 @@ export type Edit = Omit<DesignEdit, "verb" | "type" | "where" | "sign" | "formul
   sign?: SignChoices;
   formula?: string;
 };
-export type Draft = Required<DesignDraft>;
+export type Draft = Required<Omit<DesignDraft, "uploads">> & Pick<DesignDraft, "uploads">;
 export type Compiled = Omit<DesignCompiled, "draft"> & {
   draft?: Draft;
   /** The contract of the draft. */
   parsed?: Register;
+  /** It is too large for the protocol version of the network. */
+  isFull?: boolean;
 };
 
 export type Spellings = Pick<DesignCells, "date_order" | "decimal_mark">;
@@ -88,17 +92,18 @@ export async function propose(
   return (await ask("proposal", withOptions(choices, file), signal)).proposal!;
 }
 
-export async function compile(
+/** Returns a draft that the user can register. */
+async function requestDraft(input: object, signal: AbortSignal): Promise<Compiled> {
+  const body = {...input, signer: walletId.value, labels: pageLanguage.value};
+  const compiled = (await ask("compile", toBlob(body), signal)).compiled!;
+  return {...compiled, parsed: compiled.draft?.register, isFull: exceedsProtocol(compiled)};
+}
+
+export const compile = (
   source: string,
   edits: (Edit | {verb: "correct"})[],
   signal: AbortSignal,
-): Promise<Compiled> {
-  const compiled = (await ask("compile", toBlob({source, edits}), signal)).compiled!;
-  return {
-    ...compiled,
-    parsed: compiled.draft && (await parseContract(compiled.draft.contract, signal)),
-  };
-}
+): Promise<Compiled> => requestDraft({source, edits}, signal);
 
 export async function requestFormulas(
   source: string,
@@ -123,9 +128,8 @@ export async function checkGrants(source: string, grants: Grant[]): Promise<void
   await ask("compile", toBlob({source, grants}), new AbortController().signal);
 }
 
-export async function compileTemplate(template: string): Promise<Compiled> {
-  return (await ask("compile", toBlob({template}), new AbortController().signal)).compiled!;
-}
+export const compileTemplate = (template: string): Promise<Compiled> =>
+  requestDraft({template}, new AbortController().signal);
 
 export async function checkCells(
   request: Spellings & {member: string; schema: Schema; cells: string[]},
@@ -140,7 +144,7 @@ export const requestSource = async (contract: string, signal: AbortSignal): Prom
 /** `last` outlasts a refusal, so that the user can correct the form that it shows. */
 export type Answer<T> = Query<T> & {last?: T};
 
-/** Asks again whenever the user has changed the input and pauses. */
+/** Asks again whenever the user has changed the input and pauses, and with a new protocol. */
 export function useAnswer<T>(input: unknown, load: (signal: AbortSignal) => Promise<T>): Answer<T> {
   const last = useRef<T | undefined>(undefined);
   const query = useQuery(
@@ -149,7 +153,7 @@ export function useAnswer<T>(input: unknown, load: (signal: AbortSignal) => Prom
       if (last.current) await sleep(TYPING_PAUSE_SECONDS, signal);
       return load(signal);
     },
-    [input],
+    [input, network.value.protocol_version],
   );
   last.current = query.data ?? last.current;
   return {...query, last: last.current};

@@ -2,16 +2,17 @@
 // The end of both forms: what stands against the version, and the button that proposes it.
 import type {CodedText} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
-import {useState} from "preact/hooks";
+import {useEffect, useState} from "preact/hooks";
 import {FileError, valuesOf} from "../import/preview";
 import {describeFailure} from "../import/remarks";
 import {TerminalNote, mayAdminister, neededApprovals} from "../members/common";
 import {DeveloperDetails, plainSentencesOf} from "../members/contract_sentences";
+import {SwitchOffer} from "../members/protocol_switch";
 import {textsOf} from "../state/descriptions";
 import {hasRole, me, network} from "../state/network";
 import {nameRegister} from "../state/registers";
 import {t} from "../texts";
-import {asEnglish, joinTexts} from "../texts/coded_text";
+import {asEnglish, asTranslated, joinTexts} from "../texts/coded_text";
 import "../texts/en_designer";
 import "../texts/en_pages";
 import "../texts/en_retiring";
@@ -51,7 +52,8 @@ export const SourceButton = ({files}: {files: SourceFile[]}): JSX.Element => (
 );
 
 /** The page never takes functions or collections from others.  `--adopt` of the command does. */
-export function listObstacles({draft, errors = []}: Compiled): CodedText[] {
+export function listObstacles({draft, errors = [], isFull}: Compiled): CodedText[] {
+  if (isFull) return [asTranslated(`${t.designer.isFull} ${t.designer.fullAdvice}`)];
   return [
     ...(draft?.coded_obstacles ?? []),
     ...(draft?.coded_takeovers ?? []),
@@ -68,6 +70,7 @@ export function describeRefusal(error: unknown): string {
   const {code = "", params = {}} = error instanceof FileError ? error.remark : {};
   const texts: Record<string, string> = t.designer.refusals;
   if (code === "too_many_roles") return t.designer.tooManyRoles(valuesOf({params}));
+  if (code === "too_many_sheets") return t.designer.tooManySheets(valuesOf({params}));
   if (code === "table_referred_to") return t.retiring.referredTo(labelOf(String(params.referrer)));
   if (code === "name_taken") return t.designer.columnTaken(String(params.label));
   return Object.hasOwn(texts, code)
@@ -76,6 +79,10 @@ export function describeRefusal(error: unknown): string {
       )
     : describeFailure(error);
 }
+
+/** Whether protocol version 4 has a higher limit than the one that has caused the error. */
+export const isAboutLimit = (error: unknown): boolean =>
+  error instanceof FileError && ["too_many_roles", "too_many_sheets"].includes(error.remark.code);
 
 /** The node can name lines of the source that stand against a change. */
 function Refusal({error}: {error: unknown}): JSX.Element {
@@ -96,8 +103,9 @@ export const titleChange = (contract: string): string =>
 
 export function requireNoObstacle(compiled: Compiled): void {
   const obstacles = listObstacles(compiled);
-  if (obstacles.length > 0)
-    throw new Error(`${t.designer.cannotChange} ${joinTexts(obstacles).text}`);
+  const {text} = joinTexts(obstacles);
+  if (compiled.isFull) throw new Error(`${text} ${t.designer.whereToSwitch}`);
+  if (obstacles.length > 0) throw new Error(`${t.designer.cannotChange} ${text}`);
 }
 
 /** Returns the next version with these edits.  Throws what stands against it, in plain words. */
@@ -141,10 +149,17 @@ export function Objections({versions, errors, advice}: ObjectionsProps): JSX.Ele
     versions.flatMap((version) =>
       list(version).map((one) => plainSentencesOf(version.parsed).reword(one)),
     );
-  const obstacles = reword(listObstacles);
+  const isFull = versions.some((one) => one.isFull);
+  const obstacles = isFull ? [] : reword(listObstacles);
   return (
     <>
       {errors.map((one) => !!one && <Refusal error={one} />)}
+      {isFull && (
+        <Note kind="bad" title={t.designer.isFull}>
+          {t.designer.fullAdvice}
+        </Note>
+      )}
+      {(isFull || errors.some(isAboutLimit)) && <SwitchOffer />}
       <SwitchedOff versions={versions} />
       {reword((one) => one.coded_warnings ?? []).map((one) => (
         <Note key={one.text} kind="warn" title={<NodeText text={one} />} />
@@ -164,6 +179,7 @@ export function Submit(props: Props): JSX.Element {
   const all = compiled ? [compiled, ...further] : [];
   const [isBusy, setBusy] = useState(false);
   const [refusal, setRefusal] = useState<unknown>();
+  useEffect(() => setRefusal(undefined), [compiled]);
   const obstacles = all.flatMap(listObstacles);
   const others = neededApprovals.value - 1;
   const canSubmit = props.isReady && !!compiled && obstacles.length === 0 && !isBusy;

@@ -3,7 +3,7 @@ import type {Register} from "jotchain/api";
 import type {JSX} from "preact";
 import {findOwnZone, readTimeZone} from "../registers/time_zone";
 import {t} from "../texts";
-import {type Edits, withEdit} from "./collection_form";
+import {type Edits, withEdit} from "./collection_edits";
 import {type Option, SelectField} from "./controls";
 
 const VERB = "set_time_zone";

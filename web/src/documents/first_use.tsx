@@ -5,7 +5,7 @@ import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {registerTemplate} from "../designer/templates";
 import {TerminalNote, mayAdminister} from "../members/common";
-import {WALLET_ROLES_MAX} from "../rights/people_sheet";
+import {limitRoles} from "../members/role_limit";
 import {WORDINGS} from "../state/documents";
 import {describeError} from "../state/errors";
 import {findOrganisation, hasRole, isContractProposed, me} from "../state/network";
@@ -17,7 +17,7 @@ import {EDITOR_ROLE} from "./store";
 function listGrants(): Action[] {
   const {id: wallet, organisation, listedRoles} = me.value!;
   const roles = findOrganisation(organisation)?.roles ?? listedRoles;
-  if (roles.includes(EDITOR_ROLE) || roles.length >= WALLET_ROLES_MAX) return [];
+  if (roles.includes(EDITOR_ROLE) || roles.length >= limitRoles()) return [];
   const change = {give: [EDITOR_ROLE], take: []};
   return organisation
     ? [{action: "organisation.grant", organisation, ...change}]

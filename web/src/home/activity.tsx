@@ -35,7 +35,7 @@ function isAboutOneRecord(one: TransactionSummary): boolean {
 function joinRuns(transactions: TransactionSummary[]) {
   const runs: TransactionSummary[] = [];
   for (const one of transactions) {
-    if (one.action === "contract.upload") continue;  // its registration has a line
+    if (/^contract\.(upload|discard)$/.test(one.action)) continue;  // its registration has a line
     const last = runs.at(-1);
     const isAlike = last?.wallet === one.wallet && last.action === one.action &&
       !isAboutOneRecord(last) && !isAboutOneRecord(one);

@@ -39,13 +39,13 @@ function TargetField(props: FieldProps): VNode {
         onChange={({currentTarget}) => onTarget(findFunction(currentTarget.value))}
       >
         <option value="">{props.noTarget}</option>
-        {tables.length > 0 && (
-          <optgroup label={t.import.tables}>
-            {tables.map(({label, called}) => (
+        {[...Map.groupBy(tables, ({group}) => group ?? t.import.tables)].map(([group, own]) => (
+          <optgroup label={group}>
+            {own.map(({label, called}) => (
               <option value={called.name}>{label}</option>
             ))}
           </optgroup>
-        )}
+        ))}
         {others.length > 0 && (
           <optgroup label={t.import.otherActions}>
             {others.map(({name}) => (

@@ -13,7 +13,7 @@ import type {ChosenFile} from "./file_drop";
 import {FILE_MIB_MAX} from "./preview";
 import {Source} from "./source";
 
-export type TableTarget = {label: string; called: LedgerFunction};
+export type TableTarget = {label: string; called: LedgerFunction; group?: string};
 
 /** Returns the action with which the user imports into a table, if there is exactly one. */
 export function findImport(table: string): LedgerFunction | undefined {
@@ -26,9 +26,9 @@ export function findImport(table: string): LedgerFunction | undefined {
 }
 
 export const listTables = (): TableTarget[] =>
-  listCollections().flatMap(({name, label}) => {
+  listCollections().flatMap(({name, label, group}) => {
     const called = findImport(name);
-    return called ? {label, called} : [];
+    return called ? {label, called, group} : [];
   });
 
 /** `given` is offered even if only programs call it, because the address has named it. */

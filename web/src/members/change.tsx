@@ -26,6 +26,8 @@ import {type EndedChange, readEndedChange} from "./ended_changes";
 import {
   type JoinedChange, type ParsedChange, joinChanges, requestOpenChanges,
 } from "./joined_changes";
+import {ProposedSource} from "./proposed_source";
+import {SwitchState, isSwitch} from "./protocol_switch";
 
 /** Any transaction of an admin can end a warning, so the query follows each block. */
 export const useOpenChanges = () => useQuery([":block"], requestOpenChanges);
@@ -83,6 +85,7 @@ const ActionSection = ({text, title, isOpen}: {text: ActionText; title: string; 
       <Note kind="good" title={t.contracts.verified}>{t.contracts.verifiedAdvice}</Note>}
     {text.wallet && <Identity wallet={text.wallet} chosenName={text.chosenName}/>}
     {text.details?.map(([title, text]) => <Details title={title} text={text}/>)}
+    {!!text.sourceKeys?.length && <ProposedSource keys={text.sourceKeys}/>}
   </section>;
 
 type PeopleProps = {proposer: string; approvals: string[]; absent?: string[]};
@@ -164,6 +167,7 @@ function ChangeLayout({change, children}: LayoutProps) {
       under={<RecordBadge collection="changes" id={id}/>}/>
     {!isOpen && <Note kind={change.end === "applied" ? "good" : "lock"}
       title={t.members.results[change.end]}/>}
+    {!isOpen && change.end === "applied" && actions.some(isSwitch) && <SwitchState/>}
     <div class="split change">
       <div>
         {texts.map((text, index) => <ActionSection text={text} isOpen={isOpen}

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node computes the warnings about a change (src/core/api/change_warnings.hpp).
 import type {ChangeWarning, OpenChange} from "jotchain/types";
-import type {ComponentChildren as Children} from "preact";
+import type {ComponentChildren as Children, JSX} from "preact";
 import {findChange, save} from "../state/changes";
 import {memberOf} from "../state/descriptions";
 import {describeError} from "../state/errors";
@@ -68,27 +68,34 @@ const acknowledge = ({id}: OpenChange) =>
     ),
   );
 
+type NoteProps = {warning: ChangeWarning; buttons?: Children};
+
+export function WarningNote({warning, buttons}: NoteProps): JSX.Element {
+  const [title, text] = translate(warning);
+  return (
+    <Note kind={warning.forbids_approval ? "bad" : "warn"} title={title} buttons={buttons}>
+      {text}
+    </Note>
+  );
+}
+
 export const ChangeWarnings = ({change}: {change: ParsedChange}) => (
   <>
     {warningsOf(change).map((warning) => {
-      const [title, text] = translate(withLabels(warning, change));
       const mayPrevent =
         warning.code === "proposer_alone" &&
         mayAdminister() &&
         warning.wallet !== walletId.value &&
         !findChange("acknowledged", change.id)?.isOpen;
       return (
-        <Note
-          kind={warning.forbids_approval ? "bad" : "warn"}
-          title={title}
+        <WarningNote
+          warning={withLabels(warning, change)}
           buttons={
             mayPrevent && (
               <Button onClick={() => acknowledge(change)}>{t.members.acknowledge}</Button>
             )
           }
-        >
-          {text}
-        </Note>
+        />
       );
     })}
   </>

@@ -17,6 +17,8 @@ import {
 } from "./organisation_actions";
 import {describeRoles, explainRoles, listRoles} from "./roles";
 
+export const NEWEST_PROTOCOL = 4;
+
 export type Line = {what: string; now?: string; after: string};
 export type ActionText = {
   title: string; lines: Line[]; effects: string[];
@@ -31,6 +33,8 @@ export type ActionText = {
   /** The contract that the action registers. */
   proposed?: Register;
   details?: [title: string, text: string][];
+  /** The keys of the records in `epochs` that have the source of the contract. */
+  sourceKeys?: string[];
 };
 
 type ProtocolAction =
@@ -129,20 +133,27 @@ function formatParameter(name: string, value?: number) {
 }
 
 /** From version 2 on, new rules also wait for a time. */
-function formatNotice(after: number) {
+export function describeNotice(after: number): string {
   const {params, protocol_version: version} = network.value;
-  return version < 2 ? ""
-    : formatParameter("seconds", after * params.interval_seconds + params.future_seconds_max);
+  const seconds = after * params.interval_seconds + params.future_seconds_max;
+  return t.members.effects
+    .setParams(formatNumber(after), version < 2 ? "" : formatParameter("seconds", seconds));
+}
+
+function describeSwitch(version?: number): string[] {
+  const {gains, needsRelease} = t.protocolSwitch;
+  return version === NEWEST_PROTOCOL ? [gains, needsRelease] : [];
 }
 
 const describeParameters = (changes: Record<string, number>, after: number) => ({
   title: t.members.titles.setParams,
   lines: Object.entries(changes).map(([name, value]) => ({
     what: t.members.parameters[name] ?? labelOf(name),
-    now: formatParameter(name, network.value.params[name as keyof NetworkParams]),
+    now: formatParameter(name, name === "protocol_version" ? network.value.protocol_version
+      : network.value.params[name as keyof NetworkParams]),
     after: formatParameter(name, value),
   })),
-  effects: [t.members.effects.setParams(formatNumber(after), formatNotice(after))],
+  effects: [...describeSwitch(changes.protocol_version), describeNotice(after)],
 });
 
 async function describeAction(

@@ -8,11 +8,12 @@ import {t} from "../texts";
 import "../texts/en_invitation";
 import {mayManage} from "./common";
 import {listStaffRoles} from "./organisations";
+import {limitRoles} from "./role_limit";
 import {isImportant, isReading} from "./roles";
 import {saveForWallet} from "./sheets";
 
-/** A wallet has at most 16 roles, and the admins may still give it some. */
-const ROLES_MAX = 14;
+/** The admins may still give the wallet some roles. */
+const SPARE_ROLES = 2;
 
 export const linkToNewOrganisation = (): string =>
   linkTo("welcome", "organisation", network.value.id);
@@ -30,13 +31,17 @@ export async function addOwnNode({token}: JoinRequest, keyId: string): Promise<v
   if (wallet !== keyId) throw new Error(t.members.damagedLink);
   const roles = listStaffRoles(organisation);
   const actions: Action[] = [
-    {action: "staff.add", token, roles: roles.filter(isReading).slice(0, ROLES_MAX)},
+    {
+      action: "staff.add",
+      token,
+      roles: roles.filter(isReading).slice(0, limitRoles() - SPARE_ROLES),
+    },
   ];
   if (roles.length > 0 && me.value!.listedRoles.every(isImportant))
     actions.push({
       action: "staff.set_roles",
       wallet: me.value!.id,
-      give: roles.slice(0, ROLES_MAX),
+      give: roles.slice(0, limitRoles() - SPARE_ROLES),
       take: [],
     });
   await saveForWallet(wallet, actions, t.survival.addNode);

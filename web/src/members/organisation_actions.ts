@@ -2,17 +2,18 @@
 // Says in words what the actions of admins for contracts and organisations do.  The rules of
 // members/describe_actions.ts apply.
 import {readJoinRequest} from "jotchain";
+import type {Register} from "jotchain/api";
 import type {ContractChange} from "jotchain/types";
 import {ContractWords} from "../registers/contract_words";
 import {findContract} from "../state/descriptions";
 import {findOrganisation} from "../state/network";
 import {parseContractToken} from "../state/proposed";
-import {client} from "../state/session";
 import {t} from "../texts";
 import {labelOf} from "../texts/format";
 import {showInvisible} from "../texts/names";
+import {listChangedTables} from "./changed_tables";
 import {findOwner, nameMember, showOrganisation} from "./common";
-import type {ActionText} from "./describe_actions";
+import type {ActionText, Line} from "./describe_actions";
 import {describeAppointing} from "./organisations";
 import {describeRoles, explainRoles, listRoles} from "./roles";
 
@@ -24,12 +25,24 @@ export type OrganisationAction =
   | {action: "organisation.suspend" | "organisation.resume"; organisation: string}
   | {action: "organisation.appoint"; organisation: string; token: string};
 
+/** Lists all tables unless the page has an earlier version with which it can compare them. */
+function describeTables(proposed: Register): Line[] {
+  const present = findContract(proposed.name);
+  const before = present && present.version < proposed.version ? present : undefined;
+  const words = new ContractWords([present, proposed]);
+  const labels = listChangedTables(before, proposed).map((name) => words.table(name));
+  // The actions that a developer has written can change without their tables.
+  if (before && labels.length === 0) return [];
+  const what = before ? t.members.changedTables : t.members.functionParts.collections;
+  return [{what, after: labels.join(", ") || t.members.none}];
+}
+
 /** The node has an account of the difference only while the change is open. */
 export async function describeContract(
   one: ContractAction,
   account?: ContractChange,
 ): Promise<ActionText> {
-  const {coded_sentences: sentences, verified, source_key: key} = account ?? {};
+  const {coded_sentences: sentences, verified, source_keys: sourceKeys} = account ?? {};
   if (one.action === "contract.retire")
     return {
       title: t.contracts.retire(one.name),
@@ -39,26 +52,15 @@ export async function describeContract(
     };
   const proposed = await parseContractToken(one.token);
   const {name, version, tables} = proposed;
-  const words = new ContractWords([findContract(name), proposed]);
   const isRegister = tables.some(({declared}) => declared);
-  const upload = key ? await client.record<{source: string}>("epochs", key) : undefined;
   return {
     title: isRegister ? t.plain.title(labelOf(name), version) : t.contracts.register(name, version),
     proposed,
     sentences,
     isVerified: verified,
-    lines: [
-      {
-        what: t.members.functionParts.collections,
-        after:
-          tables
-            .filter(({hidden}) => !hidden)
-            .map((table) => words.table(table.name))
-            .join(", ") || t.members.none,
-      },
-    ],
+    lines: describeTables(proposed),
     effects: [isRegister ? t.plain.effect : t.contracts.registerEffect],
-    details: upload && [[t.members.source, upload.source]],
+    sourceKeys,
   };
 }
 

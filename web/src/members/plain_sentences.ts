@@ -241,13 +241,16 @@ export class PlainSentences {
 
   #listNewLabels(): string[] {
     const [old, next, words] = [this.#present, this.#proposed, t.plain];
-    return (this.before?.tables ?? []).flatMap(({name: table, columns}) => {
+    return (this.before?.tables ?? []).flatMap(({name: table, columns, menu_group: group}) => {
       const found = [];
+      const kept = findTable(this.after, table);
+      if (kept && kept.menu_group !== group)
+        found.push(words.grouped(old.table(table), kept.menu_group));
       if (old.table(table) !== next.table(table))
         found.push(words.renamed(old.table(table), next.table(table)));
       for (const present of columns) {
         const column = present.name;
-        const proposed = findColumnIn(findTable(this.after, table), column);
+        const proposed = findColumnIn(kept, column);
         if (this.#isReplaced({table, column})) continue;
         const [from, to] = [old, next].map((one) => one.column(table, column));
         const subject = `${from} ${words.terms.in} ${old.table(table)}`;

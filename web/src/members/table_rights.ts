@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The rights that a table declares for its roles, and their words.  What one person may do on this
 // node is the answer of /v1/rights instead.
+import {computed} from "@preact/signals";
 import type {RegisterRight, RegisterStep} from "jotchain/api";
 import {labelColumns} from "../records/column_labels";
 import {describeRule} from "../records/reading_note";
@@ -27,9 +28,13 @@ export type TableRights = Record<
 
 export const listDeclaredTables = (): string[] => collections.value.filter(isDeclared);
 
-export function readTableRights(table: string): TableRights {
+const functionsByTable = computed(() =>
+  Map.groupBy(functions.value, ({name}) => describeAction(name)?.collection),
+);
+
+function collectRights(table: string): TableRights {
   const {rights} = describeCollection(table);
-  const generated = functions.value.filter(({name}) => describeAction(name)?.collection === table);
+  const generated = functionsByTable.value.get(table) ?? [];
   const readAction = (verb: Verb): RegisterRight[] =>
     generated
       .filter(({name}) => describeAction(name)?.verb === verb)
@@ -49,6 +54,14 @@ export function readTableRights(table: string): TableRights {
     steps: listSteps(table),
   };
 }
+
+/** Pages ask for the rights of each table once for each role, and there can be hundreds of both. */
+const rightsByTable = computed(
+  () => new Map(listDeclaredTables().map((table) => [table, collectRights(table)])),
+);
+
+export const readTableRights = (table: string): TableRights =>
+  rightsByTable.value.get(table) ?? collectRights(table);
 
 /** The empty name means what everyone may do. */
 export const isHeld = ({roles}: {roles: string[]}, held: string[]): boolean =>

@@ -17,6 +17,7 @@ import {DayField, ZoneField, findOffset, nameZone, readDay} from "./days";
 import {type Order, type Summary, requestStatement} from "./statement_request";
 
 const FIRST_PROTOCOL = 3;
+const TABLES_MAX = 64;
 
 function Choice({name, label, hint}: {name: string; label: string; hint: string}): VNode {
   const id = useId();
@@ -123,6 +124,7 @@ function StatementSheet({collection}: {collection: string}): VNode {
     );
     setFaults({at: at.fault, from: from.fault});
     if (at.fault || from.fault) return false;
+    if (chosen.length > TABLES_MAX) throw new Error(words.tooManyTables(TABLES_MAX));
     const order = readOrder(form, chosen, at.day, from.day);
     setMaking(true);
     const {file, summary} = await requestStatement(order, closing.signal).finally(() =>

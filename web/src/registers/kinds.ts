@@ -21,8 +21,9 @@ const KINDS_BY_TYPE = new Map([
 ]);
 
 /** Returns "" for a list or an object. */
-export function findKind({type, format, enum: choices}: Schema): string {
+export function findKind({type, format, title, enum: choices}: Schema): string {
   if (choices) return "choice";
+  if (title === "email") return title;
   return KINDS_BY_FORMAT.get(String(format).split(":")[0]) ?? KINDS_BY_TYPE.get(type ?? "") ?? "";
 }
 

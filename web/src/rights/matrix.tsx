@@ -5,12 +5,7 @@ import {mayChangeColumns} from "../designer/column_tasks";
 import {hasProtocol3} from "../designer/columns";
 import {nameMember} from "../members/common";
 import {isPowerful, listUsedRoles} from "../members/roles";
-import {
-  nameColumns,
-  listDeclaredTables,
-  readTableRights,
-  selectRights,
-} from "../members/table_rights";
+import {nameColumns, readTableRights, selectRights} from "../members/table_rights";
 import {hasPrivate} from "../state/descriptions";
 import {hasRole, isManager, me} from "../state/network";
 import {linkTo} from "../state/router";
@@ -81,9 +76,9 @@ function RoleHeader({role}: {role: string}): JSX.Element {
   );
 }
 
-export function RightsMatrix(): JSX.Element {
+export function RightsMatrix({names}: {names: string[]}): JSX.Element {
   const words = t.rights;
-  const tables = listDeclaredTables().map((table) => ({table, rights: readTableRights(table)}));
+  const tables = names.map((table) => ({table, rights: readTableRights(table)}));
   const rows = [...listUsedRoles(), ""]
     .map((role) => ({
       role,

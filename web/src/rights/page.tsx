@@ -3,6 +3,8 @@
 import type {JSX} from "preact";
 import {hasProtocol3} from "../designer/columns";
 import {type Option, SelectField} from "../designer/controls";
+import {RetiredReaders} from "../designer/retiring/unused_roles";
+import {useTableChoice} from "../designer/table_choice";
 import {nameWithOrganisation} from "../members/common";
 import {listDeclaredTables} from "../members/table_rights";
 import {hasRole, me, members} from "../state/network";
@@ -17,18 +19,19 @@ import {PersonRights} from "./person";
 import {NewRoleSheet} from "./role_sheet";
 import {NodeWarning, PeopleWarnings} from "./warnings";
 
-const Overview = (): JSX.Element => (
+const Overview = ({tables}: {tables: string[]}): JSX.Element => (
   <>
     {me.value && <Acceptances />}
     {me.value && <NodeWarning />}
     <PeopleWarnings people={listPeople()} />
     {!hasProtocol3() && <Note kind="lock" title={t.rights.needsVersion3} />}
-    <RightsMatrix />
+    <RightsMatrix names={tables} />
   </>
 );
 
 export function RightsPage(): JSX.Element {
   const words = t.rights;
+  const {shown, field} = useTableChoice(listDeclaredTables());
   const wallet = me.value && route.value.at(1);
   const person = members.value.get(wallet ?? "");
   if (wallet && !person) return <NotFound />;
@@ -43,6 +46,7 @@ export function RightsPage(): JSX.Element {
           </Button>
         )}
       </Heading>
+      {me.value && !person && <RetiredReaders />}
       {hasTables ? (
         <>
           {me.value && (
@@ -53,7 +57,12 @@ export function RightsPage(): JSX.Element {
               onChange={(id) => navigate(id ? linkTo("rights", id) : "#rights")}
             />
           )}
-          {person ? <PersonRights key={person.id} person={person} /> : <Overview />}
+          {field}
+          {person ? (
+            <PersonRights key={person.id} person={person} tables={shown} />
+          ) : (
+            <Overview tables={shown} />
+          )}
           <Note kind="lock" title={words.noSecret}>
             {words.noSecretAdvice}
           </Note>

@@ -14,13 +14,13 @@ import {
   sortedMembers,
 } from "../members/common";
 import {saveForOrganisation} from "../members/organisations";
+import {SwitchOffer} from "../members/protocol_switch";
 import {saveForWallet, saveRoles} from "../members/sheets";
+import {limitRoles} from "../members/role_limit";
 import {type Member, findOrganisation, organisations} from "../state/network";
 import {t} from "../texts";
 import {Sheet} from "../widgets/sheet";
 import {PeopleWarnings} from "./warnings";
-
-export const WALLET_ROLES_MAX = 16;
 
 export const listPeople = (): Member[] => sortedMembers.value.filter(({revoked}) => !revoked);
 
@@ -32,7 +32,7 @@ function findObstacle({organisation, listedRoles}: Member, role: string): string
   if (listedRoles.includes(role)) return "";
   if (organisation && !findOrganisation(organisation)?.roles.includes(role))
     return words.notGranted;
-  return listedRoles.length >= WALLET_ROLES_MAX ? words.isFull : "";
+  return listedRoles.length >= limitRoles() ? words.isFull(limitRoles()) : "";
 }
 
 export function PeopleSheet({role}: {role: string}): JSX.Element {
@@ -86,6 +86,7 @@ export function PeopleSheet({role}: {role: string}): JSX.Element {
           tick(id, showOrganisation(id), roles, mayAdminister() ? "" : words.byAdmin),
         )}
       </fieldset>
+      {listPeople().some(({listedRoles}) => listedRoles.length >= limitRoles()) && <SwitchOffer />}
       <div role="status">
         <PeopleWarnings people={changed.map((one) => ({id: one.id, roles: listRolesAfter(one)}))} />
       </div>

@@ -4,7 +4,7 @@ import type {CollectionRights} from "jotchain/api";
 import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {describeRoles} from "../members/roles";
-import {type TableRights, listDeclaredTables} from "../members/table_rights";
+import {type TableRights} from "../members/table_rights";
 import {makeColumns} from "../records/columns";
 import {withDerived} from "../registers/derived";
 import {listMembers} from "../registers/members";
@@ -101,7 +101,7 @@ function TableSection(props: Props): JSX.Element {
   );
 }
 
-export function PersonRights({person}: {person: Member}): JSX.Element {
+export function PersonRights({person, tables}: {person: Member; tables: string[]}): JSX.Element {
   return (
     <div class="person-rights">
       <p class="under">
@@ -110,7 +110,7 @@ export function PersonRights({person}: {person: Member}): JSX.Element {
       <PeopleWarnings people={[person]} />
       <Loaded query={useRightsOf(person.id)}>
         {({collections}) =>
-          listDeclaredTables().map((table) => {
+          tables.map((table) => {
             const answer = collections[table];
             return answer && <TableSection key={table} {...{person, table, answer}} />;
           })

@@ -22,7 +22,7 @@ export const isMenuOpen = signal(false);
 
 type LinkProps = {to: string[]; icon: string; label: string; count?: number | string};
 /** What is no part of the user's job stands under "Other pages", unless something waits there. */
-type Entry = LinkProps & {isOwn?: boolean};
+type Entry = LinkProps & {isOwn?: boolean; group?: string};
 
 const isCurrent = (to: string[]) => to.every((part, index) => route.value[index] === part);
 
@@ -36,6 +36,12 @@ const Group = ({title, links}: {title?: string; links: LinkProps[]}) => !links.l
   {title && <p class="title">{title}</p>}
   <ul>{links.map((link) => <li key={linkTo(...link.to)}><Link {...link}/></li>)}</ul>
 </>;
+
+const Fold = ({title, links}: {title: string; links: LinkProps[]}) =>
+  <details open={links.some(({to}) => isCurrent(to))}>
+    <summary onClick={(event) => event.stopPropagation()}>{title}</summary>
+    <Group links={links}/>
+  </details>;
 
 const pageLink = (page: keyof typeof t.navigation, icon: string, count?: number | string) =>
   ({to: [page], icon, label: t.navigation[page], count});
@@ -77,7 +83,8 @@ function listRecordEntries(): Entry[] {
   return listCollections().flatMap((list) =>
     [list, ...listViewLinks(list.name), ...listOwnLinks(list.name),
       ...listCertificates(list.name).map((one) => ({...one, isOwn: handlesCertificates(list.name)}))]
-      .map((link: Entry) => ({...link, isOwn: own.includes(list.name) && link.isOwn !== false})));
+      .map((link: Entry) => ({...link, group: list.group,
+        isOwn: own.includes(list.name) && link.isOwn !== false})));
 }
 
 function listToolEntries(): Entry[] {
@@ -112,16 +119,16 @@ export function Sidebar() {
   const [records, tools] = [listRecordEntries(), listToolEntries()];
   const isShown = ({isOwn, count}: Entry) => isOwn || count;
   const others = [...records, ...tools].filter((entry) => !isShown(entry));
+  const groups = Map.groupBy(records.filter(isShown), ({group}) => group);
   return <nav class="side" aria-label={t.navigation.main} onClick={() => isMenuOpen.value = false}>
     <Brand/>
     <SearchButton label={t.common.search}/>
     <Group links={[homeLink()]}/>
-    <Group title={t.navigation.records} links={records.filter(isShown)}/>
+    {groups.size > 0 && <p class="title">{t.navigation.records}</p>}
+    <Group links={groups.get(undefined) ?? []}/>
+    {[...groups].map(([title, links]) => title && <Fold key={title} title={title} links={links}/>)}
     <Group title={t.navigation.work} links={tools.filter(isShown)}/>
-    <details open={others.some(({to}) => isCurrent(to))}>
-      <summary onClick={(event) => event.stopPropagation()}>{t.navigation.others}</summary>
-      <Group links={others}/>
-    </details>
+    <Fold title={t.navigation.others} links={others}/>
     <div class="me">
       {/* A new tab keeps the session and unsaved forms of this one. */}
       <a href="docs/" target="_blank"><Icon name="paper"/>{t.navigation.documentation}</a>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {labelOf, labelOfView} from "../texts/format";
 import {certificateKinds, isOfCertificate, titleOfKind} from "./certificates";
-import {contracts, isDeclared, savedViews} from "./descriptions";
+import {contracts, describeCollection, isDeclared, savedViews} from "./descriptions";
 import {isOfDocuments} from "./documents";
 import {collections} from "./network";
 import {concealedViews} from "./rights";
@@ -15,8 +15,8 @@ export function listCollections() {
   return [...new Set([...own.keys(), ...collections.value])]
     .filter((name) => !isOfDocuments(name))
     .filter((name) => isDeclared(name) || (own.has(name) ? iconOf(name) : !isOfCertificate(name)))
-    .map((name) =>
-      ({name, label: labelOf(name), icon: iconOf(name) ?? "table", to: addressOfList(name)}));
+    .map((name) => ({name, label: labelOf(name), icon: iconOf(name) ?? "table",
+      to: addressOfList(name), group: describeCollection(name).menu_group}));
 }
 
 export const hasNotary = () => contracts.value.some((one) => one.name === "notary" && !one.retired);

@@ -11,7 +11,7 @@ const KEPT_MAX = 64;
 const kept = new Map<string, Register>();
 
 /** `contract` is the payload of a contract token. */
-export const parseContract = (contract: object, signal?: AbortSignal): Promise<Register> =>
+const parseContract = (contract: object, signal?: AbortSignal): Promise<Register> =>
   client.request("/v1/registers", {body: {contract, language: language.value}, signal});
 
 export async function parseContractToken(token: string): Promise<Register> {

@@ -109,6 +109,8 @@ const texts: ColumnTexts = {
     forDevelopers: "Technische Einzelheiten",
     quote: (text) => `„${text}“`,
     renamed: (subject, label) => `${subject} heißt künftig ${label}.`,
+    grouped: (table, group) =>
+      group ? `${table} kommt in die Gruppe „${group}“.` : `${table} verlässt die Gruppe.`,
     coloured: (choice, colour) => `${choice} erhält die Farbe „${colour}“.`,
     choiceOf: (choice, column) => `Der Wert ${choice} von ${column}`,
     hasType: (label, type) => `${label} hat den Typ „${type}“.`,

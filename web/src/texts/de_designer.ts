@@ -83,6 +83,7 @@ const texts: DesignerTexts = {
       time: "Datum und Uhrzeit",
       organisation: "Organisation",
       wallet: "Person",
+      email: "E-Mail-Adresse",
       number: "Laufende Nummer",
       computed: "Berechnet",
     },
@@ -155,8 +156,8 @@ const texts: DesignerTexts = {
     you: "Sie",
     thisNode: "dieser Knoten",
     organisation: "Organisation",
-    tooManyRoles: ({name, count}) =>
-      `${name} hätte ${count} Rollen, und die Grenze ist 16. ` +
+    tooManyRoles: ({name, count, limit}) =>
+      `${name} hätte ${count} Rollen, und die Grenze ist ${limit}. ` +
       "Jede Tabelle mit privaten Spalten braucht eine zum Lesen. Lassen Sie " +
       "Tabellen weg, oder entziehen Sie zuerst Rollen unter „Personen und Knoten“.",
     managersGive:
@@ -202,7 +203,16 @@ const texts: DesignerTexts = {
       string: "Ein Text ist eine Zeile mit bis zu 300 Zeichen.",
       text: "Ein langer Text hat bis zu 10.000 Zeichen.",
     },
-    tooLarge: "Das Register ist zu groß für eine Transaktion. Lassen Sie Spalten aus.",
+    registerTooLarge:
+      "Diese Tabellen sind zu groß für ein Register. Lassen Sie unter „Anpassen“ Tabellen oder " +
+      "Spalten aus.",
+    tooManySheets: ({limit}) =>
+      `Ein Register dieses Netzwerks kann ${limit} Blätter einer Datei aufnehmen. Die übrigen ` +
+      "werden ausgelassen.",
+    isFull: "Das Register ist voll.",
+    fullAdvice: "Mit dieser Änderung wäre es größer, als dieses Netzwerk erlaubt.",
+    whereToSwitch: "Unter „Register ändern“ kann ein Admin größere Register erlauben.",
+    largerRegisters: "Größere Register",
     error: (line, message, text) => `Zeile ${line} des Quelltexts, „${text}“: ${message}`,
     leave: "Ihr Entwurf ist nicht gespeichert. Seite verlassen?",
     comeBack:
@@ -272,7 +282,7 @@ const texts: DesignerTexts = {
     omissions: {
       only_lists: "Dieses Blatt enthält nur Auswahllisten.",
       hidden_sheet: "Dieses Blatt ist ausgeblendet.",
-      too_many_sheets: "Ein Register kann 15 Blätter haben.",
+      too_many_sheets: "Für so viele Blätter hat ein Register keinen Platz.",
       too_many_columns: "Dieses Blatt hat mehr als 64 Spalten.",
     },
     addView: "Ansicht hinzufügen",
@@ -293,6 +303,13 @@ const texts: DesignerTexts = {
     timeZoneAdvice:
       "Alle schreiben und lesen die Uhrzeiten dieses Registers in ihr, samt Sommerzeit. " +
       "Gespeicherte Zeiten behalten ihren Zeitpunkt, und Tage ändern sich nicht.",
+    menuGroup: "Gruppe im Menü",
+    shownTables: {
+      label: "Angezeigte Tabellen",
+      all: "Alle Tabellen",
+      groups: "Gruppen",
+      tables: "Tabellen",
+    },
     viewsAndChecks: "Ansichten und Prüfungen",
     removeView: "Ansicht entfernen:",
     removeCheck: "Prüfung entfernen:",
@@ -484,6 +501,11 @@ const texts: DesignerTexts = {
       locked: (count) =>
         `Einträge, die eine Abzeichnung sperrt: ${count}. Ihre Abzeichnungen ` +
         "müssen erst zurückgenommen werden.",
+      refused: (count) => `Einträge, die sich so nicht speichern lassen: ${count}.`,
+      refusedAdvice:
+        "Die Umwandlung muss jeden Eintrag speichern. Korrigieren Sie diese zuerst, oder schalten " +
+        "Sie „Pflichtangabe“ im Menü der leeren Spalte aus, oder entfernen Sie die Prüfung unter " +
+        "„Register ändern“.",
       cannotBeUndone: "Was sich nicht rückgängig machen lässt",
       effects: {
         becomesPublic: "Die privaten Werte dieser Spalte werden dauerhaft öffentlich.",

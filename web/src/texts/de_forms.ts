@@ -38,6 +38,7 @@ const texts: FormTexts = {
     between: (min, max) => `${min} bis ${max}`,
     date: "ein Datum als Jahr-Monat-Tag wie 2004-02-29",
     noSuchDay: (label) => `${label}: Diesen Tag gibt es nicht. Prüfen Sie Monat und Tag.`,
+    email: "eine E-Mail-Adresse, etwa ada@example.org",
     earlyYear: (label) => `${label}: Das Jahr liegt vor 1000. Schreiben Sie es aus, etwa 1985.`,
     tooManyBytes: (label) =>
       `${label} ist zu lang. Ein privater Wert hat höchstens 12.000 Bytes, und ein Zeichen kann mehrere brauchen.`,

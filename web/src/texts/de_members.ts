@@ -2,6 +2,28 @@
 import type {MemberTexts} from "./en_members";
 
 const texts: MemberTexts = {
+  protocolSwitch: {
+    offer: "Dieses Netzwerk erlaubt nur kleine Register.",
+    offerAdvice: "Die Admins können es auf Protokollversion 4 umstellen, die weit größere erlaubt.",
+    prepare: "Umstellung vorbereiten",
+    title: "Auf Protokollversion 4 umstellen",
+    gains:
+      "Mit Protokollversion 4 kann ein Register 60 Tabellen mit 1.000 Spalten haben, und eine " +
+      "Person 320 Rollen. Alle Register, Einträge und Zertifikate bleiben, wie sie sind.",
+    isPermanent: "Die Umstellung ist endgültig.",
+    needsRelease:
+      "Alle Knoten brauchen jotchain 0.7.0 oder neuer. Ein älterer Knoten bleibt stehen, bis er " +
+      "aktualisiert ist.",
+    allReady: "Alle Miner und Zeugen sind bereit.",
+    askOthers: "Hat das Netzwerk weitere Knoten, fragen Sie deren Betreiber.",
+    confirm: "Endgültig umstellen",
+    isProposed: "Die Umstellung auf Protokollversion 4 ist vorgeschlagen.",
+    show: "Vorschlag anzeigen",
+    isPlanned: "Die Umstellung auf Protokollversion 4 ist beschlossen.",
+    appliesAt: (time, block) =>
+      `Sie gilt ab ${time}, aber nicht vor Block ${block}. Dann können Register wachsen.`,
+    appliesWith: (block) => `Sie gilt ab Block ${block}. Dann können Register wachsen.`,
+  },
   members: {
     name: "Name",
     roles: "Rollen",
@@ -131,6 +153,8 @@ const texts: MemberTexts = {
     newMember: "neuer Teilnehmer",
     everyMember: "Alle Teilnehmer",
     schema: "Grenzen der Felder",
+    sourceGone: "Der Quelltext ist nicht mehr hochgeladen.",
+    changedTables: "Tabellen, die sich ändern",
     source: "Quelltext laut Vorschlag",
     exact: "Der genaue Text des Vorschlags",
     unchecked: "Ein Programm kann von seinem Quelltext abweichen.",

@@ -31,7 +31,8 @@ const texts: PageTexts = {
         too_large: "Die Datei ist zu groß. Teilen Sie sie auf.",
         too_many_rows: "Die Datei hat zu viele Zeilen. Teilen Sie sie auf.",
         too_many_cells: "Die Datei hat zu viele Zellen. Teilen Sie sie auf.",
-        too_many_sheets: "Ein Register kann 15 Blätter haben. Lassen Sie einige weg.",
+        too_many_sheets:
+          "Für so viele Blätter hat ein Register keinen Platz. Lassen Sie einige weg.",
         empty: "Die Datei ist leer.",
         damaged: "Die Datei ist beschädigt. Speichern Sie sie erneut.",
         encrypted: "Die Datei hat ein Passwort. Speichern Sie eine Kopie ohne Passwort.",

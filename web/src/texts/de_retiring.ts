@@ -54,6 +54,15 @@ const texts: RetiringTexts = {
       `${table} hat private Werte, die dieser Dialog nicht löschen kann. Ziehen Sie die Einträge zuerst zurück, oder löschen Sie sie.`,
     done: "Die Stilllegung ist abgeschlossen.",
     again: "Sie können dieselben Namen wieder verwenden. Eine neue Tabelle beginnt leer.",
+    roles: {
+      unused: (roles) => `Diese Rollen wurden nur für stillgelegte Tabellen gebraucht: ${roles}.`,
+      take: "Rollen entziehen",
+      advice:
+        "Die angekreuzten Rollen werden allen entzogen, die sie haben. Behalten Sie eine, nach der ein Programm noch fragt.",
+      byOthers: (names) =>
+        `Die Rollen von ${names} können Sie nicht ändern. Für Mitarbeitende tut das die Leitung, für alle anderen ein Admin.`,
+      approval: "Bevor eine Organisation eine Rolle verliert, müssen weitere Admins zustimmen.",
+    },
   },
 };
 

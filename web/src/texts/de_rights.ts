@@ -119,7 +119,7 @@ const texts: RightTexts = {
       byAdmin: "Das entscheidet ein Admin.",
       byManager: "Das entscheidet die Leitung der Organisation.",
       notGranted: "Zuerst muss die Organisation die Rolle erhalten.",
-      isFull: "Hat 16 Rollen, mehr sind nicht möglich. Entziehen Sie zuerst eine.",
+      isFull: (count) => `Hat ${count} Rollen, mehr sind nicht möglich. Entziehen Sie zuerst eine.`,
       approval:
         "Vergibt ein Admin eine Rolle, die private Werte öffnet, müssen weitere Admins zustimmen.",
     },

@@ -13,6 +13,8 @@ const texts: StatementTexts = {
     daysHint: "Ohne diese Tage enthält er die jetzigen Zeilen und alle Änderungen.",
     lateBeginning: "Der Zeitraum beginnt nach seinem Ende.",
     collections: "Außerdem aufnehmen",
+    tooManyTables: (limit) =>
+      `Ein Prüfauszug kann ${limit} Tabellen haben. Erstellen Sie für die übrigen einen zweiten.`,
     owner: "Organisation",
     allOwners: "Alle Organisationen",
     ownerHint:

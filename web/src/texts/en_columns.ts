@@ -108,6 +108,8 @@ const texts = {
     forDevelopers: "Details for developers",
     quote: (text: string): string => `“${text}”`,
     renamed: (subject: string, label: string): string => `${subject} is renamed to ${label}.`,
+    grouped: (table: string, group?: string): string =>
+      group ? `${table} moves to the group “${group}”.` : `${table} leaves its group.`,
     coloured: (choice: string, colour: string): string => `${choice} gets the colour “${colour}”.`,
     choiceOf: (choice: string, column: string): string => `The choice ${choice} of ${column}`,
     hasType: (label: string, type: string): string => `${label} has the type “${type}”.`,

@@ -82,6 +82,7 @@ const texts = {
       time: "Date and time",
       organisation: "Organisation",
       wallet: "Person",
+      email: "E-mail address",
       number: "Running number",
       computed: "Computed",
     },
@@ -153,8 +154,8 @@ const texts = {
     you: "you",
     thisNode: "this node",
     organisation: "organisation",
-    tooManyRoles: ({name, count}: Values): string =>
-      `${name} would have ${count} roles, and the limit is 16. Each table with private ` +
+    tooManyRoles: ({name, count, limit}: Values): string =>
+      `${name} would have ${count} roles, and the limit is ${limit}. Each table with private ` +
       "columns needs one for reading. Leave out tables, or first take roles away under " +
       "“People and nodes”.",
     managersGive:
@@ -196,7 +197,14 @@ const texts = {
       string: "A text is one line of up to 300 characters.",
       text: "A long text has up to 10,000 characters.",
     },
-    tooLarge: "The register is too large for a transaction. Leave some columns out.",
+    registerTooLarge:
+      "These tables are too large for one register. Leave out tables or columns under “Adjust”.",
+    tooManySheets: ({limit}: Values): string =>
+      `A register of this network can take ${limit} sheets of a file. The others are left out.`,
+    isFull: "The register is full.",
+    fullAdvice: "With this change, it would be larger than this network allows.",
+    whereToSwitch: "Under “Change the register”, an admin can allow larger registers.",
+    largerRegisters: "Larger registers",
     error: (line: number, message: string, text: string): string =>
       `Line ${line} of the source, “${text}”: ${message}`,
     leave: "Your design is not saved. Leave this page?",
@@ -263,7 +271,7 @@ const texts = {
     omissions: {
       only_lists: "This sheet has only the lists of drop-downs.",
       hidden_sheet: "This sheet is hidden.",
-      too_many_sheets: "A register can have 15 sheets.",
+      too_many_sheets: "A register has no room for that many sheets.",
       too_many_columns: "This sheet has more than 64 columns.",
     },
     addView: "Add a view",
@@ -284,6 +292,8 @@ const texts = {
     timeZoneAdvice:
       "Everyone types and reads the times of this register in it, with its summer time. " +
       "Saved times keep their moment, and days do not change.",
+    menuGroup: "Group in the menu",
+    shownTables: {label: "Tables shown", all: "All tables", groups: "Groups", tables: "Tables"},
     viewsAndChecks: "Views and checks",
     removeView: "Remove the view",
     removeCheck: "Remove the check",
@@ -465,6 +475,10 @@ const texts = {
         "Those who can must convert them before the change ends.",
       locked: (count: string): string =>
         `Records that a sign-off locks: ${count}. Their sign-offs must be withdrawn first.`,
+      refused: (count: string): string => `Records that cannot be saved as they are: ${count}.`,
+      refusedAdvice:
+        "The conversion must save each record. First correct these, or switch off “Required” in " +
+        "the menu of the empty column, or remove the check under “Change the register”.",
       cannotBeUndone: "What cannot be undone",
       effects: {
         becomesPublic: "The private values of this column become public permanently.",

@@ -38,6 +38,7 @@ const texts = {
     date: "a date as year-month-day, such as 2004-02-29",
     noSuchDay: (label: string) =>
       `${label} is a day that does not exist. Check the month and the day.`,
+    email: "an e-mail address, such as ada@example.org",
     earlyYear: (label: string) =>
       `${label} has a year before 1000. Write the whole year, such as 1985.`,
     tooManyBytes: (label: string) =>

@@ -3,6 +3,28 @@
 import en from "./en";
 
 const texts = {
+  protocolSwitch: {
+    offer: "This network allows only small registers.",
+    offerAdvice: "The admins can switch it to protocol version 4, which allows much larger ones.",
+    prepare: "Prepare the switch",
+    title: "Switch to protocol version 4",
+    gains:
+      "With protocol version 4, a register can have 60 tables with 1,000 columns, and a person " +
+      "320 roles. All registers, records and certificates stay as they are.",
+    isPermanent: "The switch is permanent.",
+    needsRelease:
+      "All nodes need jotchain 0.7.0 or later. An older node stops until it is upgraded.",
+    allReady: "All miners and witnesses are ready.",
+    askOthers: "If the network has further nodes, ask their operators.",
+    confirm: "Switch permanently",
+    isProposed: "The switch to protocol version 4 is proposed.",
+    show: "Show the proposal",
+    isPlanned: "The switch to protocol version 4 is decided.",
+    appliesAt: (time: string, block: string): string =>
+      `It applies from ${time} on, but not before block ${block}. Registers can then grow.`,
+    appliesWith: (block: string): string =>
+      `It applies from block ${block} on. Registers can then grow.`,
+  },
   members: {
     name: "Name",
     roles: "Roles",
@@ -125,6 +147,8 @@ const texts = {
     everyMember: "Every participant",
     schema: "Limits of the fields",
     source: "Source code, as the proposer states it",
+    sourceGone: "The source code is no longer uploaded.",
+    changedTables: "Tables that change",
     exact: "The exact text of the proposal",
     unchecked: "A program can differ from its source code.",
     checkProgram: "This page cannot compare them. Before you approve, run this command.",

@@ -57,6 +57,15 @@ const texts = {
       `${table} has private values that this dialog cannot erase. First withdraw or delete its records.`,
     done: "The retirement is complete.",
     again: "You can use the same names again. A new table begins empty.",
+    roles: {
+      unused: (roles: string): string => `Only retired tables needed these roles: ${roles}.`,
+      take: "Take the roles away",
+      advice:
+        "The ticked roles are taken from all who have them. Keep one that a program still asks for.",
+      byOthers: (names: string): string =>
+        `You cannot change the roles of ${names}. A manager does that for the staff, and an admin for all others.`,
+      approval: "Other admins must approve before an organisation loses a role.",
+    },
   },
 };
 Object.assign(en, texts);

@@ -122,7 +122,7 @@ const texts = {
       byAdmin: "An admin decides this.",
       byManager: "A manager of the organisation decides this.",
       notGranted: "The organisation must get the role first.",
-      isFull: "Has 16 roles, which is the limit. Take one away first.",
+      isFull: (count: number) => `Has ${count} roles, which is the limit. Take one away first.`,
       approval: "If an admin gives a role that opens private values, other admins must approve.",
     },
     acceptance: {

@@ -14,6 +14,8 @@ const texts = {
     daysHint: "Without these days, it has the present rows and all changes.",
     lateBeginning: "The period begins after its end.",
     collections: "Also include",
+    tooManyTables: (limit: number): string =>
+      `A statement can have ${limit} tables. Make a second one for the others.`,
     owner: "Organisation",
     allOwners: "All organisations",
     ownerHint:

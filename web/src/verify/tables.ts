@@ -247,6 +247,20 @@ function listLabels(contract: unknown, collections: string[]): (readonly [string
   );
 }
 
+/**
+ * A description part is a new record each time, so it gets the previous description of its tables
+ * as its old value.  The parts of other tables are left out.
+ */
+function followParts({contractChanges, scope, tables}: Statement): Change[] {
+  return contractChanges.flatMap((change) => {
+    if (!change.key.startsWith("contract.part.")) return change;
+    const names = scope.collections.filter((name) => partOf(change.after, "collections", name));
+    const table = tables.find(({name}) => name === names[0]);
+    const before = table?.description.versions.findLast(({height}) => height < change.height);
+    return table ? {...change, key: `${change.after.name}: ${names.join(", ")}`, before} : [];
+  });
+}
+
 export function listContractChanges(statement: Statement): Grid {
   const wording = new Wording(statement);
   const form = plainForm(
@@ -269,7 +283,7 @@ export function listContractChanges(statement: Statement): Grid {
   return listChanges(
     "changes-of-contracts",
     "Changes of contracts",
-    statement.contractChanges,
+    followParts(statement),
     form,
     wording,
     ({key}) => key.replace(/^contract\./, ""),

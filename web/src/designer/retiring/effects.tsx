@@ -12,7 +12,7 @@ import {t} from "../../texts";
 import {formatList, formatNumber, labelOf, labelOfView} from "../../texts/format";
 import {Note} from "../../ui/basics";
 import {listColumns} from "../columns";
-import type {Unerased} from "./steps";
+import type {Unerased} from "./unerased";
 
 const listPublicLabels = (table: string): string[] =>
   listColumns(table)

@@ -18,7 +18,6 @@ import {Objections} from "../submit";
 import {SwitchedOff} from "../switched_off";
 import {Effects, WaitingEntries} from "./effects";
 import {
-  type Unerased,
   closeTables,
   eraseRecords,
   findErase,
@@ -29,6 +28,8 @@ import {
   requireUnused,
 } from "./steps";
 import {type RetiredPart, listRetiredParts} from "./tables";
+import type {Unerased} from "./unerased";
+import {UnusedRoles, listRolesOf} from "./unused_roles";
 
 const findWaitingChange = (parts: RetiredPart[]): string | undefined =>
   attention.value.changes.find(({contracts}) =>
@@ -145,9 +146,10 @@ function RetireForm({tables, title, parts}: FormProps): JSX.Element {
 }
 
 export function RetireSheet({tables}: {tables: string[]}): JSX.Element {
-  // A removed table loses its label.
+  // A removed table loses its label and its roles.
   const [title] = useState(t.retiring.title(formatList(tables.map((one) => labelOf(one)))));
   const parts = listRetiredParts(tables);
+  const [roles] = useState(() => listRolesOf(parts.flatMap(({collections}) => collections)));
   if (parts.length > 0) return <RetireForm {...{tables, title, parts}} />;
   return (
     <Sheet title={title}>
@@ -159,6 +161,7 @@ export function RetireSheet({tables}: {tables: string[]}): JSX.Element {
         {t.retiring.again}
       </Note>
       <WaitingEntries tables={tables} />
+      <UnusedRoles roles={roles} />
     </Sheet>
   );
 }

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Closes tables, erases their private values, and retires them.  Each step can be repeated.
 /* oxlint-disable no-await-in-loop -- each request needs the last one, or would flood the node */
-import type {UnerasedRecords} from "jotchain/api";
-import {apiPath} from "jotchain/transport";
-import type {Action, LedgerFunction, RecordName} from "jotchain/types";
+import type {Action, LedgerFunction} from "jotchain/types";
 import type {Monitor} from "../../bulk/progress";
 import {awaitRefusals, saveEach} from "../../bulk/save_each";
 import {poll} from "../../bulk/sender";
@@ -14,17 +12,14 @@ import {toCurrentForm} from "../../registers/members";
 import {save} from "../../state/changes";
 import {describeCollection, findContract} from "../../state/descriptions";
 import {findFunction, functions, mayCall} from "../../state/network";
-import {client} from "../../state/session";
 import {t} from "../../texts";
 import {formatList, labelOf} from "../../texts/format";
 import {type Compiled, type Edit, compile, requestSource} from "../requests";
 import {requireNoObstacle, submitEdit} from "../submit";
 import {type RetiredPart, isClosed} from "./tables";
+import {type Unerased, streamUnerased} from "./unerased";
 
 const NAMES_PER_ERASURE = 64;
-
-/** `value` has the last stored values, also of a deleted record. */
-export type Unerased = RecordName & {value: unknown};
 
 export const findErase = (table: string): LedgerFunction | undefined =>
   findFunction(nameGenerated(table, "erase") ?? "");
@@ -70,18 +65,8 @@ export async function requireUnused(
 
 export async function readUnerased(parts: RetiredPart[], signal: AbortSignal): Promise<Unerased[]> {
   const records: Unerased[] = [];
-  for (const collection of parts.flatMap(({collections}) => collections)) {
-    let after: string | undefined;
-    do {
-      const page: UnerasedRecords = await client.request(apiPath("unerased", collection), {
-        query: {after},
-        signal,
-      });
-      if (page.begins_at) throw new Error(t.records.lacksHistory);
-      records.push(...page.records.map(({key, value}) => ({collection, key, value})));
-      after = page.next;
-    } while (after);
-  }
+  for (const collection of parts.flatMap(({collections}) => collections))
+    for await (const record of streamUnerased(collection, signal)) records.push(record);
   return records;
 }
 

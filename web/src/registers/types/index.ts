@@ -5,6 +5,7 @@ import {isPresumedDate} from "../schema";
 import {type Scope, zoneOf} from "../scope";
 import {DATE_TYPE, PRESUMED_DATE_TYPE} from "./date";
 import {makeDecimalType} from "./decimal";
+import {makeEmailType} from "./email";
 import {findInstantType} from "./instant";
 import {makeIntegerType} from "./integer";
 import {ORGANISATION_TYPE, WALLET_TYPE} from "./parties";
@@ -21,6 +22,7 @@ export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
   if (format === "wallet") return WALLET_TYPE;
   if (format === "decimal" && /^[1-9]$/.test(detail))
     return makeDecimalType(Number(detail), schema);
+  if (schema.title === "email") return makeEmailType(schema);
   if (isPresumedDate(name, schema, scope)) return PRESUMED_DATE_TYPE;
   return makeTextType(
     schema,
