@@ -18,7 +18,7 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--faults", type=int, default=30, metavar="N",
                         help="length of the series, from 1 to 1000; each eight faults have one of each kind "
                              "(default: 30)")
-    parser.add_argument("--protocol-version", type=int, choices=(1, 2, 3), default=3,
+    parser.add_argument("--protocol-version", type=int, choices=(1, 2, 3, 4), default=4,
                         help="version of the network (default: 3)")
     parser.add_argument("--closed", action="store_true",
                         help="a closed network of two organisations, whose writers also attach files and erase values")
@@ -30,10 +30,10 @@ def parse_options() -> argparse.Namespace:
     options = parser.parse_args()
     if not 1 <= options.faults <= 1000:
         parser.error("--faults must be from 1 to 1000.")
-    if options.lone and options.protocol_version != 3:
-        parser.error("--lone needs protocol version 3.")
+    if options.lone and options.protocol_version < 3:
+        parser.error("--lone needs protocol version 3 or 4.")
     if options.closed and options.protocol_version == 1:
-        parser.error("--closed needs protocol version 2 or 3.")
+        parser.error("--closed needs protocol version 2 or a later one.")
     if not options.program.is_file() or not os.access(options.program, os.X_OK):
         parser.error(f"{options.program} is not a program. Build it, or pass --program.")
     return options

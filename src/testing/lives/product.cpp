@@ -23,6 +23,7 @@ namespace {
 
 test_node::Register describe_network(const Register& declared) {
     test_node::Register wanted{.source = write_source(declared), .users = {}};
+    if (declared.is_whole) wanted.protocol_version = 3;
     const auto add_staff = [&](const std::string& organisation) {
         for (const auto& user : list_staff(organisation)) {
             wanted.users[user] = {"clerk", "reviewer", "officer", "reads_items"};

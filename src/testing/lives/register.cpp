@@ -95,6 +95,7 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
     // A column that names readers takes a value only from a call that names them too.
     drawn.has_move =
         drawn.has_private && drawn.readers != Readers::owner_and_buyer && has("move", 35);
+    drawn.is_whole = has("protocol 3", 35);
     drawn.is_numbered = has("numbers", 30);
     drawn.needs_reasons = has("reasons", 50);
     drawn.has_labels = has("labels", 30);

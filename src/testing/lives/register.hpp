@@ -96,6 +96,7 @@ struct Register {
     /// Items have a private file, and tools a private title.  The model knows neither, so only the
     /// test of two worlds asks for them.
     bool has_extras = false;
+    bool is_whole = false;  // its network has protocol version 3
     /// The names of all that was drawn.  The shrinker omits one after the other.
     std::vector<std::string> features;
 

@@ -7,6 +7,8 @@
 #include <numeric>
 #include <string>
 
+#include "contract/parts.hpp"
+#include "ledger/contracts/records.hpp"
 #include "ledger/trails/head.hpp"
 #include "sim/leader_attackers.hpp"
 #include "sim/scenario_run.hpp"
@@ -220,6 +222,62 @@ void switch_in_split(ScenarioRun& run) {
     run.run_for(kMinutes);
 }
 
+/// Registers the contract `office`, whose only function is a copy of `add_course`.
+void register_in_parts(ScenarioRun& run) {
+    using base::Json;
+    const auto state = run.network().node(0).view().tip->state;
+    const auto version =
+        *base::parse_json(*state.get({"functions", "add_course"}))->find("version");
+    auto function =
+        *base::parse_json(*state.get({"functions", "add_course@" + base::write_json(version)}));
+    for (const char* member : {"contract", "height", "token", "version"}) function.erase(member);
+    function.set("name", "copy");
+    function.set("collections", Json::Array{});
+    const auto source = Json::object({{"source", ""}});
+    const auto described =
+        Json::object({{"collections", Json::object()},
+                      {"functions", Json::object({{"copy", contract::identify_part(function)}})},
+                      {"name", "office"}});
+    for (const auto& part : {source, described, function})
+        run.submit(0, Json::object({{"action", "contract.upload"}, {"part", part}}));
+    const auto payload =
+        Json::object({{"iat", 0},
+                      {"name", "office"},
+                      {"parts", Json::Array(1, contract::identify_part(described))},
+                      {"source", base::hex(base::sha256(""))},
+                      {"source_parts", Json::Array(1, contract::identify_part(source))},
+                      {"version", 1}});
+    const auto token = jose::sign_token(*run.participants().keys.at(0), jose::Typ::contract,
+                                        base::write_json(payload));
+    run.submit(0, Json::object({{"action", "contract.register"}, {"token", token}}));
+}
+
+/// Both halves of the network switch on a branch of their own.  One registers a contract in parts,
+/// and one of its nodes loses power as soon as it has that block.
+void switch_to_parts(ScenarioRun& run) {
+    constexpr ScenarioRun::NodeIndex kCrashing = 1;
+    const auto has_office = [](const ledger::State& state) {
+        return ledger::find_contract(state, "office").has_value();
+    };
+    run.remove_users(kCrashing);
+    start_with_tcp(run);
+    plan_switch(run, 4);
+    run.split({0, 0, 1, 1});
+    run.run_until("both halves have version 4", [&] {
+        return run.all_honest([](const auto& view) { return view.tip->rules.version == 4; });
+    });
+    register_in_parts(run);
+    run.run_until("one half has the contract",
+                  [&] { return has_office(run.network().node(kCrashing).view().tip->state); });
+    run.crash(kCrashing);
+    run.run_for(10 * kSeconds);
+    run.restart(kCrashing);
+    run.heal_split();
+    run.run_until("the contract is final", [&] {
+        return run.all_honest([&](const auto& view) { return has_office(view.final->state); });
+    });
+}
+
 constexpr std::int64_t kLeaderDifficulty = 128;
 
 }  // namespace
@@ -261,6 +319,8 @@ std::vector<Scenario> leader_scenarios() {
          switch_in_split, true},
         {"switch_under_load", "version 3 begins under load, and a node loses power then", honest,
          with_version(four, 2), switch_under_load, true},
+        {"switch_to_parts", "version 4 begins in a split, and a node loses power at a registration",
+         honest, with_version(four, 3), switch_to_parts, true},
     };
 }
 

@@ -45,7 +45,7 @@ std::unique_ptr<chain::Chain> make_first_blocks(const Register& wanted, const Ke
                                   .founder = founder.key(),
                                   .params = {},
                                   .time = {testnet::kStart},
-                                  .version = 3,
+                                  .version = wanted.protocol_version,
                                   .is_closed = true};
     options.params.checkpoint_interval = chain::default_checkpoint_interval(options.version);
     options.params.difficulty_min = options.difficulty;

@@ -26,7 +26,7 @@ struct Work {
     std::int64_t executions = 0;  // of actions
 };
 
-/// The only node of a closed network with protocol version 3, inside the process of a test.
+/// The only node of a closed network, inside the process of a test.
 ///
 ///     TestNode node;
 ///     node.user("alice").import_table("people", make_people_csv(3));

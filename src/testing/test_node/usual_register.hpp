@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The register that most users have: one table with a dozen private columns and a history.
 #pragma once
+#include <cstdint>
 #include <map>
 #include <set>
 #include <string>
@@ -40,6 +41,7 @@ struct Register {
     /// The staff of each organisation, of whom the first is its manager.  The node belongs to the
     /// organisation of `founder`, who must be the first.
     std::map<std::string, std::vector<std::string>> organisations = {};
+    std::int64_t protocol_version = 4;
 };
 
 /// Returns a CSV file with all columns of `people`.  Row 7 has the key P0007 and the name Person 7.

@@ -482,7 +482,7 @@ std::vector<Topic> list_topics() {
         {success, ask_plainly, {"/v1/status", "/v1/network", "/v1/welcome", "/v1/chain",
             "/v1/blocks", "/v1/blocks/{block}", "/v1/transactions/{transaction}", "/v1/functions",
             "/v1/functions/{function}", "/v1/contracts", "/v1/contracts/{contract}",
-            "/v1/organisations", "/v1/wallets/{wallet}", "/v1/collections",
+            "/v1/organisations", "/v1/uploads/{wallet}", "/v1/wallets/{wallet}", "/v1/collections",
             "/v1/state/{collection}", "/v1/state/{collection}/{key}",
             "/v1/history/{collection}/{key}", "/v1/trails/{collection}",
             "/v1/proofs/{collection}/{key}", "/v1/proofs/{transaction}", "/v1/succession",
