@@ -21,7 +21,7 @@ set(share_1
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types
     # The days of an office
-    correct_register daily_work documents table_certificate trial_training)
+    correct_register daily_work documents large_register table_certificate trial_training)
 set(share_2
     # Packages and servers
     package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server
@@ -39,6 +39,7 @@ set(share_4
     # Earlier releases
     format0_migrated format0_refused format0_unusual old_names released_held_keys released_libraries
     released_inbox released_interrupted released_states released_restic released_sign_on released_switch released_trails
+    released_parts
     # Libraries, keys and proofs
     client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install
     library_types notarise_files outsiders_varied proof_eras proof_offline verify_file wallet_formats

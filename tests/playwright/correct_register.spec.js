@@ -92,6 +92,12 @@ test("a column's menu requires, sorts, filters and colours", async ({
     await takePicture(office, "required_refusal");
     await typeInto(office, "H025", "Mail", "mei@example.org");
     await expect.poll(async () => (await node.get("/v1/state/holders/H025")).revision).toBe(2);
+    await chooseInHeading(office, "Postcode", "Change the type");
+    await dialog.getByLabel("New type").selectOption("Choice");
+    await expect(dialog).toContainText("Records that cannot be saved as they are: 19.");
+    await expect(dialog).toContainText("H050, H075, H100 and 16 more: Mail is missing.");
+    await takePicture(office, "conversion_refused");
+    await click(dialog.locator("footer"), "Close");
     await click(office, "Options: Mail");
     await expect(office.getByRole("button", {name: "Required", pressed: true})).toBeVisible();
     await takePicture(office, "column_menu");
@@ -230,7 +236,14 @@ test("a table and then the register are retired", async ({
     await takePicture(office, "retire_table");
     await confirm(office, "Erase and retire");
     await expect(dialog).toContainText("The retirement is complete.");
-    await office.keyboard.press("Escape");
+    await expect(dialog).toContainText("Only retired tables needed these roles: reads_fees.");
+    await click(dialog, "Take the roles away");
+    await expect(dialog).toContainText("Ivo Petrov");
+    await takePicture(office, "retire_roles");
+    await click(dialog, "Take the roles away");
+    await expect
+      .poll(async () => JSON.stringify(await node.get("/v1/state/wallets")))
+      .not.toContain("reads_fees");
     await expect(office.locator("nav.side")).not.toContainText("Fees");
     for (const key of ["F007", "F010", "F061"])
       expect(await listFates(node, `fees/${key}`)).toEqual(["erased"]);
@@ -307,7 +320,10 @@ test("a table and then the register are retired", async ({
     await expect(dialog).toContainText("after the approval");
     await approveAsIvo();
     await expect(dialog).toContainText("The retirement is complete.");
+    await expect(dialog).toContainText("roles: clerk, officer, reads_holders");
     await takePicture(office, "retire_done");
+    await ivo.goto(`${node.url}/#rights`);
+    await expect(ivo.locator("main")).toContainText("roles: reads_holders");
     await expect(office.locator("nav.side")).not.toContainText("Holders");
     for (const record of ["holders/H001", "holders/H010", "holders/H501", "licences/L001"])
       expect(await listFates(node, record)).toEqual(["erased"]);

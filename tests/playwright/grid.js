@@ -32,12 +32,12 @@ export const paste = (page, plain, html = "") =>
     {plain, html},
   );
 
-/** Follows a link of the menu, also one under "Other pages". */
+/** Follows a link of the menu, also one in a group or under "Other pages". */
 export async function follow(page, name, {exact = false} = {}) {
   const menu = page.locator("nav.side");
   const link = menu.getByRole("link", {name, exact, includeHidden: true});
   await expect(link).toBeAttached();
-  if (await link.isHidden()) await menu.locator("summary").click();
+  if (await link.isHidden()) await link.locator("xpath=ancestor::details/summary").click();
   await link.click();
 }
 

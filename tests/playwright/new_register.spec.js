@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // New register shows the tables, asks only what is in doubt, and can add them to a register.
-import {execFileSync} from "node:child_process";
 import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
 import {expectCell, follow, openTable, takePicture} from "./grid.js";
+import {chooseWorkbook} from "./workbooks.js";
 
-const WRITE_WORKBOOK =
-  "import json, sys, workbook_files; workbook_files.write_xlsx(sys.argv[1], json.load(sys.stdin))";
 const DUES = [
   ["ID", "Name", "Paid"],
   ["Total", "", 150],
@@ -27,14 +25,6 @@ const CASH = [
 const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
 const findSection = (page, name) =>
   page.locator(".proposed", {has: page.getByRole("heading", {name})});
-
-async function chooseWorkbook(page, path, sheets) {
-  execFileSync("/usr/bin/python3", ["-c", WRITE_WORKBOOK, path], {
-    cwd: new URL("../support", import.meta.url),
-    input: JSON.stringify(sheets),
-  });
-  await page.locator("main input[type=file]").setInputFiles(path);
-}
 
 test.describe(() => {
   test.use({nodeScript: "licensing_office.py"});
@@ -235,21 +225,6 @@ test.describe(() => {
     const file = `${node.folder}/Visits.xlsx`;
     const readVersion = async () => (await node.get("/v1/contracts/licensing")).version;
     const version = await readVersion();
-
-    await test.step("a lack of room is said first", async () => {
-      const names = Array.from({length: 24}, (_, at) => `Measured value (${at})`);
-      const rows = [
-        ["Licence", ...names],
-        ...["L001", "L002"].map((key) => [key, ...names.map((_, at) => at)]),
-      ];
-      await follow(office, "New register");
-      await main.getByLabel("In the register Licensing").check();
-      await chooseWorkbook(office, file, {North: rows, South: rows, East: rows, West: rows});
-      await expect(main).toContainText("The register Licensing has no room for these tables.");
-      await takePicture(office, "second_workbook_no_room");
-      await office.getByLabel("may be public permanently").check();
-      await expect(main.getByRole("button", {name: "Add and import"})).toBeDisabled();
-    });
 
     await test.step("its sheet refers to a table of the register", async () => {
       await office.goto(`${node.url}/#design/licensing`);

@@ -1,4 +1,4 @@
-"""The libraries of earlier releases work with a node of protocol version 2 or 3, in a closed network too.  They
+"""The libraries of earlier releases work with a node of protocol version 2, 3 or 4, in a closed network too.  They
 submit, wait, read and listen, and verify its proofs, also after all witnesses were replaced."""
 import itertools
 import json
@@ -12,7 +12,7 @@ from releases.packages import extract_old_sources
 
 PROGRAMS = TESTS / "support/releases"
 NETWORKS = [(RELEASES, 2, "open"), (CLOSED_RELEASES, 2, "closed", "--closed"),
-            (CLOSED_RELEASES, 3, "trails", "--closed")]
+            (CLOSED_RELEASES, 3, "trails", "--closed"), (CLOSED_RELEASES, 4, "parts", "--closed")]
 clients = {release: extract_old_sources(release, FOLDER / release, "clients") / "clients" for release in RELEASES}
 keys = (f"S{number}" for number in itertools.count(100))
 for releases, protocol, name, *options in NETWORKS:

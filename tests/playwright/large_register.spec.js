@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: Apache-2.0
+// A whole organisation keeps one register, and an older network makes such a register possible.
+import {once} from "node:events";
+import {existsSync, readFileSync, writeFileSync} from "node:fs";
+import {createServer} from "node:http";
+import {expect} from "@playwright/test";
+import {addCertificate, issueTicked, setCertificateSite} from "./certificates.js";
+import {applyChange} from "./columns.js";
+import {signIn, test} from "./fixtures.js";
+import {follow, openTable, takePicture} from "./grid.js";
+import {chooseWorkbook} from "./workbooks.js";
+
+const PLACES = ["Harbour", "Market", "School", "Garden", "Library", "Museum", "Bridge", "Depot"];
+const THINGS = ["permits", "leases", "repairs", "grants", "audits"];
+const NOTES = "Agent Street Town Phone Purpose Remark Origin Finding Measure Result Source Extent";
+const TABLES = PLACES.flatMap((place) => THINGS.map((thing) => `${place} ${thing}`));
+
+const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
+const range = (count) => Array.from({length: count}, (_, at) => at);
+const writeKey = (sheet, row) => `K${sheet + 10}-${row + 1}`;
+
+/** Each sheet refers to the one before it.  Forty sheets have 500 private columns. */
+function makeSheet(sheet) {
+  const notes = [...NOTES.split(" "), ...(sheet % 2 === 0 ? ["Reply"] : [])];
+  const link = (cell) => (sheet > 0 ? [cell] : []);
+  return [
+    ["ID", ...link("Follows"), ...notes],
+    ...range(3).map((row) =>
+      [writeKey(sheet, row)].concat(
+        link(writeKey(sheet - 1, row % 2)),
+        notes.map((note) => `${note} of ${["Ada", "Tom", "Mei"][row]}`),
+      ),
+    ),
+  ];
+}
+
+const WORKBOOK = Object.fromEntries(TABLES.map((name, sheet) => [name, makeSheet(sheet)]));
+
+async function serveFolder(folder) {
+  const server = createServer(({url}, response) => {
+    const path = folder + (url === "/" ? "/index.html" : url);
+    if (existsSync(path)) response.end(readFileSync(path));
+    else response.writeHead(404).end();
+  });
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  return `http://127.0.0.1:${server.address().port}`;
+}
+
+async function addTable(page, name) {
+  await click(page, "Add a table");
+  await page.getByLabel("Name of the table").fill(name);
+}
+
+test.describe(() => {
+  test.use({nodeScript: "licensing_office.py"});
+
+  test("forty linked sheets become one register", async ({
+    office,
+    browser,
+    usualRegister: node,
+  }) => {
+    const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
+    test.slow();
+    const outsider = await browser.newPage();
+
+    await test.step("the workbook is registered and imported", async () => {
+      await follow(office, "New register");
+      await chooseWorkbook(office, `${node.folder}/Town.xlsx`, WORKBOOK);
+      await office.getByLabel("may be public permanently").check();
+      await click(main, "Create and import");
+      await expect(main.getByText("3 rows are saved.").nth(19)).toBeVisible();
+      await expect(main.getByText("The register is ready.")).toBeVisible();
+      await expect(main.getByText("3 rows are saved.")).toHaveCount(40);
+      const {source} = await node.get("/v1/contracts/town");
+      expect(source.match(/: private /g)).toHaveLength(500);
+      expect(source.match(/: ref /g)).toHaveLength(39);
+    });
+
+    await test.step("a new column takes only e-mail addresses", async () => {
+      await openTable(office, "Depot audits");
+      await click(office, "Add a column");
+      await dialog.getByLabel("Name of the column").fill("Mail");
+      await dialog.getByLabel("Type").selectOption("E-mail address");
+      await applyChange(office, /Mail/, /E-mail address/);
+      await click(main, "Add depot audit");
+      await dialog.getByLabel("ID").fill("K49-4");
+      await dialog.getByLabel("Mail").fill("ada");
+      await click(dialog, "Save");
+      await expect(dialog.getByLabel("Mail")).toHaveAttribute("aria-invalid", "true");
+      await dialog.getByLabel("Mail").fill("ada@example.org");
+      await click(dialog, "Save");
+      await expect(office.getByRole("grid")).toContainText("K49-4");
+    });
+
+    await test.step("a table is added, and another one joins a group", async () => {
+      await office.goto(`${node.url}/#design/town`);
+      await main.getByLabel("Tables shown").selectOption("Depot audits");
+      await main.getByLabel("Group in the menu").fill("Works");
+      await addTable(office, "Keys");
+      await expect(main.locator(".sentences").first()).toContainText(
+        /(?=.*Keys)(?=.*Depot audits moves to the group “Works”)/,
+      );
+      await takePicture(office, "large_change");
+      await click(main, "Apply the change");
+      await expect(main).toContainText("The register is changed.");
+      const group = office.locator("nav.side details", {hasText: "Works"});
+      await expect(group.locator("a")).toHaveText(["Depot audits"]);
+      await expect(group.locator("a")).toBeHidden();
+      await openTable(office, "Depot audits");
+      await takePicture(office, "large_menu");
+      await follow(office, "Rights");
+      await main.getByLabel("Tables shown").selectOption("Works");
+      await expect(main.locator("thead th")).toHaveText(["Role", "Depot audits"]);
+      await takePicture(office, "large_rights");
+      await follow(office, "Import");
+      await expect(main.locator("optgroup[label=Works] option")).toHaveText(["Depot audits"]);
+    });
+
+    await test.step("an outsider checks a certificate", async () => {
+      await addCertificate(office, "Depot audits", "Audit pass", ["Agent (private)"]);
+      await setCertificateSite(office, "depot_audits", await serveFolder(`${node.folder}/site`));
+      await openTable(office, "Depot audits");
+      await main.locator("tr.record", {hasText: "K49-1"}).getByRole("checkbox").check();
+      await issueTicked(office, 1);
+      await node.cli("site", "site");
+      await office.goto(`${node.url}/#certified/depot_audits/new/K49-1`);
+      await office.getByRole("link", {name: "Show", exact: true}).click();
+      await expect(office.getByRole("img", {name: "QR code"})).toBeVisible();
+      await click(main, "Copy");
+      await outsider.goto(await office.evaluate(() => navigator.clipboard.readText()));
+      await expect(outsider.locator(".verdict h1")).toHaveText("Genuine");
+      await expect(outsider.locator("body")).toContainText("Agent of Ada");
+    });
+
+    await test.step("an outsider checks a statement", async () => {
+      await openTable(office, "Depot audits");
+      await click(office.locator(".head"), "More");
+      await click(office, "Audit statement");
+      await dialog.getByLabel("Depot grants").check();
+      const [file] = await Promise.all([
+        office.waitForEvent("download"),
+        click(office, "Make audit statement"),
+      ]);
+      await office.keyboard.press("Escape");
+      await outsider.goto(new URL("../../web/verify.html", import.meta.url).href);
+      await outsider.locator("#known").fill((await node.get("/v1/network")).id);
+      await outsider.locator("#file").setInputFiles(await file.path());
+      await expect(outsider.locator("#result")).toContainText(/^Verified/);
+      await expect(outsider.locator("#result")).toContainText("K49-4");
+    });
+
+    await test.step("a review names only the table that changes", async () => {
+      await node.cli("roles", "Ivo Petrov", "--give", "admin");
+      await office.goto(`${node.url}/#design/town`);
+      await main.getByLabel("Tables shown").selectOption("Depot grants");
+      await main.getByLabel("Group in the menu").fill("Works");
+      await expect(main).toContainText("Depot grants moves");
+      await click(main, "Propose the change");
+      await main.getByRole("link", {name: "Show the proposal"}).click();
+      await expect(main.locator(".differences td")).toHaveText(["Depot grants"]);
+      await takePicture(office, "large_review");
+      await main.getByText("Source code, as the proposer states it").click();
+      await expect(main.locator("details[open] pre")).toContainText("collection harbour_permits");
+    });
+  });
+});
+
+test.describe(() => {
+  test.use({nodeScript: "older_network.py"});
+
+  test("a full register leads to the switch", async ({office, browser, usualRegister: node}) => {
+    const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
+
+    await test.step("a workbook has too many sheets", async () => {
+      await follow(office, "New register");
+      await chooseWorkbook(office, `${node.folder}/Town.xlsx`, WORKBOOK);
+      await expect(main).toContainText("can take 15 sheets of a file.");
+      await expect(main.getByRole("button", {name: "Prepare the switch"})).toBeVisible();
+      await takePicture(office, "switch_workbook");
+    });
+
+    await test.step("a register has no room for a table", async () => {
+      const tables = range(21).map(
+        (at) => `collection t${at}s { key id: string(1..9); create, update, delete by clerk; }`,
+      );
+      writeFileSync(`${node.folder}/town.jot`, `contract town version 1;\n${tables.join("\n")}\n`);
+      await node.cli("contract", "register", "town.jot");
+      await office.goto(`${node.url}/#design/town/add`);
+      await chooseWorkbook(office, `${node.folder}/Keys.xlsx`, {
+        Keys: ["Door;Place", "Front;Desk", "Back;Safe"],
+      });
+      await expect(main).toContainText("The register Town has no room for these tables.");
+      await expect(main.getByRole("button", {name: "Add and import"})).toBeDisabled();
+      await office.goto(`${node.url}/#design/town`);
+      await addTable(office, "Keys");
+      await expect(main).toContainText("The register is full.");
+      await expect(main.getByRole("button", {name: "Apply the change"})).toBeDisabled();
+    });
+
+    await test.step("two admins decide the switch", async () => {
+      await node.cli("roles", "Ivo Petrov", "--give", "admin,miner");
+      await click(main, "Prepare the switch");
+      await expect(dialog).toContainText(/permanent.*0\.7\.0.*these run: Ivo Petrov/);
+      await takePicture(office, "switch_dialog");
+      await dialog.getByRole("button", {name: /^Propose/}).click();
+      await expect(dialog).toContainText("The switch to protocol version 4 is proposed.");
+      const {changes} = await node.get("/v1/attention");
+      const ivo = await browser.newPage();
+      const walletFile = `${node.folder}/Ivo Petrov.jwe`;
+      await signIn(ivo, {...node, walletFile}, `approvals/${changes[0].id}`);
+      await expect(ivo.locator("main")).toContainText("All nodes need jotchain 0.7.0");
+      await takePicture(ivo, "switch_review");
+      await ivo.getByRole("button", {name: /^Approve/}).click();
+      for (const shown of [ivo.locator("main"), dialog, main])
+        await expect(shown).toContainText(/is decided. It applies from .*\d:\d\d on/);
+      await takePicture(office, "switch_planned");
+    });
+  });
+});
