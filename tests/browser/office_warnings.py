@@ -80,12 +80,12 @@ for text in "Warning: This lowers finality_timeout_blocks.", "Warning: The key o
 # From version 2 on, the approval of Ivo ends with his key.
 page.go("#guide")
 node.kill()
-node = start_council(3)
-protocol = propose(WEN, protocol_version=4)
+node = start_council(4)
+protocol = propose(WEN, protocol_version=5)
 IVO.submit(node, {"action": "approve_change", "change": protocol})
 replace_key(IVO, IVO_LATER)
 assert read_warnings(protocol) == [("unsupported_protocol", None), ("ended_approval", IVO.id)]
-assert "supports only protocol version 3" in node.cli("approve", protocol, code=1)
+assert "supports only protocol version 4" in node.cli("approve", protocol, code=1)
 change, = json.loads(node.cli("changes", "--json"))
 assert (change["approvals"], change["approved_by"]) == (1, [WEN.id]), change
 

@@ -1,4 +1,4 @@
-"""A workbook of 12 sheets with 25 private columns needs several contracts, but its users see one register."""
+"""In protocol version 3, 12 sheets with 25 private columns need several contracts, but their users see one register."""
 from browser.devtools import Browser
 from browser.office import ANNA, IVO, Page, create_office
 from harness import FOLDER, wait_for
@@ -8,7 +8,7 @@ from workbook_files import make_wide_sheets, write_xlsx
 SHEETS = make_wide_sheets(12, 25)
 WORKBOOK = write_xlsx(FOLDER / "Survey.xlsx", SHEETS)
 
-node = create_office("Survey", *IVO.registration("clerk"), template="none", closed=True)
+node = create_office("Survey", *IVO.registration("clerk"), template="none", closed=True, protocol=3)
 node.start("--alone", "--api-rate", 0)
 anna = sign_in(node, ANNA)
 anna.submit_and_follow({"action": "set_roles", "wallet": IVO.id, "give": ["admin"], "take": []})

@@ -87,6 +87,7 @@ for name, *members in map(str.split, (
         "set_roles give take wallet", "set_key token wallet", "set_params after changes", "revoke_wallet wallet",
         "restore_wallet wallet", "register_wallet roles token", "register_function token", "retire_function name",
         "propose_change actions", "approve_change change", "withdraw_change change", "evidence votes",
+        "contract.upload part", "contract.discard parts", "contract.discard parts wallet",
         "contract.upload token", "contract.upload source token", "contract.register token", "contract.retire name",
         "organisation.create id name roles token", "organisation.grant give organisation take",
         "organisation.suspend organisation", "organisation.resume organisation", "organisation.leave",

@@ -52,4 +52,4 @@ assert re.search(f"Another change is planned {START}", output), output
 assert re.search(rf"^interval_seconds +2 \({START}: 4\)$", modern.cli("network", "params"), re.M)
 assert "cannot go back" in modern.cli("network", "params", "--protocol-version", 1, code=1)
 output = run(modern, "status", node=modern)[1]
-assert re.search(r"^protocol +version 3\nleader +founder \(", output, re.M), output
+assert re.search(r"^protocol +version 4\nleader +founder \(", output, re.M), output

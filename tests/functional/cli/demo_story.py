@@ -172,11 +172,10 @@ files = {(folder / f"peer{n}" / "blocks.txt").read_bytes() for n in (1, 2, 3, 4)
 assert len(files) == 1, "blocks.txt differs between peers"
 lines = files.pop().decode().splitlines()
 assert check_tokens(lines) >= 8 + 9 + 6, "too few tokens"
-registered = [action["action"] for line in lines
-              for action in json.loads(b64(line.split(".")[1])).get("actions", []) if "token" in action]
-for kind, action in ("function", "contract.upload"), ("wallet", "register_wallet"):
-    printed = int(re.search(rf"(\d+) {kind}s in block", run.stdout)[1])
-    assert printed == registered.count(action), printed
+actions = [action for line in lines for action in json.loads(b64(line.split(".")[1])).get("actions", [])]
+for kind, count in (("function", sum("image" in action.get("part", {}) for action in actions)),
+                    ("wallet", sum(action["action"] == "register_wallet" for action in actions))):
+    assert int(re.search(rf"(\d+) {kind}s in block", run.stdout)[1]) == count > 0, count
 
 check = re.search(r"without jotchain:\n +(.*)\n +It begins with ([0-9a-f]+)\.", run.stdout)
 shell = subprocess.run(check[1], shell=True, cwd=FOLDER, capture_output=True, text=True)

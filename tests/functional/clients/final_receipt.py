@@ -62,7 +62,7 @@ client = client_of(founder)
 answer = client.submit_and_follow(json.loads(course(next(numbers))), wallet=alice)
 assert answer["final"] and answer["receipt"]["status"] == 0, answer
 status = witness.status()
-assert status["protocol_version"] == 3 and {peer["protocol_version"] for peer in status["peers"]} == {3}, status
+assert status["protocol_version"] == 4 and {peer["protocol_version"] for peer in status["peers"]} == {4}, status
 assert status["leader"]["name"] == "founder" and status["failed_leaders"] == [], status
 blocks = witness.get("/v1/blocks?from=4&count=2")["blocks"]
 assert [block["follow_up"] for block in blocks] == [True, False], blocks

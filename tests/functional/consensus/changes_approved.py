@@ -127,7 +127,7 @@ assert proposed == {"applied": False, "approvals": 1, "id": proposed["id"], "nee
 wait_for_same_head(admins)
 
 # A change that is no longer valid is refused, and remains open.
-alice.cli("roles", "dave", "--give", ",".join(f"role_{i}" for i in range(15)), "--new-role")
+alice.cli("roles", "dave", "--give", ",".join(f"role_{i}" for i in range(319)), "--new-role")
 wait_for_same_head(admins)
 assert "bad_role" in bob.cli("approve", proposed["id"], code=1)
 assert len(json.loads(bob.cli("changes", "--json"))) == 1

@@ -121,7 +121,7 @@ assert re.search(r"^interval_seconds +1$", founder.cli("network", "params"), re.
 assert "Did you mean miner_spacing?" in founder.cli("network", "params", "--set", "miner_spaceing=2", code=2)
 assert "from 64 to" in founder.cli("network", "params", "--set", "interval_seconds=2", "--after", "9", code=2)
 assert "rule 5.18 bad_params" in founder.cli("network", "params", "--set", "checkpoint_interval=8", code=1)
-assert "supports only protocol version" in founder.cli("network", "params", "--protocol-version", "4", code=1)
+assert "supports only protocol version" in founder.cli("network", "params", "--protocol-version", "5", code=1)
 block = block_in(founder.cli("network", "params", "--after", "500", "--set", "interval_seconds=2"))
 output = founder.cli("network", "params")
 assert re.search(rf"^interval_seconds +1 \(from \S+Z on, but not before block {block + 500}: 2\)$", output, re.M), output

@@ -16,7 +16,7 @@ from homes import FOUNDER, hash_home, write_blocks
 
 OLD = pathlib.Path(harness.JOTCHAIN).resolve()
 NOTICE_BLOCKS = 64
-LAST = 2 + NOTICE_BLOCKS  # the last block of version 3
+LAST = 2 + NOTICE_BLOCKS  # the last block of version 4
 ACTION = f'{{"action":"set_roles","wallet":"{FOUNDER.kid}","give":["registrar"],"take":[]}}'
 
 
@@ -37,10 +37,10 @@ def link_next_version():
 
 
 def build_chain():
-    """Block 3 announces version 4.  The chain ends a few blocks before it applies."""
-    chain = ChainBuilder(FOUNDER, iat=int(time.time()) - 400, protocol_version=3, interval_seconds=1,
+    """Block 3 announces version 5.  The chain ends a few blocks before it applies."""
+    chain = ChainBuilder(FOUNDER, iat=int(time.time()) - 400, protocol_version=4, interval_seconds=1,
                          segment_blocks_max=10)
-    change = {"action": "set_params", "after": NOTICE_BLOCKS, "changes": {"protocol_version": 4}}
+    change = {"action": "set_params", "after": NOTICE_BLOCKS, "changes": {"protocol_version": 5}}
     for parent in range(LAST - 3):
         votes = [chain.vote(FOUNDER, parent)] if parent and parent % 4 == 0 else []
         chain.add(*votes, *([chain.transaction(FOUNDER, change)] if parent == 2 else []), gap=5)
@@ -59,7 +59,7 @@ def warnings_of(node):
 
 
 def check_stopped(node):
-    why = f"has stopped at block {LAST}: the network uses protocol version 4"
+    why = f"has stopped at block {LAST}: the network uses protocol version 5"
     wait_for(f"{node.name} to log why it has stopped", lambda: why in warnings_of(node))
     status = node.status()
     assert (status["height"], status["mining"]) == (LAST, False), status
@@ -82,7 +82,7 @@ for node in miner, reader:
 # The miner can reach the last block before its first vote, and then still has no history.
 upgrade(miner, "--vote-without-history", "--peer", f"127.0.0.1:{reader.port}")
 assert "final after" in miner.cli("submit", "--final", ACTION)
-assert miner.get("/v1/network")["protocol_version"] == 4
+assert miner.get("/v1/network")["protocol_version"] == 5
 wait_for("the reader to hear of the new blocks", lambda: reader.status()["best_peer_height"] > LAST or
          reader.status().get("last_refusal"))
 check_stopped(reader)

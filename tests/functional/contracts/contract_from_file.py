@@ -117,7 +117,7 @@ assert request_design(node, key, {}, b"Id,Name\n1," + b"Hidden Name" * 20_000)["
 assert request_design(node, key, {}, b"PK\3\4")["refusal"]["code"] == "unreadable"
 assert request_design(node, key, {"colour": 1}, b"Id\n1\n")["status"] == 400
 assert [request_design(node, "", {"source": source}, file)["status"] for file in (None, b"Id\n1\n")] == [401, 401]
-assert [request_design(node, key, {"source": " " * size})["status"] for size in (33 << 10, 200 << 10)] == [413, 413]
+assert request_design(node, key, {"source": " " * ((1 << 20) + 1)})["status"] == 413
 
 rename = {"verb": "rename", "collection": "tools", "member": "maker", "label": "Brand"}
 draft = request_design(node, key, {"source": source, "edits": [rename]})["compiled"]["draft"]

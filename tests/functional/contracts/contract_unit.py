@@ -8,7 +8,7 @@ from signin import Relay
 from wallets import Wallet
 
 alice, bob = Wallet("alice"), Wallet("bob")
-[node] = create_network("test", 1, *alice.registration("admin"), *bob.registration("admin"))
+[node] = create_network("test", 1, *alice.registration("admin"), *bob.registration("admin"), "--protocol-version", 3)
 node.start("--alone", "--api-rate", 0)
 other = FOLDER / "other.jot"
 

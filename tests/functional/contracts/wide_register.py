@@ -1,4 +1,5 @@
-"""The commands make one register of 12 sheets with 25 private columns, which needs several contracts."""
+"""The commands make one register of 12 sheets with 25 private columns, which needs several contracts in
+protocol version 3."""
 import json
 import shlex
 import subprocess
@@ -33,7 +34,8 @@ regions = {"Regions": ["ID;Area", *(f"R{row};Area {row}" for row in range(65))]}
 assert "1 to 64 different values" in propose("areas", regions, "--public", "Area", "--type", "Area=choice", code=2)
 assert "at most 10000 characters" in propose("long", {"Tools": ["ID;Use", "A;b", "B;" + "x" * 10_001]})
 
-node = create_office("Survey", *IVO.registration("clerk"), template="none").start("--alone", "--api-rate", 0)
+node = create_office("Survey", *IVO.registration("clerk"), template="none", protocol=3)
+node.start("--alone", "--api-rate", 0)
 before = count_contracts()
 assert "takes 14 of the 16 roles" in propose("crowded", make_wide_sheets(13, 1))
 assert "would have 17 roles; the limit is 16" in node.cli("contract", "register", FOLDER / "crowded.jot", code=1)

@@ -9,7 +9,7 @@ import sys
 from harness import JOTCHAIN, TESTS
 
 KINDS = "kill", "pause", "lost disk", "restore:", "two restores", "rollback", "clock jump", "clock error"
-NETWORKS = {"closed network, protocol version 3.": "--closed"}
+NETWORKS = {"closed network, protocol version 4.": "--closed"}
 FAULTS = len(KINDS)
 if os.environ.get("JOT_LONG_TESTS"):
     NETWORKS |= {f"open network, protocol version {version}.": f"--protocol-version={version}" for version in (1, 2)}
