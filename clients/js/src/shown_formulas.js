@@ -102,6 +102,26 @@ const AGGREGATES = {
   max: (all) => pickExtreme(all, 1n),
 };
 
+/**
+ * Returns a value for each group.  Of rows with the same rank, the greatest value counts.
+ * @param {{value: Operand, rank: Operand, group: unknown}[]} rows @param {bigint} direction
+ */
+function pickBestRows(rows, direction) {
+  const ranked = rows.filter(({rank}) => !rank.gap);
+  return [...new Set(ranked.map(({group}) => group))].map((name) => {
+    const own = ranked.filter(({group}) => group === name);
+    const best = pickExtreme(
+      own.map(({rank}) => rank),
+      direction,
+    );
+    const tied = own.filter(({rank}) => compare(rank, best) === 0n);
+    return pickExtreme(
+      tied.map(({value}) => value),
+      1n,
+    );
+  });
+}
+
 /** @param {any} tree @param {unknown} values @param {unknown[]} rows @returns {Operand} */
 function compute(tree, values, rows) {
   if (!Array.isArray(tree)) return tree === null ? UNKNOWN : readNumber(tree);
@@ -121,8 +141,21 @@ function compute(tree, values, rows) {
       const result = part(0);
       return result.gap ? EMPTY : result;
     }
-    case "rows": {
-      const cells = rows.filter((row) => holds(parts[2], row)).map((row) => part(1, row));
+    case "rows":
+    case "lowest":
+    case "highest": {
+      const counted = rows.filter((row) => holds(parts[2], row));
+      const cells =
+        word === "rows"
+          ? counted.map((row) => part(1, row))
+          : pickBestRows(
+              counted.map((row) => ({
+                value: part(1, row),
+                rank: part(3, row),
+                group: partOf(row, parts[4]),
+              })),
+              word === "lowest" ? -1n : 1n,
+            );
       return partOf(AGGREGATES, parts[0])(cells.filter(({gap}) => !gap));
     }
     case "if": {

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -104,7 +105,9 @@ class TermParser {
         cursor_.expect("(");
         std::size_t after_path = 1;
         while (cursor_.peek_is(".", after_path)) after_path += 2;
-        if (aggregate != nullptr && (call == nullptr || cursor_.peek_is("by", after_path)))
+        const bool has_bracket = cursor_.peek_is(".", 1) && cursor_.peek_is("(", 2);
+        if (aggregate != nullptr &&
+            (call == nullptr || has_bracket || cursor_.peek_is("by", after_path)))
             return parse_referring(aggregate->operation);
         if (call == nullptr) refuse_function(name);
         std::vector<Term> operands;
@@ -127,15 +130,30 @@ class TermParser {
         auto each = make_number_term(1);
         if (operation != Operation::count_of) {
             cursor_.expect(".", kAggregateHint);
-            each = parse_path();
+            each = cursor_.peek_is("(") ? parse_prefix() : parse_path();
         }
         cursor_.expect("by", kAggregateHint);
         std::vector<Term> parts{parse_column(), each};
-        if (cursor_.accept("where")) parts.push_back(parse_infix());
+        std::optional<Term> condition;
+        if (cursor_.accept("where")) condition = parse_infix();
+        if (cursor_.accept("with")) condition = parse_selection(std::move(condition));
+        if (condition) parts.push_back(std::move(*condition));
         cursor_.expect(")");
         auto term = make_term(operation, std::move(parts), collection.position);
         term.text = collection.text;
         return term;
+    }
+
+    Term parse_selection(std::optional<Term> condition) {
+        constexpr const char* kHint = "write `with lowest grade per course`";
+        const auto* row = peek_operation(Notation::selection);
+        if (row == nullptr)
+            cursor_.fail(cursor_.peek().position, "`lowest` or `highest` must follow", kHint);
+        const auto at = cursor_.next().position;
+        auto rank = parse_path();
+        cursor_.expect("per", kHint);
+        return make_selection(row->operation, std::move(condition), std::move(rank), parse_path(),
+                              at);
     }
 
     Cursor& cursor_;

@@ -114,8 +114,7 @@ class TermChecker {
             find_column(tables_, collection, term.text) == nullptr)
             term = constants_.at(term.text);
         if (term.operation == Operation::literal) return;
-        if (term.operation == Operation::column || term.operation == Operation::follow)
-            return check_path(term, collection);
+        if (is_column_path(term)) return check_path(term, collection);
         if (describe_operation(term.operation).notation == Notation::aggregate)
             check_referring(term, collection);
         else
@@ -139,7 +138,10 @@ class TermChecker {
             check_column(reference, term.text).target != collection)
             refuse_name(reference,
                         quoted(reference.text) + " is not a " + quoted("ref " + collection));
-        if (term.operation != Operation::count_of) check_path(term.parts[1], term.text);
+        if (Term& each = term.parts[1]; is_column_path(each))
+            check_path(each, term.text);
+        else
+            check_term(each, term.text);
         if (term.parts.size() > 2) check_term(term.parts[2], term.text);
     }
 

@@ -56,8 +56,10 @@ constexpr auto kOperationRows = std::to_array<OperationRow>({
     {Operation::average_of, Notation::aggregate, "average", "snn snbn"},
     {Operation::least_of, Notation::aggregate, "min", "snn snbn sdd sdbd"},
     {Operation::greatest_of, Notation::aggregate, "max", "snn snbn sdd sdbd"},
+    {Operation::lowest_per, Notation::selection, "lowest", "bnsb bnnb bndb bdsb bdnb bddb"},
+    {Operation::highest_per, Notation::selection, "highest", "bnsb bnnb bndb bdsb bdnb bddb"},
 });
-static_assert(kOperationRows.size() == std::to_underlying(Operation::greatest_of) + 1U);
+static_assert(kOperationRows.size() == std::to_underlying(Operation::highest_per) + 1U);
 
 std::string write_literal_term(const Term& term) {
     switch (term.type.kind) {
@@ -92,6 +94,17 @@ std::string write_infix_term(const Term& term, const OperationRow& row) {
                        counts_days ? " days" : "");
 }
 
+std::string write_aggregate(const Term& term) {
+    auto text = fmt::format("{}({}", describe_operation(term.operation).word, term.text);
+    if (const Term& each = term.parts[1]; term.operation != Operation::count_of)
+        text += is_column_path(each) ? '.' + write_term(each) : ".(" + write_term(each) + ')';
+    text += " by " + term.parts[0].text;
+    if (const Term* condition = find_row_condition(term))
+        text += " where " + write_term(*condition);
+    if (const Term* selection = find_selection(term)) text += ' ' + write_term(*selection);
+    return text + ')';
+}
+
 }  // namespace
 
 std::span<const OperationRow> list_operations() { return kOperationRows; }
@@ -122,6 +135,33 @@ Term make_term(Operation operation, std::vector<Term> parts, Position position) 
     return term;
 }
 
+const Term* find_selection(const Term& aggregate) {
+    const Term& last = aggregate.parts.back();
+    return describe_operation(last.operation).notation == Notation::selection ? &last : nullptr;
+}
+
+const Term* find_row_condition(const Term& aggregate) {
+    const Term* selection = find_selection(aggregate);
+    if (selection == nullptr) return aggregate.parts.size() > 2 ? &aggregate.parts[2] : nullptr;
+    const Term& condition = selection->parts[0];
+    const bool is_always_true = condition.operation == Operation::literal &&
+                                condition.type.is(TermType::Kind::boolean) && condition.number != 0;
+    return is_always_true ? nullptr : &condition;
+}
+
+bool is_column_path(const Term& term) {
+    return term.operation == Operation::column || term.operation == Operation::follow;
+}
+
+Term make_selection(Operation operation, std::optional<Term> condition, Term rank, Term group,
+                    Position position) {
+    return make_term(
+        operation,
+        {std::move(condition).value_or(Term{.number = 1, .type = {TermType::Kind::boolean}}),
+         std::move(rank), std::move(group)},
+        position);
+}
+
 void walk_term(const Term& term, const std::function<void(const Term&)>& visit) {
     visit(term);
     for (const Term& part : term.parts) walk_term(part, visit);
@@ -138,11 +178,10 @@ std::string write_term(const Term& term) {
             std::ranges::transform(parts, operands.begin(), write_term);
             return fmt::format("{}({})", row.word, fmt::join(operands, ", "));
         }
-        case Notation::aggregate:
-            return fmt::format(
-                "{}({}{} by {}{})", row.word, term.text,
-                term.operation == Operation::count_of ? "" : '.' + write_term(parts[1]),
-                parts[0].text, parts.size() > 2 ? " where " + write_term(parts[2]) : "");
+        case Notation::aggregate: return write_aggregate(term);
+        case Notation::selection:
+            return fmt::format("with {} {} per {}", row.word, write_term(parts[1]),
+                               write_term(parts[2]));
         case Notation::value: break;
     }
     if (term.operation == Operation::literal) return write_literal_term(term);

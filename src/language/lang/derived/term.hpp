@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -78,9 +79,13 @@ enum class Operation : std::uint8_t {
     average_of,
     least_of,
     greatest_of,
+    // These are only the condition of the five above.  Of the records that meet parts[0], they keep
+    // the one with the best parts[1] for each value of parts[2].
+    lowest_per,
+    highest_per,
 };
 
-enum class Notation : std::uint8_t { value, infix, prefix, call, aggregate };
+enum class Notation : std::uint8_t { value, infix, prefix, call, aggregate, selection };
 
 inline constexpr int kComparisonRank = 3;
 inline constexpr int kSumRank = 4;
@@ -123,6 +128,15 @@ struct FormulaMistake {
 Term make_number_term(std::int64_t units, int decimals = 0);
 /// Throws FormulaMistake if the result exceeds the limits.
 Term make_term(Operation operation, std::vector<Term> parts, Position position = {});
+/// `operation` is `lowest_per` or `highest_per`.
+Term make_selection(Operation operation, std::optional<Term> condition, Term rank, Term group,
+                    Position position = {});
+/// Returns the condition of an aggregate if it is `lowest_per` or `highest_per`, otherwise null.
+const Term* find_selection(const Term& aggregate);
+/// Returns what each record of an aggregate must meet, or null.
+const Term* find_row_condition(const Term& aggregate);
+/// Whether the term is a column, also behind references.
+bool is_column_path(const Term& term);
 /// Visits the term and all inside it.
 void walk_term(const Term& term, const std::function<void(const Term&)>& visit);
 /// Returns the source text, which `parse_term` reads.

@@ -129,14 +129,26 @@ class ShownFormulaWriter {
         if (scope == Scope::row || term.text != base::loose::text_or_empty(rows_, "collection") ||
             term.parts[0].text != base::loose::text_or_empty(rows_, "by"))
             refuse(quoted(write_term(term)) + " takes other rows than the shown ones");
-        const bool has_condition = term.parts.size() > 2;
-        for (const auto& condition : conditions_)
-            if (!has_condition || !has_conjunct(term.parts[2], condition))
+        const Term* condition = find_row_condition(term);
+        for (const auto& shown : conditions_)
+            if (condition == nullptr || !has_conjunct(*condition, shown))
                 refuse(quoted(write_term(term)) + " takes more rows than the shown ones",
-                       "its `where` must have " + quoted(condition));
-        return Json::Array{Json{"rows"}, Json{std::string{describe_operation(term.operation).word}},
-                           restate(term.parts[1], Scope::row),
-                           has_condition ? restate(term.parts[2], Scope::row) : Json{true}};
+                       "its `where` must have " + quoted(shown));
+        // An older check page must fail on the first word, and not ignore the last parts.
+        const Term* selection = find_selection(term);
+        Json::Array tree{
+            Json{std::string{selection ? describe_operation(selection->operation).word : "rows"}},
+            Json{std::string{describe_operation(term.operation).word}},
+            restate(term.parts[1], Scope::row),
+            condition != nullptr ? restate(*condition, Scope::row) : Json{true}};
+        if (selection == nullptr) return tree;
+        const Term& group = selection->parts[2];
+        if (group.operation == Operation::column &&
+            find_derived(find_named(group.collection), group.text) != nullptr)
+            refuse("the column after `per` is derived");
+        tree.push_back(restate(selection->parts[1], Scope::row));
+        tree.push_back(restate(group, Scope::row).array()->back());
+        return tree;
     }
 
     const Token& name_;

@@ -2,9 +2,13 @@
 #include "registers/derived/evaluator.hpp"
 
 #include <array>
+#include <map>
+#include <optional>
+#include <ranges>
 #include <span>
 #include <unordered_map>
 #include <utility>
+#include <vector>
 
 #include "lang/derived/derived_columns.hpp"
 #include "registers/derived/operands.hpp"
@@ -27,6 +31,12 @@ class DerivedEvaluator::Run {
     }
 
   private:
+    struct RankedRow {
+        Operand rank;
+        Operand value;
+    };
+    using BestRows = std::map<std::string, RankedRow>;  // by their group
+
     Operand compute(const Term& term, const std::string& key) {
         switch (term.operation) {
             case Operation::literal: return Operand::of_literal(term);
@@ -144,21 +154,63 @@ class DerivedEvaluator::Run {
         return test_referring(condition.parts[1], key);
     }
 
+    /// Returns the values of the records that count, or else the first mark.
+    std::expected<std::vector<Operand>, Cause> list_counted(const Term& term,
+                                                            const std::vector<std::string>& keys) {
+        const Term* condition = lang::find_row_condition(term);
+        const Term* selection = lang::find_selection(term);
+        std::vector<Operand> values;
+        BestRows best;
+        for (const auto& key : keys) {
+            const auto test = condition ? test_referring(*condition, key) : Operand::of_truth(true);
+            if (test.is_marked()) return std::unexpected{test.mark};
+            if (!test.is_true()) continue;
+            auto value = compute(term.parts[1], key);
+            if (value.is_marked()) return std::unexpected{value.mark};
+            if (selection == nullptr)
+                values.push_back(std::move(value));
+            else if (const auto mark = offer_row(*selection, key, std::move(value), best))
+                return std::unexpected{*mark};
+        }
+        for (auto& row : best | std::views::values) values.push_back(std::move(row.value));
+        return values;
+    }
+
+    /// Of records with the same rank, the greatest value counts, so their order does not matter.
+    std::optional<Cause> offer_row(const Term& selection, const std::string& key, Operand value,
+                                   BestRows& best) {
+        const auto rank = compute(selection.parts[1], key);
+        const auto group = compute(selection.parts[2], key);
+        for (const Operand* input : {&rank, &group})
+            if (input->is_marked()) return input->mark;
+        if (!rank.is_present()) return std::nullopt;
+        const auto name = group.to_cell(selection.parts[2].type, plan_->offset);
+        if (!name) return name.error().cause;
+        const auto [known, is_new] = best.try_emplace(base::write_json(*name), rank, value);
+        const auto holds = [](Operation comparison, const Operand& a, const Operand& b) {
+            return apply_operation(comparison, std::array{a, b}).is_true();
+        };
+        const bool wants_lowest = selection.operation == Operation::lowest_per;
+        auto& kept = known->second;
+        if (holds(wants_lowest ? Operation::less : Operation::greater, rank, kept.rank) ||
+            (holds(Operation::equal, rank, kept.rank) && value.is_present() &&
+             (!kept.value.is_present() || holds(Operation::greater, value, kept.value))))
+            kept = {rank, std::move(value)};
+        return std::nullopt;
+    }
+
     Operand fold_referring(const Term& term, const std::string& key, Operation step) {
         const auto& reference = plan_->slots[term.parts[0].slot];
         if (reference.replaced_input) return Operand::of_mark(Cause::not_converted);
         const auto keys = source_.list_referring(plan_->inputs[reference.input], key);
         if (!keys) return Operand::of_mark(keys.error());
+        auto counted = list_counted(term, *keys);
+        if (!counted) return Operand::of_mark(counted.error());
         auto result = step == Operation::add ? Operand{} : Operand::of_empty_cell(term.type);
         std::int64_t values = 0;
-        for (const auto& other : *keys) {
-            if (term.parts.size() > 2) {
-                auto condition = test_referring(term.parts[2], other);
-                if (condition.is_marked()) return condition;
-                if (!condition.is_true()) continue;
-            }
-            auto next = compute(term.parts[1], other);
-            if (next.is_present()) ++values;
+        for (auto& next : *counted) {
+            if (!next.is_present()) continue;
+            ++values;
             result = fold(step, std::move(result), std::move(next));
             if (result.is_marked()) return result;
         }

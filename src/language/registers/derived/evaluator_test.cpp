@@ -75,10 +75,11 @@ class SchoolSource final : public DerivedSource {
     Json records_ = *base::parse_json(R"({"rooms": {"7": {"seats": 12}},
       "courses": {"1": {"room": "7", "fee": "850.15", "start": "2000-02-29", "hidden": "?",
                         "at": "2027-02-27T23:00:00Z", "size": "15", "age": "about 9"}},
-      "bookings": {"1": {"course": "1", "paid": "10.00", "state": "Überfällig", "hidden": 1},
-                   "2": {"course": "1", "paid": "10.00", "state": "off", "on": "2027-01-05"},
-                   "3": {"course": "1", "state": "on", "hidden": "?", "on": "2027-01-09"},
-                   "4": {"course": "2", "paid": "99.00", "state": "on"}}})");
+      "bookings": {
+        "1": {"id": 1, "course": "1", "paid": "10.00", "state": "Überfällig", "hidden": 1},
+        "2": {"id": 2, "course": "1", "paid": "10.00", "state": "off", "on": "2027-01-05"},
+        "3": {"id": 3, "course": "1", "state": "on", "hidden": "?", "on": "2027-01-09"},
+        "4": {"id": 4, "course": "2", "paid": "99.00", "state": "on"}}})");
 };
 
 void expect_derived(const DerivedCases& cases) {
@@ -97,6 +98,17 @@ void expect_derived(const DerivedCases& cases) {
         std::erase(shown, '"');
         EXPECT_EQ(shown, expected) << formula;
     }
+}
+
+TEST(Derived, an_aggregate_can_calculate_and_take_the_best_row_of_each_group) {
+    expect_derived(
+        {{"sum(bookings.(paid * id) by course)", "30.00"},
+         {"sum(bookings.id by course with lowest id per course)", "1"},
+         {"sum(bookings.id by course with highest on per state)", "5"},
+         {"sum(bookings.id by course with lowest paid per course)", "2"},
+         {R"(count(bookings by course where state != "on" with highest id per paid))", "1"},
+         {"sum(bookings.id by course with lowest hidden per course)", "withheld"},
+         {"sum(bookings.id by course with lowest id per hidden)", "withheld"}});
 }
 
 TEST(Derived, an_average_skips_empty_values_and_is_never_partial) {

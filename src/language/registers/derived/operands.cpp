@@ -221,7 +221,9 @@ Operand apply_operation(Operation operation, std::span<const Operand> operands) 
         case Operation::count_of:
         case Operation::average_of:
         case Operation::least_of:
-        case Operation::greatest_of: break;
+        case Operation::greatest_of:
+        case Operation::lowest_per:
+        case Operation::highest_per: break;
     }
     std::unreachable();
 }

@@ -83,6 +83,9 @@ TEST(FormulaEdits, choose_the_kind_and_show_the_formula_as_it_was_written) {
               "derived x = amount - sum(payments.amount by bill)"},
              {"AVERAGE(Payments.Amount WHERE Id > 1)",
               "derived x = average(payments.amount by bill where id > 1)"},
+             {"SUM(Payments.(Amount * 2) WHERE Id > 1 WITH LOWEST Amount PER Id)",
+              "derived x = sum(payments.(amount * 2) by bill where id > 1 with lowest amount per "
+              "id)"},
              {"COUNT(Moves BY To WHERE Id <> 1)", "derived x = count(moves by to where id != 1)"},
              {R"(DATEDIF([Sent on], TODAY(), "Y"))", "derived x = years(sent, today)"},
              {R"(IF(AND(State = "Granted", Open > 0, ISBLANK(Extra)), "a ""b""", ""))",

@@ -312,10 +312,13 @@ class NotationReader {
         }
         if (*table == collection_ && scope_.list_references(*table, collection_).empty())
             refuse_whole_column(operation);
-        const auto each = counts ? lang::make_number_term(1) : read_path(expect_column(*table));
-        std::vector<Term> parts{read_reference(*table), each};
         const auto outer = std::exchange(collection_, *table);
-        if (cursor_.accept("WHERE")) parts.push_back(read_infix());
+        const auto each = counts ? lang::make_number_term(1) : read_each();
+        std::vector<Term> parts{read_reference(*table, outer), each};
+        std::optional<Term> condition;
+        if (cursor_.accept("WHERE")) condition = read_infix();
+        if (cursor_.accept("WITH")) condition = read_selection(std::move(condition));
+        if (condition) parts.push_back(std::move(*condition));
         collection_ = outer;
         cursor_.expect(")");
         auto term = make_term(operation, std::move(parts));
@@ -323,8 +326,24 @@ class NotationReader {
         return term;
     }
 
-    Term read_reference(const std::string& table) {
-        const auto names = scope_.list_references(table, collection_);
+    /// Reads what each referring record gives: a column, or a calculation in brackets.
+    Term read_each() {
+        if (auto ahead = cursor_; ahead.accept("(")) return read_signed();
+        return read_path(expect_column(collection_));
+    }
+
+    Term read_selection(std::optional<Term> condition) {
+        const bool is_highest = cursor_.accept("HIGHEST");
+        if (!is_highest) cursor_.expect("LOWEST");
+        auto rank = read_path(expect_column(collection_));
+        cursor_.expect("PER");
+        return lang::make_selection(is_highest ? Operation::highest_per : Operation::lowest_per,
+                                    std::move(condition), std::move(rank),
+                                    read_path(expect_column(collection_)));
+    }
+
+    Term read_reference(const std::string& table, const std::string& target) {
+        const auto names = scope_.list_references(table, target);
         if (names.empty())
             refuse_formula("formula_unlinked", "No column of {} refers to this table.",
                            scope_.label_of(table));

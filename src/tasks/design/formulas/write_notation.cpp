@@ -112,11 +112,18 @@ class NotationWriter {
 
     [[nodiscard]] std::string write_referring(const Term& call) const {
         auto written = enclose_label(scope_.label_of(call.text));
-        if (call.operation != Operation::count_of) written += '.' + write(call.parts[1]);
+        if (const Term& each = call.parts[1]; call.operation != Operation::count_of)
+            written += lang::is_column_path(each) ? '.' + write(each) : ".(" + write(each) + ')';
         const auto& target = find_column(scope_.tables, call.text, call.parts[0].text)->target;
         if (scope_.list_references(call.text, target).size() > 1)
             written += " BY " + write(call.parts[0]);
-        return call.parts.size() > 2 ? written + " WHERE " + write(call.parts[2]) : written;
+        if (const Term* condition = lang::find_row_condition(call))
+            written += " WHERE " + write(*condition);
+        if (const Term* best = lang::find_selection(call))
+            written += fmt::format(" WITH {} {} PER {}",
+                                   best->operation == Operation::lowest_per ? "LOWEST" : "HIGHEST",
+                                   write(best->parts[1]), write(best->parts[2]));
+        return written;
     }
 
     const FormulaScope& scope_;
