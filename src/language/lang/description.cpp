@@ -140,9 +140,12 @@ std::optional<Json> describe_collection(const Collection& collection, const File
     if (auto paths = list_member_paths(members, types); paths.size() > members.size())
         entry.set("order", std::move(paths));
     if (collection.declared) describe_rules(collection, file, source, entry);
-    for (const auto& certificate : file.certificates)
+    for (const auto& certificate : file.certificates) {
         if (certificate.collection.text == collection.name)
             entry.set("certificate", describe_certificate(certificate, file).value());
+        if (name_issued_collection(certificate) == collection.name)
+            set_unless_empty(entry, "rights", describe_certificate_rights(certificate, file));
+    }
     if (auto text = comment_above(source, collection.position.line); !text.empty())
         entry.set("description", std::move(text));
     if (collection.type.has_private)

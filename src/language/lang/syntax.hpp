@@ -282,11 +282,11 @@ struct DerivedDeclaration {
 /// A comparison in the condition of a view, a certificate or a `read` right.
 struct MemberFilter {
     Token member;          // its text can be a path, such as `course.teacher`
-    std::string relation;  // eq, ne, lt, le, gt, ge, in or empty
+    std::string relation;  // eq, ne, lt, le, gt, ge, in or empty; in a view also revoked
     Expr value;
 };
 
-/// `exists(COLLECTION by REFERENCE where FILTERS)` in the condition of a view.
+/// `exists(COLLECTION by REFERENCE where FILTERS)` in the condition of a view or a `read` right.
 struct RowSearch {
     Token collection;
     bool is_negated = false;
@@ -317,13 +317,16 @@ struct Right {
     std::optional<StateChange> step = {};
 };
 
-/// `read COLUMNS by ROLES if CONDITION;`
+/// `read COLUMNS by ROLES without history if CONDITION;`
 struct ReadRight {
     Position position;
     std::vector<std::string> roles = {};
     std::vector<Token> columns = {};  // none for all
     std::vector<MemberFilter> filters = {};
-    std::string condition = {};  // their source
+    std::vector<RowSearch> searches = {};
+    std::string condition = {};  // the source of both
+    bool is_without_history = false;
+    bool is_for_certificate = false;  // it opens the certificates of the records, and no column
 };
 
 /// `sign NAME "MEANING" by ROLE, not author, locks;`.  It also declares two rights and a member.
@@ -393,6 +396,7 @@ struct View {
     std::vector<Token> columns = {};
     std::vector<Token> published = {};  // the columns that a node may show to anybody
     std::vector<RowSearch> searches = {};
+    std::vector<std::string> roles = {};  // for whom it is meant; none means everyone
 };
 
 /// `form "NAME" = COLLECTION ask COLUMNS introduction "TEXT";`
@@ -410,6 +414,7 @@ struct ShownRows {
     Token reference = {};
     std::vector<View::Filter> filters = {};
     std::vector<std::vector<Token>> shown = {};
+    std::vector<std::size_t> fallbacks = {};  // the places in `shown` that follow an `or`
 };
 
 /// `certificate "TITLE" for COLLECTION { … }`
@@ -422,6 +427,7 @@ struct Certificate {
     std::optional<Token> until = {};
     std::vector<std::string> roles = {};
     std::optional<ShownRows> rows = {};  // with these, `shown` can also name derived columns
+    std::vector<ReadRight> reads = {};
 };
 
 /// What people call a collection, member, choice, action, parameter, view or certificate.

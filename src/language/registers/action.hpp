@@ -33,6 +33,10 @@ struct Argument {
     Labels labels = {};
     Labels comments = {};
     std::vector<Choice> choices = {};
+    /// `TABLE.COLUMN`, or empty.  People then choose one of the rows of that table that refer to
+    /// the record of the call, and the argument gets its value.  So a private argument can name a
+    /// row.
+    std::string offered_column = {};
 };
 
 struct Action {
@@ -49,6 +53,7 @@ struct Action {
     Labels labels = {};
     Labels comments = {};
     std::vector<Argument> arguments = {};
+    Prominence prominence = Prominence::usual;
     base::Json spelling = {};  // see Table::spelling
 
     /// Whether it creates or updates the record in kRecordArgument.

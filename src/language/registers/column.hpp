@@ -68,6 +68,7 @@ struct Column {
     /// Those of `type.choices`, and then other values that have a label.
     std::vector<Choice> choices = {};
     std::vector<Column> parts = {};
+    Prominence prominence = Prominence::usual;
 
     /// Whether a new record needs a value, which can be a default.
     [[nodiscard]] bool is_required() const { return presence != Presence::optional; }

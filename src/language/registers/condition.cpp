@@ -21,6 +21,7 @@ constexpr auto kOperatorNames = name_enumerators<Operator>({{Operator::eq, "eq"}
                                                             {Operator::in, "in"},
                                                             {Operator::empty, "empty"},
                                                             {Operator::refers, "refers"},
+                                                            {Operator::revoked, "revoked"},
                                                             {Operator::some, "some"},
                                                             {Operator::none, "none"},
                                                             {Operator::invalid, "invalid"}});

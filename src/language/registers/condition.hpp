@@ -22,6 +22,7 @@ enum class Operator : std::uint8_t {
     in,
     empty,  // its value is true, false or kEmptyOrMissing
     refers,
+    revoked,  // the column names a wallet that is revoked
     some,     // another table has a record that meets `where`
     none,     // it has no such record
     invalid,  // the description has an operator that this program does not know

@@ -140,6 +140,7 @@ class RegisterWriter {
                                   {"path", path},
                                   {"presence", name_presence(column.presence)},
                                   {"private", column.type.is_private},
+                                  {"prominence", name_prominence(column.prominence)},
                                   {"replaces", table.lineage.find_replaced(path)},
                                   {"successor", table.lineage.find_successor(path)},
                                   {"target", column.type.target},
@@ -165,6 +166,7 @@ class RegisterWriter {
                                   {"roles", write(right.roles)},
                                   {"where", write_conditions(right.where)}});
         if (right.columns) json.set("columns", write(*right.columns));
+        if (right.is_without_history) json.set("without_history", true);
         return json;
     }
 
@@ -206,7 +208,8 @@ class RegisterWriter {
                                   {"until", certificate.until},
                                   {"where", write_conditions(certificate.where)}});
         if (const auto& rows = certificate.rows)
-            json.set("rows", Json::object({{"formulas", rows->formulas},
+            json.set("rows", Json::object({{"fallbacks", write(rows->fallbacks)},
+                                           {"formulas", rows->formulas},
                                            {"reference", rows->reference},
                                            {"shown", write(rows->shown)},
                                            {"table", rows->table},
@@ -239,6 +242,7 @@ class RegisterWriter {
                                   {"order", write(table.order)},
                                   {"owned", table.is_owned},
                                   {"privacy", name_privacy(table.privacy)},
+                                  {"prominence", name_prominence(table.prominence)},
                                   {"removed", write(table.lineage.removed)},
                                   {"schema", table.schema},
                                   {"shared", table.is_shared},
@@ -265,6 +269,7 @@ class RegisterWriter {
              {"label", write(view.labels)},
              {"name", view.name},
              {"published", is_published ? write(offer->columns) : Json(Json::Array{})},
+             {"roles", write(view.roles)},
              {"sort", view.sort},
              {"table", view.collection},
              {"where", write_conditions(view.where)}});
@@ -283,6 +288,7 @@ class RegisterWriter {
         return Json::object({{"choices", write(argument.choices)},
                              {"comment", write(argument.comments)},
                              {"label", write(argument.labels)},
+                             {"offered_column", argument.offered_column},
                              {"path", argument.path}});
     }
 
@@ -296,6 +302,7 @@ class RegisterWriter {
                              {"needs_own_key", action.needs_own_key},
                              {"order", write(action.order)},
                              {"parties", write(action.parties)},
+                             {"prominence", name_prominence(action.prominence)},
                              {"reason", name_reason(action.reason)},
                              {"sign_off", action.sign_off},
                              {"table", action.collection},

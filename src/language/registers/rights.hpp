@@ -23,6 +23,7 @@ struct ColumnRight {
     std::string condition = {};
     bool needs_reason = false;
     bool needs_own_key = false;
+    bool is_without_history = false;  // a `read` opens only the values that a record has now
 
     /// `column` is a present name.  An `update` never covers a column with steps, whatever this
     /// returns.
@@ -56,8 +57,11 @@ struct Rights {
     std::vector<ColumnRight> updates = {};
     std::vector<StepRight> steps = {};
     std::map<std::string, StateColumn> states = {};  // by column
-    /// The columns that `read` rights test through a reference.
+    /// The columns that `read` rights test from another record.
     std::vector<std::string> reached = {};
+    /// If the records are certificates with `read` rights: the table whose key is in their column
+    /// `record`.  The paths of these rights begin with that column.
+    std::string certified = {};
 
     /// Returns false if the roles and the condition of the action `update` say everything.
     [[nodiscard]] bool divides_update() const { return !updates.empty() || !steps.empty(); }

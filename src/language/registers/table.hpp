@@ -61,6 +61,8 @@ struct Certificate {
         std::vector<std::string> shown = {};
         Conditions where = {};
         std::string formulas = {};  // as issued certificates store them
+        /// Each of these paths is shown only if the one before it in `shown` has no value.
+        std::vector<std::string> fallbacks = {};
     };
     std::string title = {};
     std::vector<std::string> shown = {};  // paths
@@ -105,6 +107,7 @@ struct Table {
     Labels labels = {};
     Labels singular_labels = {};
     std::string menu_group = {};  // empty if the table stands in none
+    Prominence prominence = Prominence::usual;
     Labels comments = {};
     /// It differs between two versions if their descriptions do, also in a part that this program
     /// cannot read.  It leaves out `certificate`, `history`, `rights`, `sign_offs` and the labels.
@@ -125,6 +128,11 @@ struct Table {
     [[nodiscard]] const Column& column(std::string_view path) const;
     [[nodiscard]] const ColumnType& type_of(std::string_view path) const {
         return column(path).type;
+    }
+    /// Returns the table to which the path of a right leads through this column, or an empty text.
+    [[nodiscard]] const std::string& find_target(std::string_view reference) const {
+        return reference == "record" && !rights.certified.empty() ? rights.certified
+                                                                  : type_of(reference).target;
     }
     /// Returns the names of `columns`, or of those with this origin.
     [[nodiscard]] std::vector<std::string> list_names(std::optional<Origin> origin = {}) const;

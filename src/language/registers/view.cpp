@@ -5,6 +5,10 @@
 
 namespace registers {
 
+bool View::is_meant_for(const std::vector<std::string>& wallet_roles) const {
+    return roles.empty() || std::ranges::find_first_of(roles, wallet_roles) != roles.end();
+}
+
 bool View::needs_caller() const { return std::ranges::any_of(where, &Condition::needs_caller); }
 
 std::vector<std::string> View::list_tested() const {

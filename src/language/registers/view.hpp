@@ -18,9 +18,11 @@ struct View {
     std::string group = {};                 // COLUMN, month:COLUMN, year:COLUMN or an empty text
     std::vector<std::string> columns = {};  // none means all
     bool needs_attention = false;
+    std::vector<std::string> roles = {};  // for whom it is meant; they are no right
     Labels labels = {};
     base::Json spelling = {};  // see Table::spelling
 
+    [[nodiscard]] bool is_meant_for(const std::vector<std::string>& wallet_roles) const;
     /// Whether its rows depend on who asks.
     [[nodiscard]] bool needs_caller() const;
     /// Returns the columns of its conditions.

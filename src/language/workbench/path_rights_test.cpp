@@ -139,7 +139,7 @@ TEST(PathRights, in_a_view_have_limits_and_cannot_be_published) {
         {view("holders where exists(claims where amount > 1)"), "would read all of `claims`"},
         {view("licences where exists(claims by licence where exists(note))"), "only public"},
         {view("licences where exists(claims by licence where amount < licences.id)"), "compare"},
-        {write_claims_source("", "", "read by r if exists(licences by holder);"), "only a view"},
+        {write_claims_source("", "", "read by r if !exists(licences by holder);"), "negated"},
     });
 }
 

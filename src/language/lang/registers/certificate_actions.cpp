@@ -220,8 +220,9 @@ class CertificateWriter {
         if (rows == nullptr) return;
         const auto write = [rows](const char* name) { return base::write_json(*rows->find(name)); };
         words_["SET_ROWS"] = fmt::format(
-            "{}[id].rows = {{ keys: rows, collection: {}, members: {}, formulas: {} }};",
-            words_.at("ISSUED"), write("collection"), write("show"), write("formulas"));
+            "{}[id].rows = {{ keys: rows, collection: {}, members: {}, formulas: {}{} }};",
+            words_.at("ISSUED"), write("collection"), write("show"), write("formulas"),
+            rows->find("fallbacks") != nullptr ? ", fallbacks: " + write("fallbacks") : "");
     }
 
     [[nodiscard]] std::string write_expiry(const std::string& member) const {

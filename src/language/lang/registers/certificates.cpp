@@ -134,9 +134,32 @@ class CertificateDescriber {
                           {"collection", linked.name},
                           {"show", columns},
                           {"where", describe_conditions(rows.filters, linked, "`where`")}});
+        if (!rows.fallbacks.empty())
+            described.set("fallbacks", list_fallbacks(rows, linked, columns));
         entry.set("rows", described);
         described.set("formulas", write_shown_formulas(derived_, collection_, entry, file_));
         entry.set("rows", std::move(described));
+    }
+
+    /// `columns` has the paths of `rows.shown`.
+    [[nodiscard]] Json::Array list_fallbacks(const ShownRows& rows, const Collection& linked,
+                                             const Json::Array& columns) const {
+        const auto is_private = [&](const std::vector<Token>& path) {
+            const Type& type = find_field(linked.type, path.front().text)->type;
+            if (path.size() == 1) return type.has_private;
+            return find_field(find_named({{}, {}, type.limits->target}).type, path.back().text)
+                ->type.has_private;
+        };
+        Json::Array paths;
+        for (const auto place : rows.fallbacks) {
+            if (is_private(rows.shown[place - 1]) || is_private(rows.shown[place]) ||
+                std::ranges::count(rows.fallbacks, place - 1) > 0)
+                throw Diagnostic{rows.shown[place].front().position,
+                                 "`or` stands between two public members",
+                                 "write `credits or course.credits`"};
+            paths.push_back(columns[place]);
+        }
+        return paths;
     }
 
     void add_shown(const std::vector<Token>& path, const Collection& source,

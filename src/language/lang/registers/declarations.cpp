@@ -11,6 +11,7 @@
 #include "lang/registers/literals.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "lang/registers/reasons.hpp"
+#include "lang/rights/columns.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -206,8 +207,8 @@ class DeclarationChecker {
 void refuse_partial_rights(const File& file, std::vector<Diagnostic>& diagnostics) {
     for (const auto& collection : file.collections) {
         if (!collection.declared) continue;
-        for (const auto& right : collection.declared->reads)
-            diagnostics.push_back(describe_missing_protocol(right.position, "read"));
+        for (const auto* right : list_read_rights(collection, file))
+            diagnostics.push_back(describe_missing_protocol(right->position, "read"));
         const auto& updates = collection.declared->updates;
         for (const auto& right : updates)
             if (!right.columns.empty() || &right != &updates.front())

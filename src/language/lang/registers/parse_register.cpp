@@ -367,6 +367,10 @@ void parse_shown_rows(Cursor& cursor, Certificate& certificate) {
     cursor.expect(":", cursor.peek_is("||") ? "`where` has no `||`; write `member in [a, b]`"
                                             : "write `show payments by invoice: day, amount;`");
     parse_shown_paths(cursor, rows.shown);
+    while (cursor.accept("or")) {
+        rows.fallbacks.push_back(rows.shown.size());
+        parse_shown_paths(cursor, rows.shown);
+    }
     certificate.rows = std::move(rows);
 }
 
@@ -389,9 +393,12 @@ void parse_certificate_item(Cursor& cursor, Certificate& certificate) {
     } else if (accept_once("issue", !certificate.roles.empty())) {
         certificate.roles = parse_roles(cursor);
         if (certificate.roles.empty()) cursor.expect("by", "write `issue by clerk;`");
+    } else if (cursor.peek_is("read")) {
+        certificate.reads.push_back(parse_read_right(cursor));
+        certificate.reads.back().is_for_certificate = true;
     } else {
-        cursor.fail(word.position, "`show`, `while`, `until` or `issue by` must begin here",
-                    suggest_name(word.text, {"issue", "show", "until", "while"}));
+        cursor.fail(word.position, "`show`, `while`, `until`, `issue by` or `read` must begin here",
+                    suggest_name(word.text, {"issue", "read", "show", "until", "while"}));
     }
     cursor.expect(";", cursor.peek_is("||") ? "`while` has no `||`; write `member in [a, b]`" : "");
 }
@@ -417,9 +424,10 @@ void parse_view(Cursor& cursor, File& file) {
     refuse_outside_contract(cursor, "views");
     View view{cursor.next().position, cursor.expect_string("the name of a view"), {}};
     view.needs_attention = cursor.accept("attention");
+    view.roles = parse_roles(cursor);
     cursor.expect("=", kHint);
     view.collection = cursor.expect_name("a collection");
-    if (cursor.accept("where")) parse_view_condition(cursor, view);
+    if (cursor.accept("where")) parse_filters(cursor, view.filters, view.searches);
     while (parse_view_clause(cursor, view)) continue;
     cursor.expect(";",
                   cursor.peek_is("||") ? "a view has no `||`; write `member in [a, b]`" : kHint);

@@ -29,7 +29,8 @@ Condition parse_condition(Cursor& cursor);
 std::vector<MemberFilter> parse_filters(Cursor& cursor);
 /// Returns a member, or a path such as `holder.name`, as one token.
 Token parse_path(Cursor& cursor);
-/// Parses what follows the `where` of a view.  All three are in rights/parse_filters.cpp.
-void parse_view_condition(Cursor& cursor, View& view);
+/// Parses a condition that can also search.  All three are in rights/parse_filters.cpp.
+void parse_filters(Cursor& cursor, std::vector<MemberFilter>& filters,
+                   std::vector<RowSearch>& searches);
 
 }  // namespace lang

@@ -64,6 +64,9 @@ OrDiagnostic<Json> describe_comparison(const View::Filter& filter, Type type, co
         if (amount->unit != TimeUnit::none && amount->unit != TimeUnit::day)
             return make_error(amount->position, subject + " can only count days",
                               "write `today + 30 days`");
+    if (relation == "revoked")
+        return make_error(member.position, subject + " cannot test `revoked` here",
+                          "only the condition of a view that is not published can");
     if (relation == "empty") return Json::object({{"value", value.number != 0}});
     if (type.is(Type::Kind::sealed)) type = Type{*type.item};
     const bool is_range = relation != "eq" && relation != "ne" && relation != "in";
@@ -123,6 +126,7 @@ OrDiagnostic<Json> describe_view(const View& view, const File& file) {
     if (!filters) return std::unexpected{filters.error()};
     auto entry = Json::object({{"collection", name}, {"name", view.name}, {"where", *filters}});
     if (view.needs_attention) entry.set("attention", true);
+    if (!view.roles.empty()) entry.set("roles", Json::Array(view.roles.begin(), view.roles.end()));
     const auto columns = describe_columns(view.columns, shown);
     if (!columns) return std::unexpected{columns.error()};
     if (!columns->empty()) entry.set("columns", *columns);

@@ -88,10 +88,19 @@ std::set<std::string> list_powerful_roles(const File& file) {
     for (const auto& function : file.functions)
         if (function.for_any_owner) roles.insert(function.roles.begin(), function.roles.end());
     for (const auto& collection : file.collections)
-        if (collection.declared)
-            for (const auto& right : collection.declared->reads)
-                roles.insert(right.roles.begin(), right.roles.end());
+        for (const auto* right : list_read_rights(collection, file))
+            roles.insert(right->roles.begin(), right->roles.end());
     return roles;
+}
+
+std::vector<const ReadRight*> list_read_rights(const Collection& collection, const File& file) {
+    std::vector<const ReadRight*> rights;
+    if (!collection.declared) return rights;
+    for (const auto& right : collection.declared->reads) rights.push_back(&right);
+    for (const auto& certificate : file.certificates)
+        if (certificate.collection.text == collection.name)
+            for (const auto& right : certificate.reads) rights.push_back(&right);
+    return rights;
 }
 
 }  // namespace lang

@@ -44,4 +44,7 @@ std::vector<StateColumn> list_state_columns(const Collection& collection, const 
 /// Returns the roles that one admin alone must not be able to give.
 std::set<std::string> list_powerful_roles(const File& file);
 
+/// Returns the `read` rights of a collection, and then those of its certificate.
+std::vector<const ReadRight*> list_read_rights(const Collection& collection, const File& file);
+
 }  // namespace lang

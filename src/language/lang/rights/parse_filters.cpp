@@ -29,13 +29,18 @@ MemberFilter parse_filter(Cursor& cursor) {
         literal.number = value ? 1 : 0;
         return literal;
     };
+    if (cursor.peek_is("(", 1) && cursor.accept("revoked") && cursor.accept("(")) {
+        Token wallet = parse_path(cursor);
+        cursor.expect(")");
+        return {std::move(wallet), "revoked", flag(true)};
+    }
     const bool is_negated = cursor.accept("!");
     const bool tests_presence =
         cursor.peek_is("(", 1) && cursor.accept("exists") && cursor.accept("(");
     Token member = parse_path(cursor);
     if (tests_presence) {
         cursor.expect(")", cursor.peek_is("by") || cursor.peek_is("where")
-                               ? "only a view can search the records of another collection"
+                               ? "only a view or a `read` right can search another collection"
                                : "");
         return {std::move(member), "empty", flag(is_negated)};
     }
@@ -87,12 +92,13 @@ std::vector<MemberFilter> parse_filters(Cursor& cursor) {
     return filters;
 }
 
-void parse_view_condition(Cursor& cursor, View& view) {
+void parse_filters(Cursor& cursor, std::vector<MemberFilter>& filters,
+                   std::vector<RowSearch>& searches) {
     do {
         if (is_at_row_search(cursor))
-            view.searches.push_back(parse_row_search(cursor));
+            searches.push_back(parse_row_search(cursor));
         else
-            view.filters.push_back(parse_filter(cursor));
+            filters.push_back(parse_filter(cursor));
     } while (cursor.accept("&&"));
 }
 

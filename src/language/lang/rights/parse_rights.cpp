@@ -79,19 +79,6 @@ Right parse_state_creators(Cursor& cursor) {
     return right;
 }
 
-ReadRight parse_read_right(Cursor& cursor) {
-    ReadRight right{cursor.next().position};
-    right.columns = parse_right_columns(cursor);
-    right.roles = expect_roles(cursor, "write `read name, town by trainee;`");
-    if (!cursor.accept("if")) return right;
-    const auto first = cursor.consumed();
-    right.filters = parse_filters(cursor);
-    right.condition = spell(cursor.consumed_since(first));
-    if (cursor.peek_is("||"))
-        cursor.expect(";", "`read` has no `||`; write `member in [a, b]`, or a second right");
-    return right;
-}
-
 void parse_verbs(Cursor& cursor, Declaration& declared) {
     Right right{cursor.peek().position, ""};
     std::vector<std::string> verbs;
@@ -144,6 +131,22 @@ void merge_updates(Declaration& declared) {
 }
 
 }  // namespace
+
+ReadRight parse_read_right(Cursor& cursor) {
+    ReadRight right{cursor.next().position};
+    right.columns = parse_right_columns(cursor);
+    right.roles = expect_roles(cursor, "write `read name, town by trainee;`");
+    right.is_without_history = cursor.accept("without");
+    if (right.is_without_history)
+        cursor.expect("history", "write `read name by teacher without history;`");
+    if (!cursor.accept("if")) return right;
+    const auto first = cursor.consumed();
+    parse_filters(cursor, right.filters, right.searches);
+    right.condition = spell(cursor.consumed_since(first));
+    if (cursor.peek_is("||"))
+        cursor.expect(";", "`read` has no `||`; write `member in [a, b]`, or a second right");
+    return right;
+}
 
 void parse_right(Cursor& cursor, Declaration& declared) {
     if (cursor.peek_is("read"))

@@ -9,6 +9,8 @@
 #include "lang/derived/derived_columns.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/presentation.hpp"
+#include "lang/rights/columns.hpp"
+#include "lang/rights/right_searches.hpp"
 #include "lang/types.hpp"
 
 namespace lang {
@@ -103,15 +105,20 @@ std::expected<Type, Diagnostic> add_path_fields(const Type& record, const std::v
 
 std::set<std::string> list_reached_members(const Collection& collection, const File& file) {
     std::set<std::string> names;
-    for (const auto& other : file.collections) {
-        if (!other.declared) continue;
-        for (const auto& right : other.declared->reads)
-            for (const auto& filter : right.filters) {
-                const auto steps = resolve_path(filter.member, other, file).value_or(MemberPath{});
-                for (const auto& step : steps | std::views::drop(1))
-                    if (step.collection->name == collection.name) names.insert(step.field->name);
-            }
-    }
+    const auto add = [&](const Token& path, const Collection& start, bool is_own_record) {
+        const auto steps = resolve_path(path, start, file).value_or(MemberPath{});
+        for (const auto& step : steps | std::views::drop(is_own_record ? 1 : 0))
+            if (step.collection->name == collection.name) names.insert(step.field->name);
+    };
+    for (const auto& other : file.collections)
+        for (const auto* right : list_read_rights(other, file)) {
+            for (const auto& filter : right->filters)
+                add(filter.member, other, !right->is_for_certificate);
+            for (const auto& search : right->searches)
+                if (const auto* searched = find_searched(search, file))
+                    for (const Token& path : list_searched_paths(search))
+                        add(path, *searched, false);
+        }
     return names;
 }
 

@@ -39,7 +39,7 @@ std::expected<Type, Diagnostic> add_path_fields(const Type& record,
                                                 const std::vector<MemberFilter>& filters,
                                                 const Collection& collection, const File& file);
 
-/// Returns the members of the collection that `read` rights reach through a reference.
+/// Returns the members of the collection that `read` rights reach from another record.
 std::set<std::string> list_reached_members(const Collection& collection, const File& file);
 
 }  // namespace lang

@@ -3,9 +3,11 @@
 
 #include <string>
 
+#include "contract/file_schema.hpp"
 #include "lang/cursor.hpp"
 #include "lang/registers/declarations.hpp"
 #include "lang/registers/presentation.hpp"
+#include "lang/types.hpp"
 
 namespace lang {
 
@@ -34,9 +36,11 @@ std::optional<Diagnostic> refuse_published_type(const Type& type, const Token& m
     const auto start = quoted(member.text) + " cannot be published, because ";
     if (plain.party == Party::wallet)
         return Diagnostic{member.position, start + "it names a wallet", "leave it out"};
-    if (plain.is_word() || plain.is(Type::Kind::text)) return std::nullopt;
+    if (plain.is_word() || plain.is(Type::Kind::text) ||
+        (plain.is(Type::Kind::record) && find_field(plain, contract::kFileRootMember) != nullptr))
+        return std::nullopt;
     return Diagnostic{member.position, start + "it is not a single value",
-                      "leave out files, lists, sign-offs and nested members"};
+                      "leave out lists, sign-offs and nested members"};
 }
 
 }  // namespace

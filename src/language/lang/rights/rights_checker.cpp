@@ -16,6 +16,7 @@
 #include "lang/rights/paths.hpp"
 #include "lang/rights/rights_description.hpp"
 #include "lang/rights/self_grants.hpp"
+#include "lang/rights/view_conditions.hpp"
 
 namespace lang {
 
@@ -35,12 +36,11 @@ class RightsChecker {
             if (right.condition)
                 if (auto error = find_path_error(*right.condition, collection_, file_))
                     return {std::move(*error)};
-        if (declared_.updates.empty() && declared_.reads.empty() &&
-            declared_.state_creators.empty())
+        if (declared_.updates.empty() && reads_.empty() && declared_.state_creators.empty())
             return {};
         check_collection();
         if (!errors_.empty()) return std::move(errors_);
-        for (const auto& right : declared_.reads) check_read(right);
+        for (const auto* right : reads_) check_read(*right);
         for (const auto& right : declared_.updates) check_update(right);
         for (const auto& right : declared_.state_creators) check_creators(right);
         if (!errors_.empty()) return std::move(errors_);
@@ -64,7 +64,7 @@ class RightsChecker {
             report(at, "only the contract that owns a collection gives rights to it");
         const auto steps = static_cast<std::size_t>(std::ranges::count_if(
             declared_.updates, [](const Right& right) { return right.step.has_value(); }));
-        if (std::max({declared_.reads.size(), declared_.updates.size() - steps, steps,
+        if (std::max({reads_.size(), declared_.updates.size() - steps, steps,
                       declared_.state_creators.size()}) > kRightPartsMax)
             report(at, quoted(collection_.name) + " has too many rights",
                    "the limit is 64 of each kind; one right can name several roles");
@@ -121,6 +121,8 @@ class RightsChecker {
         for (const auto& role : right.roles) check_reading_role(right.position, role);
         if (right.filters.size() > kRightPartsMax)
             return report(right.position, "a condition has at most 64 comparisons");
+        if (right.searches.size() > kRowSearchesMax)
+            return report(right.position, "a right searches other collections at most 4 times");
         if (const auto where = describe_where(right, collection_, file_); !where)
             errors_.push_back(where.error());
         for (const auto& filter : right.filters)
@@ -128,6 +130,7 @@ class RightsChecker {
                 rules != nullptr && !rules->successor.empty())
                 report(filter.member.position, quoted(filter.member.text) + " is being replaced",
                        "let the condition name " + quoted(rules->successor));
+        if (right.is_for_certificate) return check_certificate_read(right);
         if (right.columns.empty() && !collection_.type.has_private)
             report(right.position,
                    quoted(collection_.name) + " has only public columns, which no right can hide",
@@ -138,6 +141,17 @@ class RightsChecker {
                                      [&](auto& member) { return type_of(member).has_private; }))
                 report(name.position, quoted(name.text) + " is public, so no right can hide it",
                        kPublicHint);
+    }
+
+    /// The path from a certificate to its record counts as a reference.
+    void check_certificate_read(const ReadRight& right) {
+        if (!right.columns.empty() || !right.searches.empty() || right.is_without_history)
+            report(right.position, "the `read` of a certificate has only roles and comparisons",
+                   "write `read by student if account == caller;`");
+        for (const auto& filter : right.filters)
+            if (split_path(filter.member.text).size() > kPathReferencesMax)
+                report(filter.member.position,
+                       "the `read` of a certificate follows at most one reference");
     }
 
     void check_update(const Right& right) {
@@ -221,6 +235,7 @@ class RightsChecker {
     const Collection& collection_;
     const Declaration& declared_;
     const File& file_;
+    std::vector<const ReadRight*> reads_ = list_read_rights(collection_, file_);
     std::vector<Diagnostic> errors_;
 };
 

@@ -120,6 +120,43 @@ TEST(RightsChecker, let_no_role_give_itself_a_row) {
     });
 }
 
+TEST(RightsChecker, that_search_let_no_role_add_or_change_the_searched_rows) {
+    const auto write = [](const std::string& search, const std::string& of_visits = "") {
+        return write_rights_source("erase by boss; read by r if " + search + ';') +
+               "collection visits { key id: int; thing: ref things; by_whom: wallet; note?: string;"
+               "fee?: private int; create, erase by clerk;" +
+               of_visits + '}';
+    };
+    const std::string own = "exists(visits by thing where by_whom == caller)";
+    for (const auto& [source, words] :
+         RightsCases{{write(own, "update note by r; delete by r;"), "accepted"},
+                     {write(own, "update by_whom by r;"), "could give itself rows"},
+                     {write(own, "update thing by r;"), "could give itself rows"},
+                     {write('!' + own), "cannot be negated"},
+                     {write("exists(visits where by_whom == caller)"), "needs `by REFERENCE`"},
+                     {write("exists(visits by note)"), "`note` is not a reference to `things`"},
+                     {write("exists(visits by thing where fee > 1)"), "only public members"},
+                     {write("exists(visit by thing)"), "no collection `visit`"},
+                     {write("revoked(who)"), "cannot test `revoked`"}})
+        EXPECT_THAT(find_rights_error(source), testing::HasSubstr(words)) << source;
+    auto adding = write(own);
+    adding.replace(adding.rfind("clerk"), 5, "r");
+    EXPECT_THAT(find_rights_error(adding), testing::HasSubstr("it may add records to `visits`"));
+}
+
+TEST(RightsChecker, that_release_0_6_0_lacks_are_described_where_it_opens_nothing) {
+    for (const char* right :
+         {"read by r without history;", "read by r if exists(things by same);"}) {
+        const auto source =
+            write_rights_source("same?: ref things; erase by boss;" + std::string{right});
+        const auto rights =
+            base::loose::part_or_null(contract_payload(compile(source, 4).value(), source, {}),
+                                      {"collections", "things", "rights"});
+        EXPECT_EQ(rights.find("read"), nullptr) << right;
+        EXPECT_NE(rights.find("narrow_read"), nullptr) << right;
+    }
+}
+
 TEST(RightsChecker, do_not_bind_written_actions_and_the_compiler_says_so) {
     const auto count_warnings = [](const char* rights, const std::string& statement) {
         const auto contract =

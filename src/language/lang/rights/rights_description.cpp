@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "lang/rights/rights_description.hpp"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
+#include "base/loose_json.hpp"
 #include "lang/cursor.hpp"
 #include "lang/registers/parse_register.hpp"
 #include "lang/registers/presentation.hpp"
 #include "lang/rights/columns.hpp"
 #include "lang/rights/paths.hpp"
+#include "lang/rights/right_searches.hpp"
 
 namespace lang {
 
@@ -69,7 +72,9 @@ Json describe_rights(const Collection& collection, const File& file) {
         auto entry = describe_holders(right.roles, right.condition,
                                       describe_where(right, collection, file).value());
         add_right_columns(collection, right.columns, entry);
-        lists["read"].push_back(std::move(entry));
+        if (right.is_without_history) entry.set("present", true);
+        const bool is_narrow = right.is_without_history || !right.searches.empty();
+        lists[is_narrow ? kNarrowReads : "read"].push_back(std::move(entry));
     }
     for (const auto& right : collection.declared->updates)
         lists[right.step ? "steps" : "update"].push_back(describe_update(right, collection, file));
@@ -90,7 +95,29 @@ Json describe_rights(const Collection& collection, const File& file) {
 std::expected<Json::Array, Diagnostic> describe_where(const ReadRight& right,
                                                       const Collection& collection,
                                                       const File& file) {
-    return describe_right_filters(right.filters, collection, file);
+    auto where = describe_right_filters(right.filters, collection, file);
+    if (!where) return where;
+    for (const auto& search : right.searches) {
+        auto described = describe_right_search(search, collection, file);
+        if (!described) return std::unexpected{described.error()};
+        where->push_back(std::move(*described));
+    }
+    return where;
+}
+
+Json describe_certificate_rights(const Certificate& certificate, const File& file) {
+    const auto& name = certificate.collection.text;
+    const auto& certified = *std::ranges::find(file.collections, name, &Collection::name);
+    Json::Array rights;
+    for (const auto& right : certificate.reads) {
+        auto where = describe_where(right, certified, file).value();
+        for (Json& one : where)
+            one.set("member", "record." + base::loose::text_or_empty(one, "member"));
+        rights.push_back(describe_holders(right.roles, right.condition, std::move(where)));
+        rights.back().set("present", true);
+    }
+    if (rights.empty()) return Json::object();
+    return Json::object({{"certified", name}, {kNarrowReads, std::move(rights)}});
 }
 
 Json::Array describe_where(const Right& right, const Collection& collection, const File& file) try {

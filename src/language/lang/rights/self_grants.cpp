@@ -16,6 +16,7 @@
 #include "lang/registers/sign_offs.hpp"
 #include "lang/rights/columns.hpp"
 #include "lang/rights/paths.hpp"
+#include "lang/rights/right_searches.hpp"
 #include "lang/rights/rights_description.hpp"
 #include "lang/types.hpp"
 
@@ -116,7 +117,8 @@ class WritingReach {
 struct PathRest {
     const Collection* collection;
     Json comparison;
-    bool is_own;  // it is about the row that the right opens
+    bool is_own;               // it is about the row that the right opens
+    bool is_searched = false;  // a new row of the collection can meet it
 };
 
 struct ReadingReach {
@@ -126,29 +128,53 @@ struct ReadingReach {
     std::vector<PathRest> rests = {};
 };
 
+/// Adds a rest for each step of the path.  `first` describes the first one.
+void add_path_rests(const Token& path, const PathRest& first, const File& file,
+                    std::vector<PathRest>& rests) {
+    const auto steps = resolve_path(path, *first.collection, file).value();
+    for (std::size_t start = 0; const auto& step : steps) {
+        rests.push_back(start == 0 ? first : PathRest{step.collection, first.comparison, false});
+        rests.back().comparison.set("member", path.text.substr(start));
+        start += step.field->name.size() + 1;
+    }
+}
+
 std::vector<PathRest> list_path_rests(const ReadingReach& read, const Collection& collection,
                                       const File& file) {
     std::vector<PathRest> rests;
-    for (std::size_t i = 0; i < read.where.size(); ++i) {
-        const Token& path = read.right->filters[i].member;
-        const auto steps = resolve_path(path, collection, file).value();
-        for (std::size_t start = 0; const auto& step : steps) {
-            rests.push_back({step.collection, read.where[i], start == 0});
-            rests.back().comparison.set("member", path.text.substr(start));
-            start += step.field->name.size() + 1;
-        }
+    auto described = read.where.begin();
+    for (const auto& filter : read.right->filters)
+        add_path_rests(filter.member, {&collection, *described++, true}, file, rests);
+    for (const auto& search : read.right->searches) {
+        // Any value of the reference opens some record.
+        auto comparisons = loose::items_or_none(*described++->find("where"));
+        comparisons.insert(comparisons.begin(), Json::object({{"op", "refers"}}));
+        for (auto comparison = comparisons.begin(); const Token& path : list_searched_paths(search))
+            add_path_rests(path, {find_searched(search, file), *comparison++, false, true}, file,
+                           rests);
     }
     return rests;
 }
 
+/// Returns names for all that a right opens.  No member has a space in its name.
+std::set<std::string> name_opened_values(const ReadRight& right, const Collection& collection,
+                                         const File& file) {
+    if (right.is_for_certificate) return {"the certificate"};
+    std::set<std::string> names;
+    for (const auto& member : right.columns.empty()
+                                  ? list_erasable_members(collection, file)
+                                  : list_column_members(collection, right.columns)) {
+        names.insert(member);
+        if (!right.is_without_history) names.insert("earlier " + member);
+    }
+    return names;
+}
+
 std::vector<ReadingReach> list_reading_reaches(const Collection& collection, const File& file) {
     std::vector<ReadingReach> reads;
-    for (const auto& right : collection.declared->reads) {
-        const auto members = right.columns.empty() ? list_erasable_members(collection, file)
-                                                   : list_column_members(collection, right.columns);
-        reads.push_back({&right,
-                         describe_where(right, collection, file).value(),
-                         {members.begin(), members.end()}});
+    for (const auto* right : list_read_rights(collection, file)) {
+        reads.push_back({right, describe_where(*right, collection, file).value(),
+                         name_opened_values(*right, collection, file)});
         reads.back().rests = list_path_rests(reads.back(), collection, file);
     }
     return reads;
@@ -169,7 +195,7 @@ std::set<std::string> list_present_readers(const ReadingReach& read,
 std::vector<const ReadingReach*> list_implied_reads(const std::vector<ReadingReach>& reads,
                                                     const WritingReach* write) {
     const auto is_implied = [&](const Json& one) {
-        return write != nullptr && write->implies(one);
+        return write != nullptr && one.find("member") != nullptr && write->implies(one);
     };
     std::vector<const ReadingReach*> implied;
     for (const auto& read : reads)
@@ -179,6 +205,11 @@ std::vector<const ReadingReach*> list_implied_reads(const std::vector<ReadingRea
 
 Diagnostic describe_self_grant(const std::string& role, const ReadRight& read, const Right& right,
                                const PathRest& rest) {
+    if (right.verb == "create")
+        return {read.position,
+                fmt::format("the role {} could give itself rows, because it may add records to {}",
+                            quoted(role), quoted(rest.collection->name)),
+                fmt::format("give the right in line {} to another role", right.position.line)};
     const auto member = split_path(loose::text_or_empty(rest.comparison, "member")).front();
     return {
         read.position,
@@ -199,7 +230,8 @@ std::optional<Diagnostic> find_self_grant(const Right& right, const Collection& 
         for (const bool is_own : {true, false}) {
             const auto gained = std::ranges::find_if(read.rests, [&](const PathRest& rest) {
                 return rest.is_own == is_own && rest.collection == &written &&
-                       write.can_make_true(rest.comparison);
+                       (right.verb == "create" ? rest.is_searched
+                                               : write.can_make_true(rest.comparison));
             });
             if (gained == read.rests.end()) continue;
             const auto readers = list_present_readers(read, is_own ? by_own_row : by_other_row);
@@ -223,8 +255,8 @@ std::vector<Diagnostic> find_self_grants(const Collection& collection, const Fil
         auto rights = list_single_rights(*written.declared);
         if (auto erase = derive_erase_right(written, file)) rights.push_back(std::move(*erase));
         for (const auto& right : rights) {
-            // A new record has only the values that its creator gives it, and none refers to it.
-            if (right.verb == "create" || right.verb == "delete") continue;
+            // Only a search finds a new record, because none refers to it.
+            if (right.verb == "delete") continue;
             if (auto error = find_self_grant(right, written, file, reads))
                 return {std::move(*error)};
         }

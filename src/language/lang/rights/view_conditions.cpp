@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -45,9 +46,17 @@ class ViewCondition {
         return std::move(*result);
     }
 
+    static Json describe_revoked(const Token& member, const Type& type) {
+        if (type.party != Party::wallet || type.has_private)
+            throw Diagnostic{member.position, "`revoked` needs a public member of the type wallet",
+                             ""};
+        return Json::object({{"member", member.text}, {"op", "revoked"}, {"value", true}});
+    }
+
     [[nodiscard]] Json describe_filter(const MemberFilter& filter, const Type& record) const {
         const auto& [member, relation, value] = filter;
         const auto type = require(find_member_type(record, member));
+        if (relation == "revoked" && view_.published.empty()) return describe_revoked(member, type);
         const Expr& operand = resolve_constant(value, file_);
         if (operand.kind != Expr::Kind::name || operand.text != "now" || relation == "in")
             return require(describe_filters({filter}, record, file_, "a view")).front();
@@ -76,7 +85,10 @@ class ViewCondition {
         const Type& type = find_public_type(member, searched);
         if (value.kind != Expr::Kind::member || value.parts.front().kind != Expr::Kind::name ||
             value.parts.front().text != collection_.name)
-            return describe_filter(filter, searched.type);
+            return relation == "revoked"
+                       ? require(describe_filters({filter}, searched.type, file_, "a search"))
+                             .front()
+                       : describe_filter(filter, searched.type);
         const Type& other =
             find_public_type({member.kind, value.position, value.text}, collection_);
         const bool has_order = type.is_quantity() || type.is(Type::Kind::integer);
@@ -111,12 +123,9 @@ class ViewCondition {
             where.emplace_back(describe_searched(filter, *searched)).set("not", true);
         entry.set("where", std::move(where));
         if (const auto& reference = search.reference) {
-            const Type& type = find_public_type(*reference, *searched);
-            if (!is_ref(type) || type.limits->target != collection_.name)
-                throw Diagnostic{reference->position,
-                                 quoted(reference->text) + " is not a reference to " +
-                                     quoted(collection_.name),
-                                 ""};
+            std::ignore = find_public_type(*reference, *searched);
+            if (auto error = find_reference_error(*reference, *searched, collection_))
+                throw Diagnostic{std::move(*error)};
             entry.set("by", reference->text);
         } else if (!names_caller) {
             throw Diagnostic{name.position,
@@ -133,6 +142,14 @@ class ViewCondition {
 };
 
 }  // namespace
+
+std::optional<Diagnostic> find_reference_error(const Token& reference, const Collection& searched,
+                                               const Collection& target) {
+    const Type& type = find_field(searched.type, reference.text)->type;
+    if (is_ref(type) && type.limits->target == target.name) return std::nullopt;
+    return Diagnostic{reference.position,
+                      quoted(reference.text) + " is not a reference to " + quoted(target.name), ""};
+}
 
 std::expected<Json::Array, Diagnostic> describe_view_condition(const View& view,
                                                                const Collection& collection,

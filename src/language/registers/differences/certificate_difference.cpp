@@ -59,7 +59,8 @@ void describe_shown_rows_change(const std::string& collection,
                     "The certificate of {} has another condition for its rows, which also applies "
                     "to those that are issued."},
                    collection);
-    if (!before || before->table != after->table || before->shown != after->shown)
+    if (!before || before->table != after->table || before->shown != after->shown ||
+        before->fallbacks != after->fallbacks)
         result.say({"certificate.rows", "New certificates of {} show linked rows of {} with {}."},
                    collection, after->table, join_shown(after->shown));
     if (before && before->formulas != after->formulas)

@@ -36,7 +36,8 @@ struct Grant {
     std::string to = {};
 
     [[nodiscard]] auto terms() const {
-        return std::tie(kind, column, to, right.needs_reason, right.needs_own_key);
+        return std::tie(kind, column, to, right.needs_reason, right.needs_own_key,
+                        right.is_without_history);
     }
     /// The same source can mean another condition, because it can name a constant.
     [[nodiscard]] bool has_rows_of(const Grant& other) const {
@@ -49,17 +50,28 @@ std::string rename_path(const std::string& path, const Table* table, const Regis
     auto names = lang::split_path(path);
     for (auto& name : names | std::views::take(lang::kPathReferencesMax + 1)) {
         name = table->lineage.find_column(name);
-        table = &later.table(table->type_of(name).target);
+        table = &later.table(table->find_target(name));
     }
     return fmt::format("{}", fmt::join(names, "."));
+}
+
+void rename_conditions(Conditions& where, const Table& table, const Register& later) {
+    for (auto& condition : where) {
+        if (condition.is_search()) {
+            const auto& searched = later.table(condition.table);
+            condition.reference = searched.lineage.find_column(condition.reference);
+            rename_conditions(condition.where, searched, later);
+        } else {
+            condition.column = rename_path(condition.column, &table, later);
+        }
+    }
 }
 
 /// Gives each column the name that it has in the later version, so that a rename is no difference.
 Rights rename_rights(Rights rights, const Table& table, const Register& later) {
     const auto rename = [&](const std::string& name) { return table.lineage.find_column(name); };
     const auto rename_in = [&](ColumnRight& right) {
-        for (auto& condition : right.where)
-            condition.column = rename_path(condition.column, &table, later);
+        rename_conditions(right.where, table, later);
         if (!right.columns) return;
         auto names = std::exchange(*right.columns, {});
         std::ranges::transform(names, names.begin(), rename);
@@ -148,6 +160,8 @@ void describe_surplus(const std::string& table, const Grant& grant,
         if (!right.condition.empty())
             result.say_also({"rights.condition", "This is for records with `{}`."},
                             right.condition);
+        if (right.is_without_history)
+            result.say_also({"rights.without_history", "This right opens no earlier values."});
         if (right.needs_reason) result.say_also({"rights.reason", "This right needs a reason."});
         if (right.needs_own_key)
             result.say_also({"rights.own_key", "This right needs an own key."});

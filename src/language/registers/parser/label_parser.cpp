@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Gives each label to what it names.  So a contract can label only what belongs to it.
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -23,6 +25,9 @@ using base::Json;
 namespace {
 
 constexpr std::string_view kCommentPrefix = "comment:";
+/// Nobody reads the labels of these languages.
+constexpr std::array<std::string_view, 5> kSettingLanguages{
+    kColourLanguage, kGroupLanguage, kOfferLanguage, kProminenceLanguage, kZoneLanguage};
 
 /// Returns the stored column whose value a formula only repeats, such as `meter.tariff`, or null.
 const Column* find_looked_up(const Register& parsed, const Table* table, std::string formula,
@@ -39,14 +44,20 @@ const Column* find_looked_up(const Register& parsed, const Table* table, std::st
 
 class LabelReader {
   public:
-    explicit LabelReader(const Json& contract) : labels_{parse_labels(contract)} {
-        for (const auto& [subject, colour] : loose::members_or_none(
-                 loose::part_or_null(contract, {"description", "labels", kColourLanguage}))) {
-            if (colour.string() == nullptr) continue;
-            const auto plain = base::percent_decode(subject).value_or("");
-            colours_[plain] = *colour.string();
-            labels_.try_emplace(plain);
-        }
+    explicit LabelReader(const Json& contract)
+        : labels_{parse_labels(contract)},
+          colours_{read_settings(contract, kColourLanguage)},
+          prominences_{read_settings(contract, kProminenceLanguage)},
+          offers_{read_settings(contract, kOfferLanguage)} {}
+
+    [[nodiscard]] Prominence find_prominence(const std::string& subject) const {
+        const auto found = prominences_.find(subject);
+        return found == prominences_.end() ? Prominence::usual : parse_prominence(found->second);
+    }
+
+    [[nodiscard]] std::string find_offer(const std::string& subject) const {
+        const auto found = offers_.find(subject);
+        return found == offers_.end() ? "" : found->second;
     }
 
     [[nodiscard]] Labels find(const std::string& subject) const {
@@ -109,11 +120,27 @@ class LabelReader {
     void add_to_columns(const std::string& table, std::vector<Column>& columns) const {
         for (auto& column : columns) {
             add_to_path(table, column);
+            column.prominence = find_prominence(table + '.' + column.path);
             add_to_columns(table, column.parts);
         }
     }
 
   private:
+    using Settings = std::map<std::string, std::string>;  // by subject
+
+    /// Also adds their subjects to `labels_`, so that the other functions find them.
+    Settings read_settings(const Json& contract, const char* language) {
+        Settings settings;
+        for (const auto& [subject, text] : loose::members_or_none(
+                 loose::part_or_null(contract, {"description", "labels", language}))) {
+            if (text.string() == nullptr) continue;
+            const auto plain = base::percent_decode(subject).value_or("");
+            settings[plain] = *text.string();
+            labels_.try_emplace(plain);
+        }
+        return settings;
+    }
+
     /// A small description can name one label thousands of times, so its copies have a limit.
     [[nodiscard]] bool take_room(const Labels& labels, std::size_t further_bytes = 0) const {
         constexpr std::size_t kBytesPerItem = 64;
@@ -126,13 +153,16 @@ class LabelReader {
 
     static constexpr std::size_t kCopiedBytesMax = 4 << 20;
     std::map<std::string, Labels> labels_;
-    std::map<std::string, std::string> colours_;
+    Settings colours_;
+    Settings prominences_;
+    Settings offers_;
     mutable std::size_t copied_bytes_ = 0;
 };
 
 void label_tables(const LabelReader& reader, Register& parsed) {
     for (auto& table : parsed.tables) {
         table.labels = reader.find(table.name);
+        table.prominence = reader.find_prominence(table.name);
         table.singular_labels = reader.find("singular:" + table.name);
         table.comments = reader.find_comments(table.name);
         reader.add_to_columns(table.name, table.columns);
@@ -156,8 +186,12 @@ void label_actions(const LabelReader& reader, Register& parsed) {
     for (auto& action : parsed.actions) {
         action.labels = reader.find(action.name);
         action.comments = reader.find_comments(action.name);
-        for (const auto& path : reader.list_names(action.name + '.', "="))
-            reader.add_to_path(action.name, action.arguments.emplace_back(Argument{path}));
+        action.prominence = reader.find_prominence(action.name);
+        for (const auto& path : reader.list_names(action.name + '.', "=")) {
+            auto& argument = action.arguments.emplace_back(Argument{path});
+            reader.add_to_path(action.name, argument);
+            argument.offered_column = reader.find_offer(action.name + '.' + path);
+        }
     }
 }
 
@@ -179,8 +213,7 @@ std::map<std::string, Labels> parse_labels(const Json& contract) {
     std::map<std::string, Labels> labels;
     for (const auto& [language, texts] :
          loose::members_or_none(loose::part_or_null(contract, {"description", "labels"}))) {
-        if (language == kColourLanguage || language == kGroupLanguage || language == kZoneLanguage)
-            continue;
+        if (std::ranges::count(kSettingLanguages, language) > 0) continue;
         for (const auto& [subject, text] : loose::members_or_none(texts))
             if (text.string() != nullptr && !text.string()->empty())
                 labels[base::percent_decode(subject).value_or("")].by_language[language] =

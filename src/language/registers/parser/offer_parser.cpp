@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "contract/file_schema.hpp"
 #include "lang/rights/forms.hpp"
 #include "lang/rights/paths.hpp"
 #include "lang/rights/published_columns.hpp"
@@ -71,8 +72,10 @@ class PublishedViewParser {
 
     bool add_column(const std::string& column) {
         const auto* type = use(column, view_.shown_inputs);
-        if (type == nullptr || !is_publishable(*type)) return false;
-        if (type->is_private) view_.private_columns.push_back(column);
+        const auto& stored = table_.column(column);
+        const bool is_file = contract::read_file_limits(stored.schema).has_value();
+        if (type == nullptr || !(is_file || is_publishable(*type))) return false;
+        if (type->is_private || stored.has_private_part()) view_.private_columns.push_back(column);
         return true;
     }
 

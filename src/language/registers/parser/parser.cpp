@@ -40,6 +40,7 @@ View parse_view(const Json& entry) {
             .group = loose::text_or_empty(entry, "group"),
             .columns = loose::list_texts(entry, "columns"),
             .needs_attention = loose::member_or_null(entry, "attention") == Json{true},
+            .roles = loose::list_texts(entry, "roles"),
             .spelling = entry};
 }
 

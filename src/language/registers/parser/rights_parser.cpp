@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "lang/rights/rights_description.hpp"
 #include "registers/parser/parser.hpp"
 #include "registers/parser/parts.hpp"
 
@@ -26,6 +27,7 @@ std::optional<ColumnRight> parse_column_right(const Json& item) {
     right.condition = loose::text_or_empty(item, "condition");
     right.needs_reason = item.find("reason") != nullptr;
     right.needs_own_key = item.find("own_key") != nullptr;
+    right.is_without_history = item.find("present") != nullptr;
     return right;
 }
 
@@ -34,10 +36,12 @@ std::optional<ColumnRight> parse_column_right(const Json& item) {
 Rights parse_rights(const Json& entry) {
     const Json& described = loose::member_or_null(entry, "rights");
     Rights rights{.is_declared = entry.find("rights") != nullptr};
-    for (const Json& item : loose::items_or_none(loose::member_or_null(described, "read")))
-        if (auto right = parse_column_right(item);
-            right && !right->roles.empty() && (right->condition.empty() || !right->where.empty()))
-            rights.reads.push_back(std::move(*right));
+    for (const char* list : {"read", lang::kNarrowReads})
+        for (const Json& item : loose::items_or_none(loose::member_or_null(described, list)))
+            if (auto right = parse_column_right(item);
+                right && !right->roles.empty() &&
+                (right->condition.empty() || !right->where.empty()))
+                rights.reads.push_back(std::move(*right));
     for (const Json& item : loose::items_or_none(loose::member_or_null(described, "update")))
         if (auto right = parse_column_right(item)) rights.updates.push_back(std::move(*right));
     for (const Json& item : loose::items_or_none(loose::member_or_null(described, "steps")))
@@ -50,6 +54,7 @@ Rights parse_rights(const Json& entry) {
         rights.states[column] = {loose::text_or_empty(state, "first"),
                                  loose::list_texts(state, "creators")};
     rights.reached = loose::list_texts(described, "reached");
+    rights.certified = loose::text_or_empty(described, "certified");
     return rights;
 }
 

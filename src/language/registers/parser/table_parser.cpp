@@ -144,9 +144,11 @@ Certificate parse_certificate(const Json& entry) {
                             loose::list_texts(entry, "roles")};
     if (const Json* rows = entry.find("rows"))
         certificate.rows = {loose::text_or_empty(*rows, "collection"),
-                            loose::text_or_empty(*rows, "by"), loose::list_texts(*rows, "show"),
+                            loose::text_or_empty(*rows, "by"),
+                            loose::list_texts(*rows, "show"),
                             parse_conditions(loose::member_or_null(*rows, "where")),
-                            loose::text_or_empty(*rows, "formulas")};
+                            loose::text_or_empty(*rows, "formulas"),
+                            loose::list_texts(*rows, "fallbacks")};
     return certificate;
 }
 
