@@ -40,7 +40,7 @@ bool may_read_columns(const api::ReadRights& rights, const registers::Table& tab
                             describe_cell(entry.is_for_owner));
         for (std::size_t i = 0; const auto& rule : rights.rules())
             passed[i++] =
-                rule.paths.empty() && std::ranges::all_of(rule.filters, [&](const auto& filter) {
+                !rule.has_links() && std::ranges::all_of(rule.filters, [&](const auto& filter) {
                     return proves_filter(entry, table, filter);
                 });
     }

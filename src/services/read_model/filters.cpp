@@ -67,6 +67,7 @@ SortKeyRanges find_ranges(Database* database, const registers::Condition& filter
         case Operator::le:
         case Operator::gt:
         case Operator::ge: break;
+        case Operator::revoked:
         case Operator::some:
         case Operator::none:
         case Operator::invalid: return {};

@@ -68,17 +68,30 @@ Collection Reader::open_collection(const api::RecordQuery& query) {
     const auto* terms = has_terms ? private_index_->find(id) : nullptr;
     Collection collection{database_,     id, terms, query.reads_private, query.reads_own,
                           query.may_read};
-    if (const auto* rights = query.partial_rights) {
-        const auto open = [this](const std::string& name) {
-            return open_collection({.collection = name,
-                                    .reads_private = true,
-                                    .reads_own = true,
-                                    .may_read = [](const ledger::ValueId&) { return true; }});
-        };
-        collection.rules =
-            std::make_shared<RowRules>(collection, *rights, PathSelector{*rights, height_, open});
-    }
+    if (const auto* rights = query.partial_rights)
+        collection.rules = std::make_shared<RowRules>(
+            collection, *rights,
+            PathSelector{*rights, database_, height_, std::bind_front(&Reader::open_wholly, this)});
     return collection;
+}
+
+Collection Reader::open_wholly(const std::string& name) {
+    return open_collection({.collection = name,
+                            .reads_private = true,
+                            .reads_own = true,
+                            .may_read = [](const ledger::ValueId&) { return true; }});
+}
+
+std::set<std::string> Reader::list_linked_keys(const std::string& collection,
+                                               const api::ReadRights& rights,
+                                               const api::ReadRule& rule) {
+    const auto table = open_wholly(collection);
+    const PathSelector paths{rights, database_, height_,
+                             std::bind_front(&Reader::open_wholly, this)};
+    std::set<std::string> keys;
+    for (const auto record : paths.select(table, rule).value_or(RecordIds{}))
+        keys.insert(table.read_key(record));
+    return keys;
 }
 
 template <class Result>

@@ -34,6 +34,9 @@ class Reader final : public api::Queries {
         const api::RecordQuery& query) override;
     std::expected<api::RecordPage, api::QueryRefusal> list_keys(
         const api::RecordQuery& query) override;
+    std::set<std::string> list_linked_keys(const std::string& collection,
+                                           const api::ReadRights& rights,
+                                           const api::ReadRule& rule) override;
     std::function<bool(const base::Json&)> make_record_test(const api::RecordQuery& query) override;
     std::expected<api::Totals, api::QueryRefusal> compute_totals(
         const api::TotalsQuery& query) override;
@@ -56,6 +59,8 @@ class Reader final : public api::Queries {
   private:
     /// Returns 0 if the file does not have the collection.
     std::int64_t find_collection(const std::string& name);
+    /// Opens it with the rights of the node.
+    Collection open_wholly(const std::string& name);
     Collection open_collection(const api::RecordQuery& query);
     /// Calls `read` with the collection of the query, which has its derived columns and titles.
     template <class Result>

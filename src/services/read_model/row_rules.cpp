@@ -15,7 +15,7 @@ RowRules::RowRules(Collection collection, const api::ReadRights& rights, PathSel
     for (const auto& held : rights.rules()) {
         const api::RecordQuery query{.collection = {}, .filters = held.filters};
         Rule rule{make_filters(collection_.database, query, *collection_.description)};
-        rule.has_paths = !held.paths.empty();
+        rule.has_paths = held.has_links();
         rule.is_indexed = !refuse_members(collection_, query, rule.filters, "");
         for (const auto& filter : rule.filters)
             rule.is_private |= collection_.is_private(filter.member);

@@ -9,7 +9,7 @@ import {formatNumber, labelOfView} from "../texts/format";
 import {contracts} from "./descriptions";
 import {describeError} from "./errors";
 import {keepRunning, notify} from "./events";
-import {listCorrectionTasks} from "./known_faults";
+import {listCorrectionTasks, listUpgradeTasks} from "./known_faults";
 import {readableCollections, status} from "./network";
 import {linkTo} from "./router";
 import {client, walletId} from "./session";
@@ -48,7 +48,11 @@ function listEntryTasks(): Task[] {
 }
 
 /** Home gets the tasks here for which the first page has no room. */
-export const listTasks = (): Task[] => [...listCorrectionTasks(), ...listEntryTasks()];
+export const listTasks = (): Task[] => [
+  ...listCorrectionTasks(),
+  ...listUpgradeTasks(),
+  ...listEntryTasks(),
+];
 
 function followCounts(wallet: string): () => void {
   const stop = keepRunning([":inbox", ":inbox-count", "wallets"], async () => {

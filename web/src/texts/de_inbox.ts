@@ -7,6 +7,16 @@ const texts: InboxTexts = {
     advice: "Eine neue Version behebt sie. Ihre Spalten und Einträge bleiben.",
     change: "Register ändern",
   },
+  upgrade: {
+    title: (register) => `Das Register ${register} lässt sich aktualisieren`,
+    advice: "Seine Vorlage hat eine neue Version. Ihre Einträge und Ergänzungen bleiben.",
+    start: "Aktualisieren",
+    switchFirst:
+      "Die neue Version braucht die Protokollversion 4. Nach der Umstellung geht es hier weiter.",
+    onlyNode: (tables) => `Nur dieser Knoten erhält die Rolle, die alles in ${tables} liest.`,
+    otherNodes:
+      "Geben Sie sie auch jedem weiteren Knoten, an dem gearbeitet wird, aber keiner Person.",
+  },
   inbox: {
     purpose:
       "Außenstehende haben diese Einsendungen über ein Formular geschickt. Ins Register kommt nur, was Sie annehmen.",

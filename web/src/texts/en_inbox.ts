@@ -8,6 +8,15 @@ const texts = {
     advice: "A new version corrects them, and keeps your columns and records.",
     change: "Change the register",
   },
+  upgrade: {
+    title: (register: string): string => `The register ${register} can be upgraded`,
+    advice: "Its template has a new version. Your records stay, and so does what you have added.",
+    start: "Upgrade",
+    switchFirst: "The new version needs protocol version 4. This page continues after the switch.",
+    onlyNode: (tables: string): string =>
+      `Only this node gets the role that reads all of ${tables}.`,
+    otherNodes: "Give it also to each other node at which people work, but to no person.",
+  },
   inbox: {
     purpose:
       "People outside have sent these entries through a form. Nothing is in the register until you accept it.",

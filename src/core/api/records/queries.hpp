@@ -32,6 +32,7 @@ struct CollectionInfo {
 
 class PrivateReader;
 class ReadRights;
+struct ReadRule;
 
 /// Selects records of one collection.  A record must meet all conditions, which have no
 /// variables; see `bind_conditions`.
@@ -219,6 +220,11 @@ class Queries {
     virtual std::expected<RecordPage, QueryRefusal> list_keys(const RecordQuery& query) = 0;
     /// Returns a function that applies the filters to one record in its current form.
     virtual std::function<bool(const base::Json&)> make_record_test(const RecordQuery& query) = 0;
+    /// Returns the keys of the records that pass the paths and the searches of a rule.  Requires:
+    /// it is one of these rights, and has links.
+    virtual std::set<std::string> list_linked_keys(const std::string& collection,
+                                                   const ReadRights& rights,
+                                                   const ReadRule& rule) = 0;
     /// Afterwards, no function of this snapshot can use private values.
     virtual std::expected<Totals, QueryRefusal> compute_totals(const TotalsQuery& query) = 0;
     /// Returns keys of all collections that look like the text, or are the text.

@@ -113,8 +113,8 @@ std::optional<std::string> find_condition_value(const Condition& condition,
 
 std::optional<Condition> bind_comparison(const Condition& condition,
                                          const std::optional<std::string>& value) {
-    if (!value || std::ranges::count(kComparisons, condition.op) == 0 ||
-        condition.variable == Variable::invalid)
+    if (!value || condition.variable == Variable::invalid ||
+        (std::ranges::count(kComparisons, condition.op) == 0 && condition.op != Operator::revoked))
         return std::nullopt;
     Condition bound{condition.column, condition.op, *value};
     return find_form_mistake(bound) ? std::nullopt : std::optional{std::move(bound)};
@@ -128,7 +128,8 @@ std::optional<Condition> bind_search(const Condition& condition, const Condition
     for (const auto& inner : condition.where) {
         auto bound =
             bind_comparison(inner, inner.other.empty() ? find_condition_value(inner, values) : "");
-        if (!bound || bound->op == Operator::refers) return std::nullopt;
+        if (!bound || bound->op == Operator::refers || bound->op == Operator::revoked)
+            return std::nullopt;
         if (inner.op == Operator::eq && !inner.is_negated && inner.variable == Variable::caller) {
             bound->op = Operator::refers;
             has_index = true;
@@ -210,7 +211,8 @@ std::optional<Conditions> bind_conditions(const Conditions& where, const Conditi
 }
 
 bool is_link(const Condition& condition) {
-    return condition.is_search() || count_references(condition) > 0;
+    return condition.is_search() || condition.op == Operator::revoked ||
+           count_references(condition) > 0;
 }
 
 std::expected<const registers::View*, std::string> find_view(const registers::Registers& contracts,

@@ -42,7 +42,8 @@ std::optional<registers::Conditions> bind_conditions(const registers::Conditions
 /// Does the same for a view.  The error is for the person who asks.
 std::expected<registers::Conditions, std::string> bind_view(const registers::View& view,
                                                             const ConditionValues& values);
-/// Whether a condition of a view or a right is a search, or has a path such as `course.teacher`.
+/// Whether a condition of a view or a right needs other records: a search, a wallet, or a path
+/// such as `course.teacher`.
 bool is_link(const registers::Condition& condition);
 
 /// Finds a view of a contract that is not retired.  The error names similar views.

@@ -51,7 +51,9 @@ bool PartialReader::may_show(const ledger::RecordKey& key, const ledger::Private
     const auto column = origins.find_column(value);
     const bool is_common = value.organisations.empty();
     return column && rights_.opens(origins.facts(), passed, *column,
-                                   {.has_common = is_common, .has_own = !is_common});
+                                   {.has_common = is_common,
+                                    .has_own = !is_common,
+                                    .is_earlier = !origins.has_now(value)});
 }
 
 PartialReader::TestedRecord PartialReader::test_record(const ledger::RecordKey& key) {
@@ -62,9 +64,20 @@ PartialReader::TestedRecord PartialReader::test_record(const ledger::RecordKey& 
         const auto passes = [&](const PathFilter& path) {
             return passes_path(rule, path, record.tested);
         };
-        passed[i] = tests_[i](record.tested) && std::ranges::all_of(rule.paths, passes);
+        const bool needs_index =
+            !rule.searches.empty() ||
+            (rule.has_links() && !rights_.columns().description.rights.certified.empty());
+        passed[i] =
+            tests_[i](record.tested) &&
+            (needs_index ? passes_links(rule, key) : std::ranges::all_of(rule.paths, passes));
     }
     return {std::move(record.origins), passed};
+}
+
+bool PartialReader::passes_links(const ReadRule& rule, const ledger::RecordKey& key) {
+    if (!linked_keys_.contains(&rule))
+        linked_keys_[&rule] = queries_.list_linked_keys(key.collection, rights_, rule);
+    return linked_keys_.at(&rule).contains(key.key);
 }
 
 bool PartialReader::passes_path(const ReadRule& rule, const PathFilter& path, const Json& record) {

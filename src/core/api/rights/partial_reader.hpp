@@ -2,6 +2,7 @@
 #pragma once
 #include <functional>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -41,6 +42,8 @@ class PartialReader {
     };
     const TestedRecord& find_tested(const ledger::RecordKey& key);
     TestedRecord test_record(const ledger::RecordKey& key);
+    /// A search has no way forwards from one record, so this asks the indexes of the read model.
+    bool passes_links(const ReadRule& rule, const ledger::RecordKey& key);
     bool passes_path(const ReadRule& rule, const PathFilter& path, const base::Json& record);
     const OpenedRecord& find_reached(const ReachedColumn& column, const std::string& key);
     [[nodiscard]] OpenedRecord open_record(const TableRights& columns,
@@ -54,6 +57,7 @@ class PartialReader {
     const engine::View& view_;
     std::vector<RecordTest> tests_;  // of each rule
     std::map<const PathFilter*, RecordTest> path_tests_;
+    std::map<const ReadRule*, std::set<std::string>> linked_keys_;
     std::map<ledger::RecordKey, OpenedRecord> reached_;
     std::map<std::string, TestedRecord> records_;  // by key
 };

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <iterator>
-#include <span>
 #include <utility>
 
 #include "api/records/record_filters.hpp"
 #include "api/rights/acceptance.hpp"
 #include "base/loose_json.hpp"
 #include "lang/rights/paths.hpp"
+#include "lang/rights/view_conditions.hpp"
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "private_data/snapshot.hpp"
@@ -115,52 +115,105 @@ registers::SharedRegister ReadRights::read_columns(Queries& queries) {
 /// Leaves out a right with a malformed condition.
 void ReadRights::add_rule(const registers::ColumnRight& right,
                           const registers::SharedRegister& owner) {
-    // A caller can choose the day of a view, but not that of a right.
-    const auto conditions =
-        bind_conditions(right.where, {owner->utc_offset.day_of(view_.now), reader_});
-    if (!conditions || std::ranges::any_of(*conditions, &registers::Condition::is_search)) return;
-    ReadRule rule{right, {}};
+    ReadRule rule;
+    rule.right = right;
     rule.is_restricted = columns().description.is_for_owner();
     for (const auto& column : columns().description.columns)
         rule.covered.push_back(right.covers(column.name));
-    const auto add_tested = [&](const std::string& name) {
-        const auto column = find_tested_column(columns(), name);
-        if (column) rule.tested.push_back(*column);
-        return column.has_value();
-    };
-    for (const auto& condition : *conditions) {
-        if (!is_link(condition)) {
-            if (!add_tested(condition.column)) return;
-            rule.filters.push_back(condition);
+    registers::Conditions comparisons;
+    for (const auto& condition : right.where) {
+        if (!condition.is_search()) {
+            comparisons.push_back(condition);
             continue;
         }
-        auto path = read_path(condition, owner);
-        if (!path || !add_tested(path->reference)) return;
-        const auto& last = path->steps.back();
-        rule.is_restricted |= last.is_private() && last.table->description.is_for_owner();
-        rule.paths.push_back(std::move(*path));
+        auto search = read_search(condition, owner);
+        if (!search || rule.searches.size() == lang::kRowSearchesMax) return;
+        rule.searches.push_back(std::move(*search));
     }
+    if (!add_comparisons(comparisons, columns(), owner, rule)) return;
+    for (const auto& path : rule.paths)
+        if (const auto& last = path.steps.back(); last.is_private())
+            rule.is_restricted |= last.table->description.is_for_owner();
     rules_.push_back(std::move(rule));
 }
 
+bool ReadRights::add_comparisons(const registers::Conditions& where, const TableRights& table,
+                                 const registers::SharedRegister& owner,
+                                 RowConditions& conditions) {
+    // A caller can choose the day of a view, but not that of a right.
+    const auto bound = bind_conditions(where, {owner->utc_offset.day_of(view_.now), reader_});
+    if (!bound) return false;
+    for (const auto& condition : *bound) {
+        if (condition.is_search() || condition.op == registers::Operator::revoked) return false;
+        auto first = condition.column;
+        if (is_link(condition)) {
+            auto path = read_path(condition, table, owner);
+            if (!path) return false;
+            first = conditions.paths.emplace_back(std::move(*path)).reference;
+        } else {
+            conditions.filters.push_back(condition);
+        }
+        const auto column = find_tested_column(table, first);
+        if (!column) return false;
+        conditions.tested.push_back(*column);
+    }
+    return true;
+}
+
+std::optional<SearchFilter> ReadRights::read_search(const registers::Condition& search,
+                                                    const registers::SharedRegister& owner) {
+    const auto reference = reach(search.table, search.reference, owner);
+    if (!reference || search.op != registers::Operator::some ||
+        reference->column().type.target != collection_ ||
+        search.where.size() > lang::kSearchComparisonsMax ||
+        std::ranges::any_of(search.where, &registers::Condition::is_negated))
+        return std::nullopt;
+    SearchFilter filter;
+    filter.reference = *reference;
+    filter.tested.push_back(reference->number);
+    const TableRights& table = *reference->table;
+    const auto is_closed = [&table](std::size_t column) {
+        return table.description.columns.at(column).has_private_part() ||
+               !table.in_conditions.contains(column);
+    };
+    const auto ends_in_private = [](const PathFilter& path) {
+        return path.steps.back().is_private();
+    };
+    if (!add_comparisons(search.where, table, owner, filter) ||
+        std::ranges::any_of(filter.tested, is_closed) ||
+        std::ranges::any_of(filter.paths, ends_in_private))
+        return std::nullopt;
+    return filter;
+}
+
 std::optional<PathFilter> ReadRights::read_path(registers::Condition filter,
+                                                const TableRights& table,
                                                 const registers::SharedRegister& owner) {
     const auto names = lang::split_path(filter.column);
     filter.column = names.back();
     PathFilter path{names.front(), {}, std::move(filter)};
-    const auto* type = &columns().description.type_of(path.reference);
-    for (const auto& name : std::span{names}.subspan(1)) {
-        if (type->is_private || !type->is(registers::kTextType)) return std::nullopt;
-        auto& table = reached_[type->target];
-        if (!table)
-            table =
-                std::make_shared<const TableRights>(registers::share_table(owner, type->target));
-        const auto column = find_tested_column(*table, name);
-        if (!column || !table->in_conditions.contains(*column)) return std::nullopt;
-        path.steps.push_back({type->target, table, *column});
-        type = &table->description.type_of(name);
+    const auto* source = &table.description;
+    for (std::size_t step = 1; step < names.size(); ++step) {
+        const auto& reference = names[step - 1];
+        if (const auto& type = source->type_of(reference);
+            type.is_private || !type.is(registers::kTextType))
+            return std::nullopt;
+        const auto column = reach(source->find_target(reference), names[step], owner);
+        if (!column) return std::nullopt;
+        source = &path.steps.emplace_back(*column).table->description;
     }
     return path;
+}
+
+std::optional<ReachedColumn> ReadRights::reach(const std::string& collection,
+                                               const std::string& column,
+                                               const registers::SharedRegister& owner) {
+    auto& table = reached_[collection];
+    if (!table)
+        table = std::make_shared<const TableRights>(registers::share_table(owner, collection));
+    const auto number = find_tested_column(*table, column);
+    if (!number || !table->in_conditions.contains(*number)) return std::nullopt;
+    return ReachedColumn{collection, table, *number};
 }
 
 void ReadRights::read_rules(Queries& queries, Reach limit) {
@@ -247,9 +300,10 @@ bool ReadRights::is_set_by_insider(const RecordFacts& record, std::size_t column
 }
 
 bool ReadRights::reaches(const ReadRule& rule, const RecordFacts& record, CellFacts values) const {
+    if (values.is_earlier && rule.right.is_without_history) return false;
     if (values.is_misplaced || (values.has_common && !by_rules_.common)) return false;
     // Only a restricted rule asks who has changed the records on its paths.
-    const bool has_paths = !rule.paths.empty();
+    const bool has_paths = rule.has_links();
     if (values.has_own && (!by_rules_.own || (has_paths && !rule.is_restricted))) return false;
     if (!values.has_own && !(has_paths && rule.is_restricted)) return true;
     return std::ranges::all_of(
@@ -292,8 +346,13 @@ bool ReadRights::publishes(const RecordOrigins& record, RuleSet passed) const {
 }
 
 bool ReadRights::is_chosen_by_insiders(const RecordOrigins& record) const {
+    return are_set_by_insiders(record, rules_.at(0).tested);
+}
+
+bool ReadRights::are_set_by_insiders(const RecordOrigins& record,
+                                     const std::vector<std::size_t>& tested) const {
     const auto& changes = record.facts().changed_by;
-    return std::ranges::all_of(rules_.at(0).tested, [&](std::size_t column) {
+    return std::ranges::all_of(tested, [&](std::size_t column) {
         return is_insider(changes.contains(column) ? changes.at(column) : record.creator());
     });
 }

@@ -30,8 +30,8 @@ using RuleSet = std::bitset<kReadRulesMax>;
 
 /// A column of a record that a condition reaches through a reference.
 struct ReachedColumn {
-    std::string collection;
-    std::shared_ptr<const TableRights> table;
+    std::string collection = {};
+    std::shared_ptr<const TableRights> table = {};
     std::size_t number = 0;
 
     [[nodiscard]] const registers::Column& column() const {
@@ -48,14 +48,27 @@ struct PathFilter {
     registers::Condition filter;       // of the last one
 };
 
-/// A `read` right that the caller holds.
-struct ReadRule {
-    registers::ColumnRight right;
-    registers::Conditions filters;         // its conditions for this caller and this day
-    std::vector<bool> covered = {};        // by the number of the column
-    std::vector<std::size_t> tested = {};  // the columns of the filters, and those that begin paths
+/// The comparisons about one record, for this caller and this day.
+struct RowConditions {
+    registers::Conditions filters = {};
     std::vector<PathFilter> paths = {};
+    std::vector<std::size_t> tested = {};  // the columns of the filters, and those that begin paths
+};
+
+/// It holds for the records to which a row refers that meets its conditions.  All are public.
+struct SearchFilter : RowConditions {
+    ReachedColumn reference = {};
+};
+
+/// A `read` right that the caller holds.
+struct ReadRule : RowConditions {
+    registers::ColumnRight right = {};
+    std::vector<bool> covered = {};  // by the number of the column
+    std::vector<SearchFilter> searches = {};
     bool is_restricted = false;  // its table or one of its paths has values of organisations
+
+    /// Whether its condition is also about other records.
+    [[nodiscard]] bool has_links() const { return !paths.empty() || !searches.empty(); }
 };
 
 /// Says why values stay closed.
@@ -114,6 +127,10 @@ class ReadRights {
     /// rule is restricted, or the cell is not converted.
     [[nodiscard]] bool may_follow(const ReadRule& rule, const ReachedColumn& column,
                                   const RecordFacts& record) const;
+    /// Whether staff of the node's organisation have written these columns of the record.  For a
+    /// restricted rule, only such a row meets a search.
+    [[nodiscard]] bool are_set_by_insiders(const RecordOrigins& record,
+                                           const std::vector<std::size_t>& tested) const;
     /// Whether the caller may read `values`, which are or were in this column of the record.
     /// `passed` has the rules whose filters and paths the present record passes.
     [[nodiscard]] bool opens(const RecordFacts& record, RuleSet passed, std::size_t column,
@@ -135,8 +152,15 @@ class ReadRights {
     /// Sets `columns_`, and returns their register.  Returns null if none counts.
     registers::SharedRegister read_columns(Queries& queries);
     void add_rule(const registers::ColumnRight& right, const registers::SharedRegister& owner);
-    std::optional<PathFilter> read_path(registers::Condition filter,
+    /// These return false or nullopt for a malformed condition.
+    bool add_comparisons(const registers::Conditions& where, const TableRights& table,
+                         const registers::SharedRegister& owner, RowConditions& conditions);
+    std::optional<SearchFilter> read_search(const registers::Condition& search,
+                                            const registers::SharedRegister& owner);
+    std::optional<PathFilter> read_path(registers::Condition filter, const TableRights& table,
                                         const registers::SharedRegister& owner);
+    std::optional<ReachedColumn> reach(const std::string& collection, const std::string& column,
+                                       const registers::SharedRegister& owner);
     void read_rules(Queries& queries, Reach limit);
     [[nodiscard]] std::optional<ReadObstacle> find_staff_obstacle() const;
     [[nodiscard]] bool reaches(const ReadRule& rule, const RecordFacts& record,

@@ -53,11 +53,12 @@ bool is_undecided_cell(const registers::Table& table, const std::string& member,
 }  // namespace
 
 TableRights::TableRights(registers::SharedTable table) : shared{std::move(table)} {
-    if (!description.is_declared) return;
+    if (!description.is_declared && description.rights.certified.empty()) return;
     reads = description.rights.reads;
     auto paths = description.rights.reached;
     for (const auto& right : reads)
-        for (const auto& condition : right.where) paths.push_back(condition.column);
+        for (const auto& condition : right.where)
+            if (!condition.is_search()) paths.push_back(condition.column);
     for (const auto& path : paths)
         if (const auto column = find_number(path.substr(0, path.find('.'))))
             in_conditions.insert(*column);
@@ -79,7 +80,10 @@ RecordOrigins::RecordOrigins(const TableRights& columns, const RecordEntries& wr
     for (const auto& entry : cut_to_latest_creation(writes, description.singular)) {
         stored = base::parse_json(entry.version.text.value()).value_or(Json::object());
         add_origins(columns, stored, entry.version.transaction);
-        if (present_.is_null()) creator_ = entry.version.wallet;
+        if (present_.is_null()) {
+            creator_ = entry.version.wallet;
+            creation_ = entry.version.position;
+        }
         const auto before = std::exchange(
             present_, description.lineage.current_form(description.lineage.join(stored)));
         for (const auto column : columns.in_conditions)
@@ -88,6 +92,8 @@ RecordOrigins::RecordOrigins(const TableRights& columns, const RecordEntries& wr
                 loose::member_or_null(before, member) != loose::member_or_null(present_, member))
                 facts_.changed_by[column] = entry.version.wallet;
     }
+    registers::for_each_digest(stored,
+                               [this](const std::string& one) { present_digests_.insert(one); });
     for (const auto column : columns.in_conditions)
         facts_.cells[column].is_unknown = is_undecided_cell(
             description, description.columns[column].name, stored, writes.erased_names);

@@ -9,6 +9,7 @@
 #pragma once
 #include <compare>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <set>
@@ -31,7 +32,8 @@ struct TableRights {
 
     registers::SharedTable shared;
     const registers::Table& description = *shared;
-    std::span<const registers::ColumnRight> reads;  // empty unless the collection is declared
+    std::span<const registers::ColumnRight>
+        reads;                            // only a declared table or certificates have any
     std::set<std::size_t> in_conditions;  // of any of these rights, or on a path of others
 };
 
@@ -41,6 +43,7 @@ struct CellFacts {
     bool has_own = false;       // one is restricted to that of the node
     bool is_misplaced = false;  // one was submitted for another record or column
     bool is_unknown = false;    // one is erased, not on this node, or not converted
+    bool is_earlier = false;    // the record no longer has one
     auto operator<=>(const CellFacts&) const = default;
 };
 
@@ -61,6 +64,12 @@ class RecordOrigins {
     [[nodiscard]] const base::Json& present() const { return present_; }
     /// The wallet of the latest creation.
     [[nodiscard]] const std::string& creator() const { return creator_; }
+    /// The position of that transaction in the chain.
+    [[nodiscard]] std::int64_t creation() const { return creation_; }
+    /// Whether the present record has this value.
+    [[nodiscard]] bool has_now(const ledger::PrivateValue& value) const {
+        return present_digests_.contains(value.digest);
+    }
     /// Returns the column for which a value was submitted, or nullopt if it is misplaced.
     [[nodiscard]] std::optional<std::size_t> find_column(const ledger::PrivateValue& value) const;
     /// Notes a private value of the present record.  Null means that the node does not have it.
@@ -78,6 +87,8 @@ class RecordOrigins {
 
     base::Json present_;
     std::string creator_;
+    std::int64_t creation_ = 0;
+    std::set<std::string> present_digests_;
     std::map<std::string, Origin> origins_;  // by digest
     RecordFacts facts_;
 };

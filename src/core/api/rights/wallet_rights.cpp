@@ -38,6 +38,7 @@ Json describe_reading(const ReadRights& rights, const registers::Table& descript
                     columns.emplace_back(column.name);
             rules.push_back(Json::object(
                 {{"columns", columns}, {"where", registers::write_conditions(rule.right.where)}}));
+            if (rule.right.is_without_history) rules.back().set("without_history", true);
         }
         item = Json::object({{"access", "part"}, {"rules", rules}});
         if (std::ranges::any_of(rights.rules(), &ReadRule::is_restricted))

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "api/access/credentials.hpp"
@@ -31,13 +32,15 @@ struct AttentionView {
 };
 
 /// A contract can call for attention only in its own collections.
-std::vector<AttentionView> list_attention_views(const ledger::State& state) {
+std::vector<AttentionView> list_attention_views(const ledger::State& state,
+                                                const std::optional<ledger::Wallet>& wallet) {
     std::vector<AttentionView> views;
     for (const auto& contract : registers::list_registers(state))
         for (const auto& declared : contract->views) {
             AttentionView view{declared.collection, declared.name};
             if (views.size() < kAttentionViewsMax && !contract->is_retired &&
                 declared.needs_attention && contract->find_table(view.collection) != nullptr &&
+                (!wallet || declared.is_meant_for(wallet->roles)) &&
                 std::ranges::count(views, view) == 0)
                 views.push_back(std::move(view));
         }
@@ -65,7 +68,8 @@ Response answer_waiting(const Caller& caller, const std::string& today, Queries&
     const bool is_reader = caller.has_api_key || has_scope(caller, "private");
     const NodeInfo info;
     Json::Array items;
-    for (const auto& [collection, name] : list_attention_views(queries.block().state)) {
+    for (const auto& [collection, name] :
+         list_attention_views(queries.block().state, find_caller_wallet(node, caller))) {
         const PathValues path{{"collection", collection}};
         Request http;
         http.caller = caller;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "lang/rights/paths.hpp"
+#include "ledger/members.hpp"
 
 namespace read_model {
 
@@ -30,6 +31,13 @@ Verdict compare_cell(CellReader& table, std::int64_t record, const std::string& 
     if (!cell) return Verdict::undecided;
     const auto* kind = table.collection().description->type_of(member).kind;
     return to_verdict(make_plain_filter(filter, kind).accepts(sort_key_of(&*cell, kind)));
+}
+
+bool names_revoked_wallet(const base::Json& cell, const ledger::State& state) {
+    if (cell.string() == nullptr) return false;
+    const auto id = base::id_from_text<base::WalletId>(*cell.string());
+    const auto wallet = id ? ledger::find_wallet(state, *id) : std::nullopt;
+    return wallet && wallet->revoked;
 }
 
 RecordIds list_sorted_referring(CellReader& table, const std::string& member,
@@ -65,9 +73,12 @@ Verdict LinkConditions::test(std::int64_t record) {
 Verdict LinkConditions::test_path(Path& path, std::size_t step, CellReader& table,
                                   std::int64_t record) {
     const auto& member = path.names[step];
-    if (step + 1 == path.names.size()) return compare_cell(table, record, member, *path.filter);
+    const bool is_last = step + 1 == path.names.size();
+    if (is_last && path.filter->op != registers::Operator::revoked)
+        return compare_cell(table, record, member, *path.filter);
     const auto key = read_compared(table, record, member);
     if (!key) return Verdict::undecided;
+    if (is_last) return to_verdict(names_revoked_wallet(*key, tables_.state()));
     const auto& target = table.collection().description->type_of(member).target;
     if (key->string() == nullptr || target.empty()) return Verdict::fails;
     const auto [known, is_new] = path.known.try_emplace({step, *key->string()}, Verdict::fails);

@@ -18,6 +18,7 @@ class LinkedTables {
     LinkedTables(LinkedTables&&) = delete;
 
     CellReader& open(const std::string& name);
+    [[nodiscard]] const ledger::State& state() const { return request_.queries.block().state; }
     [[nodiscard]] CellBudget& budget() { return request_.budget; }
 
   private:

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "read_model/linked/path_selector.hpp"
 
+#include <algorithm>
 #include <cstddef>
 #include <ranges>
+#include <set>
 
+#include "base/loose_json.hpp"
 #include "read_model/histories.hpp"
 
 namespace read_model {
@@ -16,22 +19,67 @@ RecordIds select_by_reference(const Collection& table, const std::string& refere
     return table.list_in_ranges({reference, reference, std::move(keys)});
 }
 
-RecordIds select_by_filter(const Collection& table, const registers::Condition& filter) {
-    const api::RecordQuery query{.collection = {}, .filters = {filter}};
+RecordIds select_by_filters(const Collection& table, std::optional<RecordIds> selected,
+                            const registers::Conditions& conditions) {
+    const api::RecordQuery query{.collection = {}, .filters = conditions};
     const auto filters = make_filters(table.database, query, *table.description);
     if (table.members.empty() || refuse_members(table, query, filters, "")) return {};
-    return apply_filters(table, std::nullopt, filters).value();
+    auto passed = apply_filters(table, std::move(selected), filters);
+    return passed ? std::move(*passed) : table.list_records();
 }
 
 }  // namespace
 
 std::optional<RecordIds> PathSelector::select(const Collection& collection,
                                               const api::ReadRule& rule) const {
+    auto selected = select_by_paths(collection, rule, rule.paths);
+    if (selected && !rights_.columns().description.rights.certified.empty())
+        std::erase_if(*selected, [&](std::int64_t record) {
+            return !certifies_present_record(collection, record, rule.paths.front().steps.front());
+        });
+    for (const auto& search : rule.searches)
+        selected = intersect(selected, select_by_search(collection, rule, search));
+    return selected;
+}
+
+std::optional<RecordIds> PathSelector::select_by_paths(
+    const Collection& collection, const api::ReadRule& rule,
+    const std::vector<api::PathFilter>& paths) const {
     std::optional<RecordIds> selected;
-    for (const auto& path : rule.paths)
+    for (const auto& path : paths)
         selected = intersect(
             selected, select_by_reference(collection, path.reference, find_keys(rule, path)));
     return selected;
+}
+
+RecordIds PathSelector::select_by_search(const Collection& collection, const api::ReadRule& rule,
+                                         const api::SearchFilter& search) const {
+    const auto& reference = search.reference;
+    const auto table = open_(reference.collection);
+    std::set<std::string> keys;
+    for (const auto row :
+         select_by_filters(table, select_by_paths(table, rule, search.paths), search.filters))
+        if (!rule.is_restricted ||
+            rights_.are_set_by_insiders(read_origins(*reference.table, table.read_key(row)),
+                                        search.tested))
+            keys.insert(base::loose::text_or_empty(table.read_record(row), reference.name()));
+    RecordIds records;
+    for (const auto& key : keys)
+        if (const auto record = collection.find_record(key)) records.push_back(*record);
+    std::ranges::sort(records);
+    return records;
+}
+
+bool PathSelector::certifies_present_record(const Collection& certificates, std::int64_t record,
+                                            const api::ReachedColumn& certified) const {
+    const auto issued = read_origins(rights_.columns(), certificates.read_key(record));
+    const auto key = base::loose::text_or_empty(issued.present(), "record");
+    return read_origins(*certified.table, key).creation() <= issued.creation();
+}
+
+api::RecordOrigins PathSelector::read_origins(const api::TableRights& table,
+                                              const std::string& key) const {
+    return {table, read_record_writes(database_, {table.description.name, key}, height_)};
 }
 
 SortKeyRanges PathSelector::find_keys(const api::ReadRule& rule,
@@ -40,7 +88,7 @@ SortKeyRanges PathSelector::find_keys(const api::ReadRule& rule,
     for (const auto& step : path.steps | std::views::reverse) {
         const auto table = open_(step.collection);
         const auto records = &step == &path.steps.back()
-                                 ? select_by_filter(table, path.filter)
+                                 ? select_by_filters(table, std::nullopt, {path.filter})
                                  : select_by_reference(table, step.name(), std::exchange(keys, {}));
         for (const auto record : records)
             if (may_follow(rule, step, table, record))
@@ -60,9 +108,8 @@ bool PathSelector::may_follow(const api::ReadRule& rule, const api::ReachedColum
             return rights_.may_follow(rule, column, *facts);
     }
     if (column.is_private()) return false;
-    const auto writes =
-        read_record_writes(table.database, {column.collection, table.read_key(record)}, height_);
-    return rights_.may_follow(rule, column, api::RecordOrigins{*column.table, writes}.facts());
+    return rights_.may_follow(rule, column,
+                              read_origins(*column.table, table.read_key(record)).facts());
 }
 
 }  // namespace read_model

@@ -17,11 +17,18 @@ using base::Json;
 
 namespace {
 
+constexpr const char* kWithoutHistory = " without earlier values";
+
+std::string describe_rule_rows(const registers::Conditions& where);
+
 std::string describe_rule_condition(const registers::Condition& condition) {
     using enum registers::Operator;
     const std::map<registers::Operator, std::string_view> signs{{eq, "=="}, {ne, "!="}, {lt, "<"},
                                                                 {le, "<="}, {gt, ">"},  {ge, ">="}};
     const auto op = condition.op;
+    if (condition.is_search())
+        return fmt::format("a record of {} refers to it by {}{}", condition.table,
+                           condition.reference, describe_rule_rows(condition.where));
     if (op == empty)
         return condition.column + (condition.value == Json{false} ? " is not empty" : " is empty");
     auto operand = condition.variable == registers::Variable::none
@@ -51,7 +58,8 @@ void add_reading_lines(const Json& read, std::vector<std::string>& lines) {
                                                         : "  reads the public columns");
     for (const Json& rule : loose::items_or_none(loose::member_or_null(read, "rules")))
         lines.push_back(
-            fmt::format("  reads {}{}", fmt::join(texts_of(rule, "columns"), ", "),
+            fmt::format("  reads {}{}{}", fmt::join(texts_of(rule, "columns"), ", "),
+                        rule.find("without_history") ? kWithoutHistory : "",
                         describe_rule_rows(registers::parse_conditions(member_of(rule, "where")))));
     if (read.find("detail")) lines.push_back("    " + text_of(read, "detail"));
 }
@@ -101,9 +109,10 @@ std::vector<std::string> describe_read_rights(const registers::Register& contrac
     for (const auto& table : contract.tables)
         for (const auto& right : table.rights.reads)
             lines.push_back(fmt::format(
-                "The role {} reads {} in {}{}.", fmt::join(right.roles, " or "),
+                "The role {} reads {} in {}{}{}.", fmt::join(right.roles, " or "),
                 fmt::join(right.columns.value_or(std::vector<std::string>{"all columns"}), ", "),
-                table.name, describe_rule_rows(right.where)));
+                table.name, right.is_without_history ? kWithoutHistory : "",
+                describe_rule_rows(right.where)));
     return lines;
 }
 
