@@ -62,6 +62,13 @@ enum class InboxRequest : std::uint8_t;      // api/services/inbox_endpoints.hpp
 enum class PlainRequest : std::uint8_t;      // api/services/plain_endpoints.hpp
 enum class PublishedRequest : std::uint8_t;  // api/services/published_endpoints.hpp
 
+/// A file that a published view shows to anybody.
+struct Picture {
+    base::Hash root = {};
+    std::int64_t size = 0;
+    std::string key = {};  // as the record has it; empty if the file is not encrypted
+};
+
 /// A request about attached files.  The body of an upload can be larger than the memory.
 struct AttachmentRequest {
     enum class Kind : std::uint8_t { room, upload, content, status, torrent };

@@ -2,6 +2,7 @@
 #include "attachments/downloads.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "api/handler_checks.hpp"
@@ -9,6 +10,7 @@
 #include "attachments/file_keeper.hpp"
 #include "attachments/file_problems.hpp"
 #include "attachments/file_streams.hpp"
+#include "attachments/picture_types.hpp"
 #include "base/percent.hpp"
 
 namespace attachments {
@@ -75,15 +77,19 @@ std::expected<FileRow, api::Response> find_stored(const Parts& parts, const base
     return std::unexpected{fits ? still_fetching() : no_room_for(rows->front().file.bytes)};
 }
 
-http::Reply stream_file(FileKeeper& keeper, const FileId& file, std::string key) {
-    // No browser may run the file as a page, or let another site embed it.
-    api::Response response{200,
-                           "application/octet-stream",
-                           {},
-                           {{"Content-Disposition", "attachment"},
-                            {"Content-Security-Policy", "sandbox; default-src 'none'"},
-                            {"Cross-Origin-Resource-Policy", "same-origin"},
-                            {"Cache-Control", "no-store"}}};
+/// No browser may run the file as a page, or let another site embed it.
+api::Response make_file_head(std::string type, const char* disposition) {
+    return {200,
+            std::move(type),
+            {},
+            {{"Content-Disposition", disposition},
+             {"Content-Security-Policy", "sandbox; default-src 'none'"},
+             {"Cross-Origin-Resource-Policy", "same-origin"},
+             {"Cache-Control", "no-store"}}};
+}
+
+http::Reply stream_file(FileKeeper& keeper, const FileId& file, std::string key,
+                        api::Response response) {
     const auto reader = std::make_shared<FileReader>(keeper.folder(), file, std::move(key));
     const auto bytes = static_cast<std::uint64_t>(reader->plain_bytes());
     if (file.bytes <= kCheckedFirstBytes) {
@@ -118,10 +124,10 @@ std::string announce_url(const api::Request& request) {
     return "http://" + request.host + "/announce";
 }
 
-}  // namespace
-
-http::Reply answer_download(FileKeeper& keeper, const base::Hash& root,
-                            const api::Request& request) {
+/// `send` gets the stored file and its key.
+http::Reply read_stored_file(FileKeeper& keeper, const base::Hash& root,
+                             const api::Request& request,
+                             const std::function<http::Reply(const FileId&, std::string)>& send) {
     auto key = base::base64url_decode(request.file_key);
     if (!key || (!key->empty() && key->size() != kFileKeyBytes))
         return api::bad_request("File-Key must be the member `key` of the file's value.");
@@ -132,13 +138,42 @@ http::Reply answer_download(FileKeeper& keeper, const base::Hash& root,
         return std::move(row.error());
     }
     try {
-        return stream_file(keeper, row->file, std::move(*key));
+        return send(row->file, std::move(*key));
     } catch (const UnreadableFile&) {
         return refuse_unreadable(keeper, row->file);
     } catch (const std::runtime_error&) {
         keeper.use_parts([&](const Parts& parts) { parts.inventory.check(row->file); });
         return files_unavailable();
     }
+}
+
+}  // namespace
+
+http::Reply answer_download(FileKeeper& keeper, const base::Hash& root,
+                            const api::Request& request) {
+    return read_stored_file(keeper, root, request, [&](const FileId& file, std::string key) {
+        return stream_file(keeper, file, std::move(key),
+                           make_file_head("application/octet-stream", "attachment"));
+    });
+}
+
+http::Reply stream_picture(FileKeeper& keeper, const api::Picture& picture) {
+    api::Request download;
+    download.query = "size=" + std::to_string(picture.size);
+    download.file_key = picture.key;
+    const auto send = [&](const FileId& file, std::string key) -> http::Reply {
+        FileReader reader{keeper.folder(), file, key};
+        std::string beginning;
+        if (std::cmp_greater_equal(reader.plain_bytes(), kPictureSignatureBytes)) {
+            beginning.resize(kPictureSignatureBytes);
+            reader.read(beginning);
+        }
+        const auto type = recognise_picture(beginning);
+        if (type.empty()) return api::not_found("This file is no PNG, JPEG or WebP picture.");
+        return stream_file(keeper, file, std::move(key),
+                           make_file_head(std::string{type}, "inline"));
+    };
+    return read_stored_file(keeper, picture.root, download, send);
 }
 
 api::Response answer_file_status(FileKeeper& keeper, const base::Hash& root,

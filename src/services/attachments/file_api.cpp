@@ -50,6 +50,10 @@ http::UploadDecision FileApi::accept(const api::Request& request, std::uint64_t 
     return accept_upload(*keeper_, request, bytes, is_closed_);
 }
 
+http::Reply FileApi::answer_picture(const api::Picture& picture) {
+    return keeper_ == nullptr ? files_unavailable() : stream_picture(*keeper_, picture);
+}
+
 http::Respond FileApi::with_copies(const api::Request& request, http::Respond respond) {
     const auto subject = request.route.policy().subject;
     if (keeper_ == nullptr ||

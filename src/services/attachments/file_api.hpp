@@ -25,6 +25,9 @@ class FileApi {
                 const http::Respond& respond);
     http::UploadDecision accept(const api::Request& request, std::uint64_t bytes);
 
+    /// The caller must have checked that anybody may see the file.
+    http::Reply answer_picture(const api::Picture& picture);
+
     /// Makes the answer to a request for a transaction say whether its files are saved.
     http::Respond with_copies(const api::Request& request, http::Respond respond);
     /// Returns true for a few seconds while the files of a transaction in a block wait for their

@@ -10,6 +10,8 @@
 
 #include "api/records/private_values.hpp"
 #include "api/records/record_filters.hpp"
+#include "contract/file_schema.hpp"
+#include "published/pictures.hpp"
 #include "published/published_table.hpp"
 #include "read_model/filters.hpp"
 #include "read_model/sqlite.hpp"
@@ -41,6 +43,7 @@ class ExtractMaker {
     ExtractMaker(const Publication& publication, api::Queries& queries, const engine::View& node,
                  const std::shared_ptr<api::ReadNotes>& reads)
         : view_{publication.view},
+          address_{publication.name.path()},
           queries_{queries},
           today_{publication.contract->utc_offset.day_of(node.now)},
           table_{view_, queries, node, reads},
@@ -49,8 +52,12 @@ class ExtractMaker {
         extract_.table.is_declared = true;
         for (const auto& path : view_.columns) {
             const auto& shown = publication.find_column(view_.list_steps(path).back());
+            const bool is_file = contract::read_file_limits(shown.schema).has_value();
+            if (is_file) extract_.picture_columns.insert(path);
             extract_.table.columns.push_back(
-                {.name = path, .type = {.kind = shown.type.kind}, .choices = shown.choices});
+                {.name = path,
+                 .type = {.kind = is_file ? &registers::kTextType : shown.type.kind},
+                 .choices = shown.choices});
         }
     }
 
@@ -111,15 +118,29 @@ class ExtractMaker {
         return std::nullopt;
     }
 
-    /// A stranger does not learn why a value is missing.
+    /// Returns the value of its cell.
+    Json add_picture(const Json& file) {
+        const auto picture = read_picture(file);
+        if (!picture) return {};
+        const auto root = base::hex(picture->root);
+        extract_.pictures.try_emplace(root, *picture);
+        return address_ + '/' + root;
+    }
+
+    /// A stranger does not learn why a value is missing.  A view that begins with a file is a
+    /// gallery, and has only the records with a picture.
     void add_row(PublishedTable::Values values) {
+        const auto& first = view_.columns.front();
+        if (extract_.picture_columns.contains(first) && !read_picture(values[first])) return;
         Row row;
         for (const auto& column : extract_.table.columns) {
-            Json& value = row.values.emplace_back(values[column.name]);
+            const bool is_picture = extract_.picture_columns.contains(column.name);
+            Json& value = row.values.emplace_back(is_picture ? add_picture(values[column.name])
+                                                             : values[column.name]);
             // Only a description that no compiler has made can publish a list or an object.
             if (value.array() != nullptr || value.members() != nullptr) value = Json{};
             row.sort_keys.push_back(read_model::sort_key_of(&value, column.type.kind));
-            read_model::append_words(value, row.words);
+            if (!is_picture) read_model::append_words(value, row.words);
             append_choice_labels(column, value, row.words);
             bytes_ += column.name.size() + std::size(R"("":)") + base::write_json(value).size();
         }
@@ -128,6 +149,7 @@ class ExtractMaker {
     }
 
     const registers::PublishedView& view_;
+    std::string address_;
     api::Queries& queries_;
     std::int64_t today_;
     PublishedTable table_;

@@ -9,11 +9,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <expected>
+#include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "api/records/queries.hpp"
+#include "api/service_requests.hpp"
 #include "base/json.hpp"
 #include "published/publication.hpp"
 #include "registers/table.hpp"
@@ -34,6 +37,9 @@ struct Row {
 struct Extract {
     registers::Table table = {};  // its columns have only their paths, kinds and labelled choices
     std::vector<Row> rows = {};   // sorted by their first value, and so on
+    /// By their roots in hexadecimal.  A cell has the path at which the node serves its picture.
+    std::map<std::string, api::Picture> pictures = {};
+    std::set<std::string> picture_columns = {};
 };
 
 /// The error is a sentence for a manager.

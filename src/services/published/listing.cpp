@@ -24,7 +24,10 @@ Listing::Listing(const Publication& publication, const Extract& extract, const S
     if (const auto* view = publication.contract->find_view(publication.view.collection, title_))
         title_ = view->labels.choose(selection.language, title_);
     for (const auto& shown : extract.table.columns) {
-        Column column{.name = shown.name, .kind = shown.type.kind, .choices = shown.choices};
+        Column column{.name = shown.name,
+                      .kind = shown.type.kind,
+                      .choices = shown.choices,
+                      .has_pictures = extract.picture_columns.contains(shown.name)};
         for (const auto& step : publication.view.list_steps(shown.name)) {
             if (!column.label.empty()) column.label += ": ";
             column.label += publication.find_column(step).labels.choose(

@@ -17,6 +17,7 @@ class Listing {
         std::string label = {};
         const registers::ValueType* kind = nullptr;
         std::vector<registers::Choice> choices = {};
+        bool has_pictures = false;
     };
 
     Listing(const Publication& publication, const Extract& extract, const Selection& selection,

@@ -45,11 +45,18 @@ std::string write_document(const Words& words, std::string_view title, std::stri
 namespace {
 
 std::string_view write_class(const Listing::Column& column) {
+    if (column.has_pictures) return R"( class="picture")";
     if (column.kind == &registers::kIntegerType || column.kind == &registers::kDecimalType)
         return R"( class="number")";
     if (column.kind == &registers::kDateType || column.kind == &registers::kInstantType)
         return R"( class="date")";
     return "";
+}
+
+std::string write_content(const Listing::Column& column, const std::string& cell) {
+    if (!column.has_pictures || cell.empty()) return escape_html(cell);
+    return fmt::format(R"(<a href="{0}"><img src="{0}" alt="{1}" loading="lazy"></a>)",
+                       escape_html(cell), escape_html(column.label));
 }
 
 class PageWriter {
@@ -109,6 +116,9 @@ class PageWriter {
     }
 
     [[nodiscard]] std::string write_header(const Listing::Column& column) const {
+        if (column.has_pictures)
+            return fmt::format(R"(<th scope="col" class="picture">{}</th>)",
+                               escape_html(column.label));
         const auto reversed = '-' + column.name;
         const bool ascends = matches_.sort == column.name;
         std::string attributes{write_class(column)};
@@ -127,8 +137,9 @@ class PageWriter {
         if (rows.empty()) return fmt::format(R"(<p class="sheet">{}</p>)", words_.no_entries);
         const auto& columns = listing_.columns();
         // The keyboard can scroll a wide table only if it can reach its frame.
-        std::string html = R"(<section class="sheet" tabindex="0" aria-labelledby="title">)"
-                           R"(<table aria-labelledby="title"><thead><tr>)";
+        auto html = fmt::format(R"(<section class="{}" tabindex="0" aria-labelledby="title">)"
+                                R"(<table aria-labelledby="title"><thead><tr>)",
+                                columns.front().has_pictures ? "gallery" : "sheet");
         for (const auto& column : columns) html += write_header(column);
         html += "</tr></thead><tbody>\n";
         for (const Row* row : rows) {
@@ -137,7 +148,7 @@ class PageWriter {
             for (std::size_t i = 0; i < cells.size(); ++i)
                 html +=
                     fmt::format(R"(<td data-label="{}"{}>{}</td>)", escape_html(columns[i].label),
-                                write_class(columns[i]), escape_html(cells[i]));
+                                write_class(columns[i]), write_content(columns[i], cells[i]));
             html += "</tr>\n";
         }
         return std::move(html) + "</tbody></table></section>";
@@ -181,7 +192,7 @@ const std::string& content_policy() {
         std::ranges::replace(hash, '-', '+');
         std::ranges::replace(hash, '_', '/');
         return "default-src 'none'; style-src 'sha256-" + hash +
-               "='; form-action 'self'; base-uri 'none'";
+               "='; img-src 'self'; form-action 'self'; base-uri 'none'";
     }();
     return kPolicy;
 }

@@ -70,6 +70,19 @@ label span { color: var(--muted); font-weight: 400; }
     max-width: none; padding: .1rem 0; text-align: left; }
   td::before { content: attr(data-label); color: var(--muted); white-space: normal; }
 }
+th.picture { color: var(--muted); font-size: .875rem; }
+img { display: block; max-width: 10rem; max-height: 10rem; }
+.gallery :is(table, thead, tr, td, td a) { display: block; max-width: none; padding: 0; }
+.gallery th { display: inline-block; padding: 0 1rem .5rem 0; }
+.gallery th.picture, .gallery td::before { display: none; }
+.gallery tbody { display: grid; gap: 1rem;
+  grid-template-columns: repeat(auto-fill, minmax(min(15rem, 100%), 1fr)); }
+.gallery tbody tr { overflow: hidden; padding-bottom: .75rem; border: 1px solid var(--line);
+  border-radius: .5rem; background: var(--sheet); }
+.gallery td + td { padding: .1rem 1rem; color: var(--muted); text-align: left; }
+.gallery td:nth-child(2) { padding-top: .6rem; color: var(--ink); font-weight: 600; }
+.gallery img { width: 100%; max-width: none; max-height: none; aspect-ratio: 4 / 3;
+  object-fit: contain; background: var(--line); }
 @media print {
   body { background: none; }
   [role=search], .bar > :last-child:not(h1), nav a { display: none; }

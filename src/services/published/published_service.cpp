@@ -35,9 +35,11 @@ struct Visit {
     Selection selection;
     base::Height asked;
     bool is_answered = false;  // otherwise the read model has responded with an error of its own
+    std::optional<std::string> wanted_picture = {};
+    std::optional<api::Picture> picture = {};  // if it is set, it takes the place of the response
 };
 
-api::Response answer_visit(const Visit& visit, ExtractCache& extracts, Availability& availability,
+api::Response answer_visit(Visit& visit, ExtractCache& extracts, Availability& availability,
                            api::Queries& queries, const engine::View& node) {
     const auto publication = Publication::find(queries.block().state, visit.name);
     if (!publication || publication->find_state(node) != State::on)
@@ -45,8 +47,12 @@ api::Response answer_visit(const Visit& visit, ExtractCache& extracts, Availabil
     if (publication->find_obstacle(node)) return answer_unavailable(visit.selection);
     const auto extract = extracts.find_or_make(*publication, visit.asked, queries, node);
     availability.note(*publication, queries, node, *extract);
-    return *extract ? answer_selection(*publication, **extract, visit.selection)
-                    : answer_unavailable(visit.selection);
+    if (!*extract) return answer_unavailable(visit.selection);
+    if (!visit.wanted_picture) return answer_selection(*publication, **extract, visit.selection);
+    const auto& pictures = (*extract)->pictures;
+    if (const auto found = pictures.find(*visit.wanted_picture); found != pictures.end())
+        visit.picture = found->second;
+    return answer_not_published(visit.selection);
 }
 
 }  // namespace
@@ -75,11 +81,11 @@ PublishedService::PublishedService(read_model::ReadModel* lists, inbox::Inbox* e
 }
 
 void PublishedService::answer(api::PublishedRequest what, const api::Request& request,
-                              const Respond& respond) {
+                              const Respond& respond, const SendPicture& send_picture) {
     const auto now = view_.get();
     if (lists_ == nullptr || !is_renewal_due(*catalog_->read(*now), *now))
-        return dispatch(what, request, respond);
-    begin_renewal(request.client, [=, this] { dispatch(what, request, respond); });
+        return dispatch(what, request, respond, send_picture);
+    begin_renewal(request.client, [=, this] { dispatch(what, request, respond, send_picture); });
 }
 
 void PublishedService::begin_renewal(const std::string& client, const std::function<void()>& next) {
@@ -91,9 +97,10 @@ void PublishedService::begin_renewal(const std::string& client, const std::funct
 }
 
 void PublishedService::dispatch(api::PublishedRequest what, const api::Request& request,
-                                const Respond& respond) {
+                                const Respond& respond, const SendPicture& send_picture) {
     switch (what) {
-        case api::PublishedRequest::show: return show(request, respond);
+        case api::PublishedRequest::show: return show(request, respond, {});
+        case api::PublishedRequest::picture: return show(request, respond, send_picture);
         case api::PublishedRequest::preview: return preview(request, respond);
         case api::PublishedRequest::list:
             return respond(answer_list(request.caller, *view_.get(), *availability_,
@@ -107,15 +114,17 @@ std::vector<std::string> PublishedService::list_unavailable() const {
     return availability_->list_unavailable();
 }
 
-void PublishedService::show(const api::Request& request, const Respond& respond) {
+void PublishedService::show(const api::Request& request, const Respond& respond,
+                            const SendPicture& send_picture) {
     const auto now = view_.get();
     const auto visit = std::make_shared<Visit>(
         Visit{read_view_name(request), Selection::parse(request.query), now->tip->height()});
     if (!visit->selection.format) visit->selection.format = Format::html;
+    if (send_picture) visit->wanted_picture = request.route.values.at("picture");
     if (lists_ == nullptr || !may_be_on(*now, visit->name))
         return respond(answer_not_published(visit->selection));
     if (const auto form = catalog_->read(*now)->find_form(visit->name))
-        return respond(form->find_state(*now) == State::on
+        return respond(form->find_state(*now) == State::on && !send_picture
                            ? reception_->show(*form, request, *now)
                            : answer_not_published(visit->selection));
     const auto read = [visit, extracts = extracts_, availability = availability_](
@@ -124,7 +133,8 @@ void PublishedService::show(const api::Request& request, const Respond& respond)
         visit->is_answered = true;
         return response;
     };
-    lists_->ask_published(request.client, false, {read}, [visit, respond](api::Response response) {
+    lists_->ask_published(request.client, false, {read}, [=](api::Response response) {
+        if (visit->is_answered && visit->picture) return send_picture(*visit->picture);
         respond(visit->is_answered ? std::move(response) : answer_unavailable(visit->selection));
     });
 }

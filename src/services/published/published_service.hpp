@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "api/request.hpp"
+#include "api/service_requests.hpp"
 #include "api/services/published_endpoints.hpp"
 #include "base/latest.hpp"
 #include "engine/view.hpp"
@@ -28,14 +29,16 @@ class Reception;
 class PublishedService {
   public:
     using Respond = std::function<void(api::Response)>;
+    using SendPicture = std::function<void(const api::Picture&)>;
 
     /// The pointers may be null.  All arguments must outlive the service and its queries.
     /// `rate` is --api-rate.
     PublishedService(read_model::ReadModel* lists, inbox::Inbox* entries, std::int64_t rate,
                      const base::Latest<engine::View>& view, const logging::Logger& log);
 
-    /// Calls `respond`, possibly later and on a thread of the read model.
-    void answer(api::PublishedRequest what, const api::Request& request, const Respond& respond);
+    /// Calls one of the two functions, possibly later and on a thread of the read model.
+    void answer(api::PublishedRequest what, const api::Request& request, const Respond& respond,
+                const SendPicture& send_picture);
     /// Returns the paths of the views that are switched on, but that visitors do not get.
     [[nodiscard]] std::vector<std::string> list_unavailable() const;
     void stop() { worker_.stop(); }
@@ -43,8 +46,10 @@ class PublishedService {
   private:
     /// Calls `next` when the switches have followed the new versions of contracts.
     void begin_renewal(const std::string& client, const std::function<void()>& next);
-    void dispatch(api::PublishedRequest what, const api::Request& request, const Respond& respond);
-    void show(const api::Request& request, const Respond& respond);
+    void dispatch(api::PublishedRequest what, const api::Request& request, const Respond& respond,
+                  const SendPicture& send_picture);
+    /// `send_picture` is empty unless the visitor asks for one.
+    void show(const api::Request& request, const Respond& respond, const SendPicture& send_picture);
     void preview(const api::Request& request, const Respond& respond);
     void submit(const api::Request& request, const Respond& respond);
     void change(const api::Request& request, const Respond& respond);

@@ -5,7 +5,7 @@ import {mayChangeColumns} from "../designer/column_tasks";
 import {isLocalAddress, nameMember} from "../members/common";
 import {findPathEnd} from "../registers/paths";
 import {reportFailure} from "../records/failure";
-import {describeRule} from "../records/reading_note";
+import {describeRule} from "../records/filters";
 import {savedViews} from "../state/descriptions";
 import {me} from "../state/network";
 import {type PageProps, linkToList} from "../state/router";

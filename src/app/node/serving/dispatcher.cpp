@@ -441,9 +441,14 @@ struct Dispatcher::Impl {
                        const http::Respond& respond) {
         const bool is_stranger = request.audience() == api::Audience::strangers;
         auto& room = is_stranger ? responses_to_strangers : responses;
-        published_views.answer(what, request, [&room, respond](api::Response response) {
-            respond(if_admitted(room.admit(std::move(response))));
-        });
+        published_views.answer(
+            what, request,
+            [&room, respond](api::Response response) {
+                respond(if_admitted(room.admit(std::move(response))));
+            },
+            [this, respond](const api::Picture& picture) {
+                respond(files.answer_picture(picture));
+            });
     }
 
     void ask_read_model(const api::Request& request, api::Query query,

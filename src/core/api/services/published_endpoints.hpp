@@ -8,7 +8,7 @@
 namespace api {
 
 /// A request for a published view or a form, or about it.
-enum class PublishedRequest : std::uint8_t { show, preview, list, change, submit };
+enum class PublishedRequest : std::uint8_t { show, picture, preview, list, change, submit };
 
 std::span<const Endpoint> published_endpoints();
 

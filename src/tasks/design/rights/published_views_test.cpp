@@ -87,7 +87,6 @@ TEST(PublishedColumns, behind_a_reference_follow_the_edits_too) {
 
 TEST(PublishedColumns, that_cannot_be_published_are_errors_that_say_why) {
     const std::vector<std::pair<std::string, std::string>> cases{
-        {"publish scan", "not a single value"},
         {"publish checked", "not a single value"},
         {"publish who", "names a wallet"},
         {"publish later", "reads other records"},
@@ -140,10 +139,10 @@ TEST(PublishedColumns, that_no_compiler_has_written_do_not_count) {
         payload.set("description", base::parse_json(text).value());
         return registers::parse_register(payload)->published_views.size();
     };
-    EXPECT_EQ(count(R"("published":["no"],"where":[])"), 1);
+    EXPECT_EQ(count(R"("published":["no","scan"],"where":[])"), 1);
     for (const char* members :
          {R"("published":["no"],"where":1)", R"("published":true,"where":[])",
-          R"("published":["later"],"where":[])", R"("published":["scan"],"where":[])",
+          R"("published":["later"],"where":[])", R"("published":["checked"],"where":[])",
           R"("published":["checked.at"],"where":[])",
           R"("published":["no"],"where":[{"member":"who","op":"eq","variable":"caller"}])"})
         EXPECT_EQ(count(members), 0) << members;
