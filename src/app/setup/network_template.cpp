@@ -100,6 +100,13 @@ void NetworkTemplate::choose_roles(contract::RoleLimit limit) {
         }
 }
 
+std::set<std::string> NetworkTemplate::list_personal_roles() const {
+    auto roles = admin_roles_;
+    if (built_in_ != nullptr)
+        for (const auto& role : built_in_->withheld_roles) roles.erase(role);
+    return roles;
+}
+
 bool NetworkTemplate::needs_version_2() const {
     return std::ranges::any_of(
         sources_, [](const Source& source) { return !source.contract.file.name.empty(); });

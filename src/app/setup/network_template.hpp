@@ -35,6 +35,8 @@ class NetworkTemplate {
     [[nodiscard]] const std::set<std::string>& reader_roles() const { return reader_roles_; }
     /// Returns these, and the roles that an admin needs to call all actions.
     [[nodiscard]] const std::set<std::string>& admin_roles() const { return admin_roles_; }
+    /// Returns those of them that an admin gets who does not run the node.
+    [[nodiscard]] std::set<std::string> list_personal_roles() const;
     /// Returns the roles that `admin_roles` lacks, because a wallet cannot have so many.
     [[nodiscard]] const std::set<std::string>& surplus_roles() const { return surplus_roles_; }
     /// Returns all roles that it uses, except those that only the admins give.

@@ -46,8 +46,8 @@ TEST(NetworkTemplate, calibration_has_at_most_100_lines_without_its_tests) {
 TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings) {
     for (const char* name : {"calibration", "custody", "faculty", "membership", "notary"}) {
         const auto contract = lang::compile(source_of(name)).value();
-        // Five actions of the faculty add or delete records of tables that rights depend on.
-        EXPECT_THAT(contract.warnings, SizeIs(contract.file.name == "faculty" ? 5 : 0)) << name;
+        // Handwritten actions of the faculty write to tables that rights depend on.
+        EXPECT_THAT(contract.warnings, SizeIs(contract.file.name == "faculty" ? 15 : 0)) << name;
         EXPECT_FALSE(client::list_of(contract.description, "views").empty()) << name;
         const auto& labels =
             client::member_of(client::member_of(contract.description, "labels"), "de");

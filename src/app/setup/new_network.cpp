@@ -156,9 +156,10 @@ void hand_organisation_over(const NewNetwork& options, const std::string& founde
     const auto jws = jose::parse_jws(token, jose::Typ::wallet);
     if (!jws) throw RefusedError{base::Refusal{jws.fault(), "wallet token"}};
     const auto admin = base::text(jws->kid);
-    actions.push_back(Json::object({{"action", "staff.add"},
-                                    {"roles", to_role_list(options.contracts.admin_roles())},
-                                    {"token", token}}));
+    actions.push_back(
+        Json::object({{"action", "staff.add"},
+                      {"roles", to_role_list(options.contracts.list_personal_roles())},
+                      {"token", token}}));
     actions.push_back(give_roles_action(admin, {"admin"}));
     for (const auto& wallet : {admin, founder})
         actions.push_back(Json::object(

@@ -86,7 +86,7 @@ NewNetwork read_setup_request(NewNetwork network, const TemplateOffers& offers,
     network.name = *json->find("name")->string();
     check_name(network.name);
     network.contracts = choose_template(offers, json->find("template"));
-    auto roles = network.contracts.admin_roles();
+    auto roles = network.contracts.list_personal_roles();
     roles.insert("admin");
     if (const Json* organisation = json->find("organisation"))
         network.organisation = read_first_organisation(*organisation, text_of(*json, "token"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "templates/adaptations.hpp"
 
+#include <algorithm>
 #include <string_view>
 
 namespace templates {
@@ -61,6 +62,15 @@ std::vector<KnownFault> find_inherited_faults(const std::string& contract,
 std::string correct_inherited_fault(const KnownFault& fault, std::string source) {
     for (const auto& [before, after] : fault.replacements) replace_in_source(source, before, after);
     return source;
+}
+
+const BuiltIn* find_upgradable(const std::string& contract,
+                               const std::vector<std::string>& actions) {
+    const auto* origin = find_built_in(contract);
+    if (origin == nullptr || !origin->upgrade) return nullptr;
+    const bool is_earlier = std::ranges::count(actions, origin->upgrade->kept_action) > 0 &&
+                            std::ranges::count(actions, origin->upgrade->new_action) == 0;
+    return is_earlier ? origin : nullptr;
 }
 
 }  // namespace templates

@@ -43,6 +43,8 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
         result.sources.push_back({path, built_in_files().at(path)});
     for (const auto& path : read_manifest_texts(manifest, "protocol_2_sources"))
         result.protocol_2_sources.push_back({path, built_in_files().at(path)});
+    for (const auto& path : read_manifest_texts(manifest, "protocol_3_sources"))
+        result.protocol_3_sources.push_back({path, built_in_files().at(path)});
     for (const Json& table : read_manifest_list(manifest, "sample"))
         result.sample.push_back(
             {*table.find("action")->string(), *table.find("noun")->string(),
@@ -54,6 +56,11 @@ BuiltIn read_manifest(const std::string& name, const Json& manifest) {
     result.recognised_by = read_manifest_texts(manifest, "recognised_by");
     for (const Json& fault : read_manifest_list(manifest, "faults"))
         result.faults.push_back(read_known_fault(fault));
+    if (const Json* upgrade = manifest.find("upgrade"))
+        result.upgrade = {*upgrade->find("kept_action")->string(),
+                          *upgrade->find("new_action")->string(),
+                          *upgrade->find("notice")->string()};
+    result.withheld_roles = read_manifest_texts(manifest, "withheld_roles");
     return result;
 }
 

@@ -3,6 +3,7 @@
 // which contracts/README.md describes.  Other modules know of a template only what it says there.
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,21 +48,32 @@ struct KnownFault {
     std::vector<Replacement> replacements = {};
 };
 
+struct Upgrade {
+    std::string kept_action;  // both versions have it
+    std::string new_action;
+    std::string notice;
+};
+
 struct BuiltIn {
     std::string name;
     base::Json title;    // by language
     base::Json summary;  // by language
     std::vector<SourceFile> sources = {};
     std::vector<SourceFile> protocol_2_sources = {};  // empty if the others suit that version
+    std::vector<SourceFile> protocol_3_sources = {};  // the same
     std::vector<SampleTable> sample = {};             // in the order of the import
     std::vector<std::string> clerk_roles = {};        // if admins can do without them
     std::vector<std::string> node_roles = {};
     /// A network that has or had all these functions was created with this template.
     std::vector<std::string> recognised_by = {};
     std::vector<KnownFault> faults = {};
+    /// It leads from `protocol_3_sources` to `sources`, and keeps what admins have added.
+    std::optional<Upgrade> upgrade = {};
+    std::vector<std::string> withheld_roles = {};  // only the node of `setup` gets these
 
     /// Returns the sources that this generation of the compiler accepts.
     [[nodiscard]] const std::vector<SourceFile>& choose_sources(int generation) const {
+        if (generation < 5 && !protocol_3_sources.empty()) return protocol_3_sources;
         return generation >= 3 || protocol_2_sources.empty() ? sources : protocol_2_sources;
     }
 };

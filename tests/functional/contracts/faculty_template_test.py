@@ -3,9 +3,13 @@ import json
 import pathlib
 import re
 import subprocess
+import urllib.request
 import zipfile
 
-from harness import ENV, JOTCHAIN, TESTS, Node, jotchain
+from attached import wait_for_files
+from browser.attachments import write_png
+from harness import ENV, JOTCHAIN, TESTS, Node, fetch, jotchain
+from signin import call
 
 ROOT = TESTS.parent
 
@@ -32,10 +36,34 @@ def start_faculty() -> Node:
 
 
 def test_the_rules_of_the_contract() -> None:
-    """The labels make way for the cases, because a source has at most 32 KiB."""
-    source = re.sub(r"(?ms)^labels .*?^}$", "", (ROOT / "contracts/faculty/faculty.jot").read_text())
+    source = (ROOT / "contracts/faculty/faculty.jot").read_text()
     pathlib.Path("cases.jot").write_text(source + (TESTS / "contracts/faculty_cases.txt").read_text())
-    assert "8 passed, 0 failed" in jotchain("contract", "test", "cases.jot")
+    assert "13 passed, 0 failed" in jotchain("contract", "test", "cases.jot")
+
+
+def test_the_gallery_serves_only_files_whose_bytes_are_a_picture() -> None:
+    node = start_faculty()
+    node.cli("roles", node.status()["wallet"], "--give", "artist")
+    files = {"dawn.png": write_png("dawn.png").read_bytes(), "poem.txt": b"A poem about the dawn",
+             "script.png": b'<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>',
+             "dusk.png": b"\xff\xd8\xff\xe0" + bytes(20), "noon.webp": b"RIFF\0\0\0\0WEBPVP8 " + bytes(20)}
+    for name, content in files.items():
+        pathlib.Path(name).write_bytes(content)
+        node.cli("submit", "--final", "generate_nft", f"nft.id={name}", f"nft.name={name}", "nft.metadata.artist=A",
+                 "nft.metadata.creation_date=May", "nft.metadata.description=D", f"file=@{name}")
+    wait_for_files(node, stored=len(files))
+    switch = {"collection": "nfts", "view": "Gallery", "version": 3, "on": True}
+    assert call(node, "/v1/published", node.api_key(), switch)[0] == 200
+    listed = call(node, "/published/nfts/Gallery?format=json")[1]["records"]
+    paths = {one["name"]: one["file"] for one in listed}
+    assert paths.keys() == files.keys() - {"poem.txt"}
+    for name, kind in ("dawn.png", "png"), ("dusk.png", "jpeg"), ("noon.webp", "webp"):
+        with urllib.request.urlopen(node.api + paths[name]) as answer:
+            assert (answer.headers["Content-Type"], answer.read()) == (f"image/{kind}", files[name])
+            assert answer.headers["X-Content-Type-Options"] == "nosniff"
+    assert fetch(node.api + paths["script.png"])[0] == 404
+    assert call(node, "/v1/published", node.api_key(), switch | {"on": False})[0] == 200
+    assert fetch(node.api + paths["dawn.png"])[0] == 404
 
 
 def test_an_outsider_checks_a_result_and_its_ballots_offline() -> None:
