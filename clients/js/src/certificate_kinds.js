@@ -56,6 +56,7 @@ export function readCertificateKind(contract, collection) {
         members: textsIn(rows.show),
         where: Array.isArray(rows.where) ? rows.where : [],
         formulas: textsIn([rows.formulas])[0] ?? "[]",
+        ...(rows.fallbacks && {fallbacks: textsIn(rows.fallbacks)}),
       },
     }),
     isOwned: !!entry.owned,

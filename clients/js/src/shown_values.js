@@ -89,6 +89,16 @@ function showValue(value, stated) {
   return details.name === undefined ? null : {name: details.name, sha256: details.sha256};
 }
 
+/** @param {T.LinkedRows} rows @param {Record<string, T.Json>} values of one row */
+const dropUnneededFallbacks = ({members, fallbacks}, values) =>
+  Object.fromEntries(
+    Object.entries(values).filter(
+      ([path]) =>
+        !textsIn(fallbacks).includes(path) ||
+        !Object.hasOwn(values, members[members.indexOf(path) - 1]),
+    ),
+  );
+
 /**
  * Returns the values by path, without the empty ones.  A value that is not revealed stays sealed.
  * Linked rows are a list of such objects, under the name of their collection.
@@ -108,11 +118,14 @@ export function readShownValues(kind, {record, members, rows}, find, stated) {
   );
   if (!rows) return own;
   const linked = rows.keys.map((key, index) =>
-    readShownValues(
-      kindOfRows(kind, rows),
-      {record: key, members: rows.members},
-      find,
-      partOf(stated, rows.collection)?.[index],
+    dropUnneededFallbacks(
+      rows,
+      readShownValues(
+        kindOfRows(kind, rows),
+        {record: key, members: rows.members},
+        find,
+        partOf(stated, rows.collection)?.[index],
+      ),
     ),
   );
   return {...own, [rows.collection]: linked};

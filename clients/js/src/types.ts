@@ -433,6 +433,8 @@ export interface ShownMember {
 /** The linked rows of a certificate.  `formulas` has its derived columns, as a text of JSON. */
 export interface LinkedRows {
   collection: string; keys: string[]; members: string[]; formulas: string;
+  /** Each of these `members` is shown only if the one before it has no value. */
+  fallbacks?: string[];
 }
 /** Says which values a declared certificate shows. */
 export interface ShownSelection { record: string; members: string[]; rows?: LinkedRows }

@@ -2,6 +2,7 @@
 #include "certificates/declared_certificate.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <utility>
 
 #include "api/request.hpp"
@@ -44,6 +45,16 @@ void add_disclosed_digests(const Json& stored, std::set<std::string>& digests) {
     for (const Json& item : loose::items_or_none(stored)) add_disclosed_digests(item, digests);
     for (const auto& member : loose::members_or_none(stored))
         add_disclosed_digests(member.value, digests);
+}
+
+Json drop_unneeded_fallbacks(Json values, const Json& rows) {
+    const auto paths = loose::list_texts(rows, "members");
+    const auto fallbacks = loose::list_texts(rows, "fallbacks");
+    for (std::size_t i = 1; i < paths.size(); ++i)
+        if (std::ranges::count(fallbacks, paths[i]) > 0 && values.find(paths[i - 1]) != nullptr &&
+            values.find(paths[i]) != nullptr)
+            values.erase(paths[i]);
+    return values;
 }
 
 }  // namespace
@@ -139,7 +150,8 @@ ShownContent DeclaredCertificate::show(const Json& issued, const SourceRecords& 
         const auto paths = loose::list_texts(*rows, "members");
         Json::Array shown;
         for (const auto& key : list_linked_rows(issued))
-            shown.push_back(show_record(key, paths, records, content));
+            shown.push_back(
+                drop_unneeded_fallbacks(show_record(key, paths, records, content), *rows));
         content.values.set(loose::text_or_empty(*rows, "collection"), std::move(shown));
     }
     return content;

@@ -63,9 +63,16 @@ export class CertificateWording {
   }
 
   private describeLinked(rows: LinkedRows, shown: unknown): ShownRow {
-    const columns = rows.members.map((path) => resolveShown(kindOfRows(this.kind, rows), path));
-    const writeCells = (row: unknown): string[] =>
-      rows.members.map((path, at) => this.write(placeOf(columns[at]), partOf(row, path)));
+    const resolve = (path: string): ShownMember => resolveShown(kindOfRows(this.kind, rows), path);
+    const isFallback = (path: string): boolean => textsIn(rows.fallbacks).includes(path);
+    const paths = rows.members.filter((path) => !isFallback(path));
+    const columns = paths.map(resolve);
+    const writeCell = (row: unknown, path: string): string => {
+      const next = rows.members[rows.members.indexOf(path) + 1];
+      const shownPath = partOf(row, path) === undefined && isFallback(next) ? next : path;
+      return this.write(placeOf(resolve(shownPath)), partOf(row, shownPath));
+    };
+    const writeCells = (row: unknown): string[] => paths.map((path) => writeCell(row, path));
     return {
       label: this.findLabel(rows.collection) ?? inWords(rows.collection),
       table: [columns.map((one) => this.labelMember(one)), ...[shown].flat().map(writeCells)],
