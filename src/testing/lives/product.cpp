@@ -124,6 +124,13 @@ void Product::create_tools() const {
     for (const Json& record : {second, first})
         require_accepted(
             submit({"alice", "alpha", ""}, "create_tool", Json::object({{"record", record}})));
+    if (!declared_.has_search) return;
+    for (const auto& [tool, visitor] : {std::pair{"T1", kPartialUser}, {"T2", "alice"}}) {
+        const auto record =
+            Json::object({{"id", tool}, {"tool", tool}, {"visitor", node_.user(visitor).wallet()}});
+        require_accepted(
+            submit({"alice", "alpha", ""}, "create_visit", Json::object({{"record", record}})));
+    }
 }
 
 std::int64_t Product::request_height() const {

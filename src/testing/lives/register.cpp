@@ -135,8 +135,10 @@ Register draw_register(const Dice& dice, const std::set<std::string>& omitted,
     if (drawn.has_private && has("read rights", drawn.has_paths ? 80 : 40)) {
         add_read_rights(dice, has("trainee", 60), drawn);
         drawn.opens_whole_rows = has("whole rows", 40);
+        drawn.hides_history = has("without history", 40);
     }
     drawn.has_extras = drawn.has_read_rights && has("extras", 0);
+    drawn.has_search = drawn.has_extras && has("search", 60);
     if (drawn.limits_cashier())
         drawn.column("tool").is_for_cashier =
             std::ranges::any_of(drawn.columns, &Column::is_for_cashier);

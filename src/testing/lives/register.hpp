@@ -93,6 +93,8 @@ struct Register {
     /// North.  Without extras, the cashier can change `tool`, but keeps off the serial 2.
     bool has_paths = false;
     bool opens_whole_rows = false;  // the right of the inspector names no columns
+    bool hides_history = false;     // the rights of the inspector open only present values
+    bool has_search = false;        // with extras, the inspector reads the tools that he visits
     /// Items have a private file, and tools a private title.  The model knows neither, so only the
     /// test of two worlds asks for them.
     bool has_extras = false;

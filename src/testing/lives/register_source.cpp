@@ -18,7 +18,15 @@ constexpr const char* kDerivedOfTools =
 
 constexpr const char* kExtrasOfTools = R"(    maker: private string(1..40);
     site: private string(1..40);
-    read maker by inspector if site == "North";
+    read maker by inspector {};
+)";
+
+constexpr const char* kVisits = R"(collection visits {
+    key id: string(1..20);
+    tool: ref tools;
+    visitor: wallet;
+    create by clerk;
+}
 )";
 
 constexpr const char* kSteps = R"(    step stage from "applied" to "granted" by judge{};
@@ -66,13 +74,21 @@ std::string write_partial_rights(const Register& declared) {
     if (!of_trainee.empty())
         text += fmt::format("    read {} by trainee;\n", fmt::join(of_trainee, ", "));
     if (declared.opens_whole_rows) of_inspector.clear();
-    if (declared.has_read_rights)
-        text += fmt::format("    read {} by inspector if district == \"passed\";\n",
-                            fmt::join(of_inspector, ", "));
+    const auto inspects =
+        fmt::format("    read {} by inspector{} if", fmt::join(of_inspector, ", "),
+                    declared.hides_history ? " without history" : "");
+    if (declared.has_read_rights) text += inspects + " district == \"passed\";\n";
     if (declared.has_read_rights && declared.has_paths)
-        text += fmt::format("    read {} by inspector if tool.{};\n", fmt::join(of_inspector, ", "),
+        text += fmt::format("{} tool.{};\n", inspects,
                             declared.has_extras ? R"(site == "North")" : R"(serial == "1")");
     return text;
+}
+
+std::string write_extras_of_tools(const Register& declared) {
+    if (!declared.has_extras) return {};
+    return fmt::format(kExtrasOfTools, declared.has_search
+                                           ? "if exists(visits by tool where visitor == caller)"
+                                           : R"(if site == "North")");
 }
 
 std::string write_items(const Register& declared) {
@@ -137,7 +153,8 @@ std::string write_source(const Register& declared) {
                             "{}{}    create, update by clerk;\n}}\n",
                             declared.has_extras ? R"( title "{maker}")" : "",
                             declared.has_derived ? kDerivedOfTools : "",
-                            declared.has_extras ? kExtrasOfTools : "");
+                            write_extras_of_tools(declared));
+    if (declared.has_search) text += kVisits;
     if (declared.is_owned)
         text += fmt::format(
             "action hand_over(id: ref items, to: organisation) by clerk gas 650_000 {{\n"

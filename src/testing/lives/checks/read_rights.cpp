@@ -21,6 +21,13 @@ bool has_moved(const std::vector<Version>& versions, const Column& column) {
            });
 }
 
+/// A cell without a value has nothing to hide.
+bool has_secret(const Version& record, const Cell& cell) {
+    return !cell.secret || std::ranges::any_of(record.cells, [&](const auto& one) {
+        return one.second.secret == cell.secret;
+    });
+}
+
 bool has_inspected_tool(const Model& model, const Version& record) {
     if (!model.declared.has_paths) return false;
     const auto tool = record.cell("tool").text;
@@ -58,6 +65,8 @@ Expected expect_reading(const Model& model, const std::string& key, std::size_t 
         !std::ranges::all_of(versions.subspan(version), &Version::exists))
         return Expected::refused;
     const bool is_inspected =
+        (!model.declared.hides_history ||
+         has_secret(versions.back(), versions[version].cell(column.id))) &&
         (model.declared.opens_whole_rows || column.opening == Opening::inspector) &&
         (versions.back().cell("district").show() == "passed" ||
          has_inspected_tool(model, versions.back()));

@@ -375,6 +375,11 @@ Questions ask_published(const Subject& subject, const Endpoint& endpoint) {
     return questions;
 }
 
+/// No view publishes the private file.
+Questions ask_pictures(const Subject& /*subject*/, const Endpoint& /*endpoint*/) {
+    return {{"/published/items/linked/" + std::string(64, 'a')}};
+}
+
 /// The key is taken in both worlds, and each person is in only one of them.
 Questions send_guesses(const Subject& subject, const Endpoint& endpoint) {
     const auto& model = subject.world.model;
@@ -457,6 +462,7 @@ std::vector<Topic> list_topics() {
         {success, delete_hidden_record, {"DELETE /v1/tables/{table}/{key}"}, Asker::clerk_account},
         {success, call_with_guess, {"/v1/actions/{name}"}, Asker::clerk_account},
         {success, ask_published, {"GET /published/{table}/{view}"}, Asker::stranger},
+        {refusal, ask_pictures, {"/published/{table}/{view}/{picture}"}, Asker::stranger},
         {success, send_guesses, {"POST /published/{table}/{view}"}, Asker::stranger},
         {success, ask_list, {"/v1/records/{collection}", "/v1/totals/{collection}",
             "/v1/keys/{collection}"}},
