@@ -17,7 +17,7 @@ jot_module(statement_files
     TESTS_USE test_node http)
 jot_module(design
     USES base text sheets contract lang api client tables registers templates
-    TESTS_USE workbench test_node)
+    TESTS_USE workbench test_node sim)
 jot_module(certificates
     USES base jose text archive contract registers ledger api store client os
     TESTS_USE lang chain testnet test_node

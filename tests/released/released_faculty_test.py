@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from harness import ENV, JOTCHAIN, Node, jotchain, wait_for, wait_until_idle
+from harness import ENV, JOTCHAIN, TESTS, Node, jotchain, wait_for, wait_until_idle
 from jotchain import RefusedError
 from key_limits import list_key_sizes
 from laboratories import sign_in
@@ -99,3 +99,43 @@ def test_status_names_the_faulty_version_and_the_next_one_takes_an_emptied_grade
         teacher.update("results", OPEN_RESULT, {"state": "final"})
     node.cli("submit", "--final", "cancel_enrolment", f"result={OPEN_RESULT}")
     assert OPEN_RESULT not in node.records("results") and read_grades(node, STUDENT) == grades
+
+
+def test_the_upgrade_keeps_the_credits_unless_a_course_has_counted_twice(recorded: Recorded) -> None:
+    node, facts = recorded
+    wait_until_readable(node.start("--alone"), "results")
+
+    def read_credits() -> list[str]:
+        return node.cli("export", "students", "--columns", "id,credits").splitlines()[1:]
+
+    node.cli("submit", "--final", "allow_resit", 'result=["C1","S2",1]')
+    sign_in(node, FIRST).update("results", '["C1","S2",2]', {"grade": "2.0", "state": "final"})
+    assert read_credits() == ["S1,11", "S2,12", "S3,5"]
+    assert "--protocol-version 4" in node.cli("contract", "upgrade", code=1)
+    node.cli("network", "params", "--protocol-version", 4, "--yes")
+    wait_for("the switch", lambda: node.get("/v1/network")["protocol_version"] == 4, 240)
+    node.cli("contract", "upgrade")
+    assert "no newer version" in node.cli("contract", "upgrade")
+    wait_until_readable(node, "results")
+    assert read_credits() == ["S1,11", "S2,6", "S3,5"]
+
+    # The open result of the old term stays with its teacher, and a new term changes no credits that were earned.
+    node.cli("submit", "--final", "begin_term", "name=Summer")
+    node.cli("submit", "--final", "offer_course", "course=C1", "credits=9", f"teacher={SECOND.id}")
+    node.cli("submit", "--final", "enrol_student", "course=C1", "student=S3")
+    teacher = sign_in(node, SECOND)
+    teacher.update("results", OPEN_RESULT, {"state": "final"})
+    teacher.update("results", '["C1","S3",1]', {"grade": "1.0", "state": "final"})
+    assert read_credits() == ["S1,15", "S2,6", "S3,14"]
+    assert [row["key"] for row in sign_in(node, FIRST).records("students", private=True)] == ["S1", "S2"]
+    node.cli("submit", "--final", TESTS / "contracts/four_calls.json")
+    node.cli("contract", "verify", "faculty")
+
+    made = run_certificate_script("certify", node.api, node.home / "wallet.jwe", "students", "S1")
+    wait_until_idle([node])
+    node.cli("site", "site", "--no-record")
+    assert contains(run_certificate_script("show", "."), facts["transcript"])
+    pathlib.Path("certificate.json").write_text(json.dumps(made))
+    shown = run_certificate_script("show", ".")
+    assert shown["verdict"] == "genuine", shown
+    assert shown["derived"] == {"credits": 15, "average": "2.10", "weighted_average": "2.03"}, shown

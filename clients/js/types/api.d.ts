@@ -415,7 +415,7 @@ export interface components {
              * @description `correct` makes only the corrections that each edit includes. HTTP.md describes the others.
              * @enum {string}
              */
-            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone" | "set_group";
+            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone" | "set_group" | "upgrade_template";
             collection: string;
             /** @description The one that changes. */
             member?: string;
@@ -1182,6 +1182,11 @@ export interface components {
             }[];
             /** @description Sentences that tell the admins if a contract of the network has a known fault. */
             contract_notices?: string[];
+            /** @description The contracts that can get the next version of their template, with protocol version 4. */
+            contract_upgrades?: {
+                contract: string;
+                notice: string;
+            }[];
             protocol_version: number;
             params: components["schemas"]["NetworkParams"];
             magnet: string;
@@ -1552,6 +1557,8 @@ export interface components {
             columns: string[];
             /** @description The conditions have the form of those of a view. */
             where: components["schemas"]["RegisterCondition"][];
+            /** @description It opens no earlier values. */
+            without_history?: boolean;
         };
         /** @description Only an update has `columns`. Only a step has `column`, `from`, `to`, `roles` and `label`. */
         WritingRight: {
@@ -2006,12 +2013,15 @@ export interface components {
             order: string[];
             /** @description Those that have a label or a comment. */
             arguments: components["schemas"]["RegisterArgument"][];
+            prominence: components["schemas"]["RegisterProminence"];
         };
         RegisterArgument: {
             path: string;
             label: string;
             comment: string;
             choices: components["schemas"]["RegisterChoice"][];
+            /** @description TABLE.COLUMN, or empty. A person chooses one of the rows of that table that refer to the record of the call, and the argument gets its value. */
+            offered_column: string;
         };
         RegisterCertificate: {
             title: string;
@@ -2030,6 +2040,8 @@ export interface components {
             shown: string[];
             where: components["schemas"]["RegisterCondition"][];
             formulas: string;
+            /** @description Each of these paths is shown only if the one before it has no value. */
+            fallbacks: string[];
         };
         RegisterCheck: {
             source: string;
@@ -2097,12 +2109,13 @@ export interface components {
             /** @description Those of its type, and other values that have a label. */
             choices: components["schemas"]["RegisterChoice"][];
             parts: components["schemas"]["RegisterColumn"][];
+            prominence: components["schemas"]["RegisterProminence"];
         };
         /** @description It compares the column `member` with `value`, `variable` or `other`. With `some` and `none`, it searches `collection`. */
         RegisterCondition: {
             member?: string;
             /** @enum {string} */
-            op: "eq" | "ne" | "lt" | "le" | "gt" | "ge" | "in" | "empty" | "refers" | "some" | "none" | "invalid";
+            op: "eq" | "ne" | "lt" | "le" | "gt" | "ge" | "in" | "empty" | "refers" | "revoked" | "some" | "none" | "invalid";
             value?: unknown;
             /** @enum {string} */
             variable?: "today" | "now" | "caller" | "organisation" | "invalid";
@@ -2165,9 +2178,21 @@ export interface components {
             condition: string;
             needs_reason: boolean;
             needs_own_key: boolean;
+            /** @description A reading right opens no earlier values. */
+            without_history?: boolean;
             /** @description Without it, the right covers all. */
             columns?: string[];
         };
+        /**
+         * Format: binary
+         * @description A file in the format PNG, JPEG or WebP.
+         */
+        Picture: string;
+        /**
+         * @description How much the web application shows of a table, a column or an action.
+         * @enum {string}
+         */
+        RegisterProminence: "usual" | "main" | "technical" | "programs";
         /** @description Without `update` and `steps`, the action `update` has one right for all columns. */
         RegisterRights: {
             read: components["schemas"]["RegisterRight"][];
@@ -2214,6 +2239,7 @@ export interface components {
             /** @description The name of one record. */
             singular: string;
             singular_label: string;
+            prominence: components["schemas"]["RegisterProminence"];
             /** @description The name of the group of tables in which it stands. */
             menu_group?: string;
             /** @description No record has other columns, and its actions are generated. */
@@ -2256,6 +2282,8 @@ export interface components {
             /** @description The columns that a node may show to anybody. */
             published: string[];
             attention: boolean;
+            /** @description For whom it is meant. Without any, it is for everyone. They are no right. */
+            roles: string[];
         };
         /** @description The list of contracts leaves out `source`. */
         RegisteredContract: {
@@ -3347,6 +3375,8 @@ export type RegisterList = components['schemas']['RegisterList'];
 export type RegisterMessage = components['schemas']['RegisterMessage'];
 export type RegisterRequest = components['schemas']['RegisterRequest'];
 export type RegisterRight = components['schemas']['RegisterRight'];
+export type Picture = components['schemas']['Picture'];
+export type RegisterProminence = components['schemas']['RegisterProminence'];
 export type RegisterRights = components['schemas']['RegisterRights'];
 export type RegisterSignOff = components['schemas']['RegisterSignOff'];
 export type RegisterState = components['schemas']['RegisterState'];

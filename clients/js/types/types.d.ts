@@ -647,6 +647,8 @@ export interface LinkedRows {
     keys: string[];
     members: string[];
     formulas: string;
+    /** Each of these `members` is shown only if the one before it has no value. */
+    fallbacks?: string[];
 }
 /** Says which values a declared certificate shows. */
 export interface ShownSelection {

@@ -216,18 +216,21 @@ struct SetGroup {
     std::string name;  // of the group of tables; empty for none
 };
 
-/// Makes a version that has only the corrections of corrections.hpp.
+/// Makes a version that has only the corrections of upgrading/corrections.hpp.
 struct NoChange {};
 
-using Change =
-    std::variant<NoChange, AddColumn, RenameColumn, RemoveColumn, ConvertColumn, SetLength,
-                 SetRequired, SetFormula, AddChoices, RenameChoice, ColourChoice, RetireChoice,
-                 SetFirstState, AddCheck, RemoveCheck, AddSignOff, SetCertificate, AddView,
-                 PublishView, RemoveView, SetForm, RemoveForm, SetRight, SetStep, RemoveStep,
-                 AddTable, CloseTable, CloseAllTables, RemoveTable, SetTimeZone, SetGroup>;
+/// See upgrading/template_upgrade.hpp.
+struct UpgradeTemplate {};
+
+using Change = std::variant<NoChange, AddColumn, RenameColumn, RemoveColumn, ConvertColumn,
+                            SetLength, SetRequired, SetFormula, AddChoices, RenameChoice,
+                            ColourChoice, RetireChoice, SetFirstState, AddCheck, RemoveCheck,
+                            AddSignOff, SetCertificate, AddView, PublishView, RemoveView, SetForm,
+                            RemoveForm, SetRight, SetStep, RemoveStep, AddTable, CloseTable,
+                            CloseAllTables, RemoveTable, SetTimeZone, SetGroup, UpgradeTemplate>;
 
 struct Edit {
-    std::string table;  // NoChange and SetTimeZone need none
+    std::string table;  // NoChange, SetTimeZone and UpgradeTemplate need none
     Change change;
 };
 

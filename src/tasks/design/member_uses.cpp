@@ -14,11 +14,6 @@ namespace design {
 
 namespace {
 
-/// Whether this is the bracket of `exists(loans by …)` or `exists(loans where …)` in a view.
-bool begins_row_search(const SourceText& text, std::size_t index) {
-    return text.is(index, "(") && (text.is(index + 2, "by") || text.is(index + 2, "where"));
-}
-
 /// Returns the collection to which a member refers, or an empty text.
 std::string find_reference_target(const SourceText& text, const std::string& collection,
                                   const std::string& member) {
@@ -92,11 +87,22 @@ class UseRenamer {
             const auto word = text_.is(item.first, "check") ? item.first : text_.find(item, "if");
             const bool follows = renaming_.changes_programs || text_.is(item.first, "read");
             if (word != item.first && (word == 0 || !follows)) continue;
-            rename_in_paths(owner, {word + 1, item.last});
-            if (is_own)
-                rename_in_condition({word + 1, item.last},
-                                    word != item.first && lang::is_caller_value(renaming_.from));
+            rename_in_right(owner, {word + 1, item.last},
+                            word != item.first && lang::is_caller_value(renaming_.from));
         }
+    }
+
+    /// The names in a search are those of the searched collection.
+    void rename_in_right(const std::string& collection, TokenRange range, bool may_mean_caller) {
+        auto end = range.first;
+        while (end < range.last && !begins_row_search(text_, end)) ++end;
+        rename_in_paths(collection, {range.first, end});
+        if (collection == renaming_.collection)
+            rename_in_condition({range.first, end}, may_mean_caller);
+        if (end == range.last) return;
+        const auto bracket = text_.find_partner(end);
+        rename_in_right(text_.at(end + 1).text, {end + 3, bracket}, may_mean_caller);
+        rename_in_right(collection, {bracket + 1, range.last}, may_mean_caller);
     }
 
     /// The declaration of a member names others in its readers, its formula and as its successor.
@@ -148,6 +154,11 @@ class UseRenamer {
     void rename_in_certificate(TokenRange certificate) {
         const auto& certified = text_.at(certificate.first + 3).text;
         for (const auto [first, last] : text_.list_items(certificate)) {
+            if (text_.is(first, "read")) {
+                if (const auto word = text_.find({first, last}, "if"); word != 0)
+                    rename_in_right(certified, {word + 1, last}, false);
+                continue;
+            }
             const bool has_rows = text_.is(first, "show") && text_.is(first + 2, "by");
             const auto& source = has_rows ? text_.at(first + 1).text : certified;
             if (source == renaming_.collection && !text_.is(first, "issue"))
@@ -228,6 +239,10 @@ class UseRenamer {
 };
 
 }  // namespace
+
+bool begins_row_search(const SourceText& text, std::size_t index) {
+    return text.is(index, "(") && (text.is(index + 2, "by") || text.is(index + 2, "where"));
+}
 
 std::size_t find_member_name(const SourceText& text, TokenRange item) {
     for (const char* sign : {":", "?", "="})

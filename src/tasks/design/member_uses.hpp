@@ -18,6 +18,9 @@ struct Renaming {
     bool changes_programs = true;
 };
 
+/// Whether this is the bracket of `exists(loans by …)` or `exists(loans where …)`.
+bool begins_row_search(const SourceText& text, std::size_t index);
+
 /// Returns the name of the member that a statement of a collection declares, or 0.
 std::size_t find_member_name(const SourceText& text, TokenRange item);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/service.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <utility>
@@ -13,13 +14,13 @@
 #include "client/contracts/upload_plan.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
-#include "design/corrections.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/json/design_json.hpp"
 #include "design/json/edit_json.hpp"
 #include "design/partition.hpp"
 #include "design/second_workbook/extension.hpp"
 #include "design/source_edits.hpp"
+#include "design/upgrading/corrections.hpp"
 #include "lang/parser.hpp"
 #include "lang/registers/reasons.hpp"
 #include "lang/registers/signed_writes.hpp"
@@ -198,7 +199,8 @@ api::Response answer_template(const tables::TableCall& call, const Json& name,
     if (found == nullptr || found->sources.size() != 1) return refuse_design_body("a DesignSource");
     const auto tick = start_time_limit(call);
     const auto zone = registers::choose_utc_offset(client::request_registers(call.node), {});
-    const auto& file = found->sources.front();
+    const auto& file =
+        found->choose_sources(std::max(client::request_generation(call.node), 3)).front();
     const auto source = client::compile_template(file.path, file.text, zone, lang::kGeneration);
     return api::json_response(
         Json::object({{"compiled", compile_draft(call.node, source.text, options, tick)}}));

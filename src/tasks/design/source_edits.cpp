@@ -18,6 +18,7 @@
 #include "design/rights/right_edits.hpp"
 #include "design/rule_edits.hpp"
 #include "design/text_length.hpp"
+#include "design/upgrading/template_upgrade.hpp"
 #include "design/zone_declaration.hpp"
 #include "lang/compiler.hpp"
 
@@ -32,6 +33,9 @@ class ChangeWriter {
         : source_{source}, table_{table} {}
 
     std::string operator()(const NoChange& /*change*/) const { return source_; }
+    std::string operator()(const UpgradeTemplate& /*change*/) const {
+        return upgrade_template(source_);
+    }
     std::string operator()(const SetTimeZone& change) const {
         return declare_time_zone(source_, change.name);
     }

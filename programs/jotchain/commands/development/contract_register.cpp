@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "programs/jotchain/commands/development/contract_register.hpp"
+
 #include <algorithm>
 #include <filesystem>
 #include <optional>
@@ -219,9 +221,8 @@ Source compile_file_or_template(const std::string& name, const cli::CommonOption
         generation);
 }
 
-void register_contract(const ContractRegisterOptions& options) {
+void register_source(const ContractRegisterOptions& options, const Source& source) {
     const auto& common = options.common;
-    const auto source = compile_file_or_template(options.file, common);
     const auto& node = common.node();
     const auto parts = compile_register_parts(node, source);
     for (const auto& part : parts) {
@@ -242,6 +243,10 @@ void register_contract(const ContractRegisterOptions& options) {
 }
 
 }  // namespace
+
+void register_next_version(const cli::CommonOptions& common, const Source& source) {
+    register_source({common, source.file}, source);
+}
 
 void add_contract_register(cli::CommandLine& line) {
     auto& command = line.add(
@@ -266,7 +271,9 @@ void add_contract_register(cli::CommandLine& line) {
     command.add_flag("--other-readers", options.has_other_readers,
                      "register it although your wallet or the node's cannot get all its roles");
     add_common_options(command, options.common, {.node = true, .wallet = true});
-    command.set_action([&options] { register_contract(options); });
+    command.set_action([&options] {
+        register_source(options, compile_file_or_template(options.file, options.common));
+    });
 }
 
 }  // namespace programs

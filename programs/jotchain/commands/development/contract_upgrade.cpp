@@ -9,10 +9,15 @@
 #include "client/client.hpp"
 #include "client/contracts/function_registration.hpp"
 #include "client/errors.hpp"
+#include "client/lists/collections.hpp"
 #include "client/node.hpp"
 #include "contracts.hpp"
+#include "design/source_edits.hpp"
+#include "lang/compiler.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/development/contract_register.hpp"
 #include "programs/jotchain/commands/development/register_functions.hpp"
+#include "templates/adaptations.hpp"
 #include "templates/catalog.hpp"
 
 namespace programs {
@@ -47,8 +52,39 @@ std::vector<Json> find_newer(const Node& node, const std::vector<Json>& contract
     return is_used ? newer : std::vector<Json>{};
 }
 
+void upgrade_register(const cli::CommonOptions& common, const std::string& name) {
+    const auto& node = common.node();
+    const int generation = request_generation(node);
+    if (generation < 5)
+        throw RefusedError{"The new version of the template " + name +
+                           " needs protocol version 4. Upgrade all nodes, and switch with "
+                           "`jotchain network params --protocol-version 4`."};
+    const design::Edit edit{{}, design::UpgradeTemplate{}};
+    const auto text =
+        design::edit_source(text_of(node.get("/v1/contracts/" + name), "source"), {&edit, 1});
+    register_next_version(common, {name + ".jot", text, lang::compile(text, generation).value()});
+}
+
+/// Returns false if the network has no register whose template can be upgraded.
+bool upgrade_registers(const cli::CommonOptions& common) {
+    bool has_one = false;
+    for (const auto& contract : request_registers(common.node())) {
+        const auto* origin = templates::find_built_in(contract->name);
+        if (contract->is_retired || origin == nullptr || !origin->upgrade) continue;
+        has_one = true;
+        if (templates::find_upgradable(contract->name, contract->functions) != nullptr)
+            upgrade_register(common, contract->name);
+        else if (common.json)
+            print_json(Json::object({{"applied", true}}));
+        else
+            print("This program has no newer version of the register " + contract->name + '.');
+    }
+    return has_one;
+}
+
 void upgrade_contracts(const cli::CommonOptions& common) {
     const auto& node = common.node();
+    if (upgrade_registers(common)) return;
     // In another network, functions with the same names are not ours.
     for (const auto& name : templates::find_built_in(templates::kDefaultName)->recognised_by)
         if (!node.find("/v1/state/functions/" + name))
@@ -72,9 +108,11 @@ void add_contract_upgrade(cli::CommandLine& line) {
     auto& command = line.add(
         {.name = "contract upgrade",
          .summary = "Give the network the built-in contracts of this program.",
-         .details = "Only admins can do this. The command registers the functions that are new or "
-                    "corrected. All records stay, and so do functions that admins have replaced "
-                    "or retired. If it is interrupted, run it again.",
+         .details =
+             "Only admins can do this. The command registers the functions that are new or "
+             "corrected. All records stay, and so do functions that admins have replaced "
+             "or retired. A register of the template faculty gets its next version, with all "
+             "that was added in the web application. If it is interrupted, run it again.",
          .example = "jotchain contract upgrade"});
     auto& common = command.make_options<cli::CommonOptions>();
     add_common_options(command, common, {.node = true, .wallet = true});

@@ -157,6 +157,15 @@ std::string describe_inherited_faults(const registers::Register& contract,
     return name_faulty_version(contract, text);
 }
 
+std::vector<Notice> list_template_upgrades(const ledger::State& state) {
+    std::vector<Notice> notices;
+    for (const auto& contract : registers::list_registers(state))
+        if (const auto* origin = templates::find_upgradable(contract->name, contract->functions);
+            origin != nullptr && !contract->is_retired)
+            notices.emplace_back(origin->upgrade.value().notice, contract->name);
+    return notices;
+}
+
 std::vector<Notice> list_rights_notices(const ledger::State& state) {
     std::vector<Notice> notices;
     for (const auto& contract : registers::list_registers(state)) {

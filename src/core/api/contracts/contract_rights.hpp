@@ -29,10 +29,14 @@ std::string describe_inherited_faults(const registers::Register& contract,
 
 struct Notice {
     std::string text;
-    std::string contract = {};  // if the notice is about the faults of a registered one
+    std::string contract = {};  // if the notice is about a registered one
 };
 
 /// Returns a notice for each registered contract with such faults, and one for unguarded roles.
 std::vector<Notice> list_rights_notices(const ledger::State& state);
+
+/// Returns a notice for each contract that can get the next version of its template.  That needs
+/// protocol version 4.
+std::vector<Notice> list_template_upgrades(const ledger::State& state);
 
 }  // namespace api

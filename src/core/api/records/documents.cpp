@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "api/access/role_advice.hpp"
+#include "api/contracts/contract_rights.hpp"
 #include "api/functions/functions.hpp"
 #include "api/records/lost.hpp"
 #include "api/records/old_blocks.hpp"
@@ -258,7 +259,11 @@ Json network_document(const engine::View& view, const NodeInfo& info) {
         if (!contract.empty())
             faults.push_back(Json::object({{"contract", contract}, {"notice", text}}));
     }
+    Json::Array upgrades;
+    for (const auto& [text, contract] : list_template_upgrades(view.tip->state))
+        upgrades.push_back(Json::object({{"contract", contract}, {"notice", text}}));
     return Json::object({{"contract_notices", std::move(notices)},
+                         {"contract_upgrades", std::move(upgrades)},
                          {"contract_faults", std::move(faults)},
                          {"unguarded_roles", Json::Array(unguarded.begin(), unguarded.end())},
                          {"difficulty", view.tip->header().difficulty},

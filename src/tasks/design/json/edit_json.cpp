@@ -135,6 +135,7 @@ Change choose_change(const std::string& verb, const EditRequest& asked) {
     if (verb == "set_certificate")
         return SetCertificate{value, asked.columns, asked.roles, asked.where, column};
     if (verb == "set_first_state") return SetFirstState{column, value};
+    if (verb == "upgrade_template") return UpgradeTemplate{};
     if (verb == "set_group") return SetGroup{value};
     if (verb == "set_length") return SetLength{column, asked.type.characters};
     if (verb == "set_step") return SetStep{asked.transition, asked.roles, label, asked.reason};

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <set>
 
-#include "design/corrections.hpp"
 #include "design/file_survey.hpp"
 #include "design/member_uses.hpp"
 #include "design/rights/certificate_edits.hpp"
+#include "design/upgrading/corrections.hpp"
 #include "lang/registers/generated_actions.hpp"
 #include "registers/table.hpp"
 

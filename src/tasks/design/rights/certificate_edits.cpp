@@ -38,7 +38,12 @@ std::string write_certificate(const EditedCollection& edited, const std::string&
                             write_conditions(edited, change.where, ConditionUse::other));
     if (!change.until.empty())
         text += fmt::format("    until {};\n", edited.describe(change.until).name);
-    return text + fmt::format("    issue by {};\n}}", fmt::join(roles, ", "));
+    text += fmt::format("    issue by {};\n", fmt::join(roles, ", "));
+    if (const auto old = find_certificate(edited))
+        for (const auto item : edited.text().list_items(*old))
+            if (edited.text().is(item.first, "read"))
+                text += "    " + edited.text().spell(item) + '\n';
+    return text + '}';
 }
 
 }  // namespace

@@ -201,16 +201,23 @@ void give_update(RightList& rights, const std::string& role, const NameList& col
     auto own = rights;
     std::erase_if(own,
                   [&](auto& one) { return one.verb != "update" || !is_listed(one.roles, role); });
-    auto right =
-        own.empty() ? copy_for_role(rights, copy_usual_right(rights, "update"), role) : own.front();
+    if (own.empty()) own = {copy_for_role(rights, copy_usual_right(rights, "update"), role)};
+    // Rights with the same columns can differ in their conditions, and change together.
+    const auto& first = own.front();
     for (const auto& other : own)
-        if (other.condition != right.condition || other.needs_reason != right.needs_reason ||
-            other.needs_own_key != right.needs_own_key)
+        if ((other.condition != first.condition && other.columns != first.columns) ||
+            other.needs_reason != first.needs_reason || other.needs_own_key != first.needs_own_key)
             refuse_several_rights();
-    right.roles = {role};
-    right.columns = columns;
     remove_listed(rights, "update", &WrittenRight::roles, role);
-    merge_right(rights, std::move(right));
+    for (auto& right : own) {
+        right.roles = {role};
+        right.columns = columns;
+        if (std::ranges::none_of(rights, [&](const WrittenRight& one) {
+                return one.verb == "update" && one.condition == right.condition &&
+                       is_listed(one.roles, role);
+            }))
+            merge_right(rights, std::move(right));
+    }
 }
 
 void check_readers(const NameList& roles) {

@@ -50,13 +50,16 @@ class RightReader {
             if (word == "owner") right.is_for_any_owner = true;
             if (word == "key") right.needs_own_key = true;
             if (word == "reason") right.needs_reason = true;
+            if (word == "history") right.is_without_history = true;
             if (word == "label") right.label = take();
         }
         if (next_ < item_.last) right.condition = text_.spell({next_, item_.last - 1});
         for (; next_ < item_.last; ++next_)
-            if (const auto* member = find_rules(text_.at(next_).text);
-                member != nullptr && text_.at(next_).kind == lang::Token::Kind::name &&
-                !text_.is(next_ - 1, "."))
+            if (begins_row_search(text_, next_))
+                next_ = text_.find_partner(next_);
+            else if (const auto* member = find_rules(text_.at(next_).text);
+                     member != nullptr && text_.at(next_).kind == lang::Token::Kind::name &&
+                     !text_.is(next_ - 1, "."))
                 right.tested.push_back(member->name);
     }
 
@@ -120,6 +123,7 @@ std::string write_right_head(const RightList& rights) {
     if (right.is_for_any_owner) text += " for any owner";
     if (right.needs_own_key) text += " with own key";
     if (right.needs_reason && listed != "create") text += " with reason";
+    if (right.is_without_history) text += " without history";
     if (!right.label.empty()) text += " label " + base::quote_json(right.label);
     return text;
 }

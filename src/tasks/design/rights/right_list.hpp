@@ -23,6 +23,7 @@ struct WrittenRight {
     bool is_for_any_owner = false;
     bool needs_own_key = false;
     bool needs_reason = false;
+    bool is_without_history = false;
     std::string label = {};
     std::string condition = {};            // all that follows `if`
     std::vector<std::string> tested = {};  // the members in the condition

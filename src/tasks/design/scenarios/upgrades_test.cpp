@@ -15,9 +15,9 @@
 #include "client/client.hpp"
 #include "client/contracts/contract_registration.hpp"
 #include "client/errors.hpp"
-#include "design/corrections.hpp"
 #include "design/json/edit_json.hpp"
 #include "design/source_edits.hpp"
+#include "design/upgrading/corrections.hpp"
 #include "lang/description.hpp"
 #include "registers/parser/parser.hpp"
 #include "templates/adaptations.hpp"
@@ -61,7 +61,7 @@ TEST(Upgrades, the_corrections_of_a_template_give_its_present_source) {
     };
     for (const std::string name : {"faculty", "membership"}) {
         const auto old = read_template_of_0_6_0(name);
-        const std::string present{templates::find_built_in(name)->sources.front().text};
+        const std::string present{templates::find_built_in(name)->choose_sources(4).front().text};
         EXPECT_EQ(strip_tests(correct_source(old).source), strip_tests(present));
         EXPECT_THAT(correct_source(present).sentences, testing::IsEmpty());
         EXPECT_THAT(correct_source(old, 2).sentences, testing::IsEmpty());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/corrections.hpp"
+#include "design/upgrading/corrections.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
