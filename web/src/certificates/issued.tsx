@@ -35,7 +35,7 @@ function WithdrawSheet({kind: {place, issued, withdraw}, opened: {key}}: Props):
   );
 }
 
-function StatusNote({kind: {place}, opened}: Props): VNode | null {
+function StatusNote({kind: {place, isForHolder}, opened}: Props): VNode | null {
   const {texts} = place;
   const {value, isOnSite, paper, fault, correction} = opened;
   const {status, replaced_by: successor, withdrawn_by: wallet = "", withdrawn_at: time = 0} = value;
@@ -49,9 +49,9 @@ function StatusNote({kind: {place}, opened}: Props): VNode | null {
         {isOnSite ? texts.notAccepted : texts.stillGenuine}
       </Note>
     );
-  if (status === "outdated") return correction ?? null;
+  if (status === "outdated" || value.isSuperseded) return correction ?? null;
   if (status === "rejected") return <Note kind="bad" title={fault ?? texts.rejected} />;
-  return isOnSite || !paper ? null : (
+  return isOnSite || !paper || isForHolder ? null : (
     <Note kind="good" title={value.replaces ? texts.readyInstead : texts.ready}>
       {texts.handOver}
     </Note>

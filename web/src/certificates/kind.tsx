@@ -12,6 +12,8 @@ export type Status = keyof CommonTexts["states"];
 export type Listed = {
   state: string;
   status: Status;
+  /** It is valid, but the present formulas give other results for its rows. */
+  isSuperseded?: boolean;
   /** The key of the certified record, and its name for people. */
   record: string;
   holder: string;
@@ -50,6 +52,8 @@ export type Kind<R = unknown> = {
   topics: string[];
   /** Returns a collection in which the user may not read a value that the pages need. */
   findHidden(): string | undefined;
+  /** The user only fetches their own certificates. */
+  isForHolder?: boolean;
   /** Whether each organisation has its own certificates, and the user's organisation if so. */
   isOwned?: boolean;
   owner?: string;

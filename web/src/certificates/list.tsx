@@ -54,7 +54,19 @@ function listColumns({place, issued, labels, sorts}: Kind): Column<Listed>[] {
     {
       title: texts.state,
       sort: "state",
-      cell: ({value}) => <StatusPill status={value.status} texts={texts} />,
+      cell: ({value}) => (
+        <>
+          <StatusPill status={value.status} texts={texts} />
+          {value.isSuperseded && (
+            <>
+              {" "}
+              <span class="pill" data-kind="warn">
+                {texts.toReplace}
+              </span>
+            </>
+          )}
+        </>
+      ),
     },
   ];
 }
@@ -82,7 +94,7 @@ async function searchOutdated(
       ...(kind.hasPublicStatus && {private: false}),
     });
     const listed = await kind.addStatus(page.records);
-    rows.push(...listed.filter(({value}) => value.status === "outdated"));
+    rows.push(...listed.filter(({value}) => value.status === "outdated" || value.isSuperseded));
     onProgress((checked += page.records.length));
     after = page.next;
   } while (after && rows.length < OUTDATED_SHOWN);
@@ -169,6 +181,13 @@ export function CertificatePages({kind, args}: {kind: Kind; args: string[]}): VN
   if (kind.findHidden()) return <Locked kind={kind} />;
   const view = VIEWS.find((name) => name === (args[0] || "all"));
   if (!view) return <IssuedPage kind={kind} ids={[...new Set(args)]} />;
+  if (kind.isForHolder)
+    return (
+      <>
+        <Heading title={kind.title} />
+        <List kind={kind} state="issued" />
+      </>
+    );
   return (
     <>
       <Heading title={kind.title} under={kind.howToIssue} />

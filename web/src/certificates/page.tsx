@@ -35,6 +35,7 @@ import {
   findHiddenTable,
   findIssuer,
   findLink,
+  isHolder,
   linkToCertified,
   listTopics,
   placeOf,
@@ -118,13 +119,19 @@ function IssuePage({kind, record}: KindProps & {record: string}): VNode {
 }
 
 /** `successor` is what a new certificate would show. */
-type CorrectionProps = KindProps & {id: string; successor: CertifiedContent};
+type CorrectionProps = KindProps & {id: string; successor: CertifiedContent; isValid: boolean};
 
-function Correction({kind, id, successor}: CorrectionProps): VNode {
+function Correction({kind, id, successor, isValid}: CorrectionProps): VNode {
   const obstacle = describeObstacle(kind, successor);
   const replace = !obstacle && mayCall(kind.actions.issue) && (
     <IssueButton place={placeOf(kind)} issue={() => issue(kind, successor, id)} replaces />
   );
+  if (isValid)
+    return (
+      <Note kind="warn" title={t.certified.otherResults} buttons={replace}>
+        {t.certified.staysValid} {obstacle}
+      </Note>
+    );
   return (
     <Note kind="warn" title={t.certified.outdated} buttons={replace}>
       {obstacle || t.certified.changed} {t.certified.siteSaysSo}
@@ -160,14 +167,18 @@ async function open(kind: CertificateKind, ids: string[]): Promise<Opened[]> {
             value: {status, content, record},
           } = row;
           const successor =
-            status === "outdated" ? await draftCertified(client, kind, record) : undefined;
+            status === "outdated" || value.isSuperseded
+              ? await draftCertified(client, kind, record)
+              : undefined;
           const link = findLink(site.value, row);
           return {
             ...row,
             value: {...value, holder: wordingOf(kind).nameRecord(record)},
             title: `${titleOfKind(kind)} ${numberOf(id)}`,
             isOnSite: isPublished(site.value, row),
-            correction: successor && <Correction {...{kind, id, successor}} />,
+            correction: successor && (
+              <Correction {...{kind, id, successor}} isValid={status === "issued"} />
+            ),
             ...(link &&
               content && {
                 aside: <HolderLink link={link} />,
@@ -194,7 +205,8 @@ const describeKind = (kind: CertificateKind): Kind<IssuedRecord> => ({
   certified: kind.collection,
   withdraw: kind.actions.withdraw,
   topics: listTopics(kind),
-  findHidden: () => findHiddenTable(kind),
+  findHidden: () => (isHolder(kind) ? undefined : findHiddenTable(kind)),
+  isForHolder: isHolder(kind),
   isOwned: kind.isOwned,
   owner: findIssuer(kind),
   labels: {holder: singularOf(kind.collection)},
@@ -211,7 +223,7 @@ function KindPages({declared, args}: {declared: CertificateKind; args: string[]}
         {t.certified.signInAsStaff}
       </Locked>
     );
-  if (args[0] === "new" && args.length > 1 && !kind.findHidden())
+  if (args[0] === "new" && args.length > 1 && !findHiddenTable(declared))
     return <IssuePage kind={declared} record={args.slice(1).join("/")} />;
   return <CertificatePages key={declared.members.join()} kind={kind} args={args} />;
 }

@@ -18,7 +18,7 @@ import type {
   Row,
   ShownMember,
 } from "jotchain/types";
-import {mayRead, me, nameOrganisation, network} from "../state/network";
+import {mayCall, mayRead, me, nameOrganisation, network} from "../state/network";
 import {divideForFilters} from "../state/filter_batches";
 import {listAllRecords} from "../state/records";
 import {listReadRules} from "../state/rights";
@@ -27,6 +27,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {listAdmins} from "../widgets/values";
 import type {Listed} from "./kind";
+import {hasOtherResults} from "./results";
 import {type SitePlace, readSiteAt} from "./site";
 
 export type KindProps = {kind: CertificateKind};
@@ -77,6 +78,28 @@ export const findHiddenTable = (kind: CertificateKind): string | undefined =>
 export const mayReadIssued = (kind: CertificateKind): boolean =>
   (!kind.isOwned || !!findIssuer(kind)) && !findHiddenTable(kind);
 
+/** Whether a right opens only some certificates to the user, such as those of their own record. */
+export const isHolder = (kind: CertificateKind): boolean =>
+  !!findHiddenTable(kind) && listReadRules(kind.issued).length > 0;
+
+/** Returns the contents whose results the present formulas would not give for the same rows. */
+async function findSuperseded(
+  kind: CertificateKind,
+  contents: CertifiedContent[],
+): Promise<CertifiedContent[]> {
+  const {rows: present, members} = kind;
+  if (!present || !mayCall(kind.actions.issue)) return [];
+  const older = contents.filter(
+    ({rows}) => rows?.collection === present.collection && rows.formulas !== present.formulas,
+  );
+  const again = await readCertified(
+    client,
+    kind,
+    older.map(({record, rows}) => ({record, members, rows: {...present, keys: rows!.keys}})),
+  );
+  return older.filter(({derived}, index) => hasOtherResults(derived, again[index].derived));
+}
+
 export async function addStatus(
   kind: CertificateKind,
   rows: Row<IssuedRecord>[],
@@ -91,10 +114,13 @@ export async function addStatus(
     readSiteAt(placeOf(kind)),
   ]);
   const contentOf = new Map(issued.map((row, index) => [row, contents[index]]));
+  const superseded = await findSuperseded(kind, contents);
   return rows.map((row) => {
     const content = contentOf.get(row);
     // An older certificate can show a column that the user may not read, and so cannot compare.
-    const isHidden = listShownColumns(kind, row.value).some(isHiddenColumn);
+    const isHidden = isHolder(kind)
+      ? content?.obstacle === "hidden"
+      : listShownColumns(kind, row.value).some(isHiddenColumn);
     const status = !content
       ? "withdrawn"
       : isOutOfDate(isHidden ? {...row.value, shows: []} : row.value, content)
@@ -104,7 +130,8 @@ export async function addStatus(
           : (endOfDay(row.value.expires, kind) ?? Infinity) <= nowSeconds()
             ? "expired"
             : "issued";
-    return {...row, value: {...row.value, status, content, holder: row.value.record}};
+    const isSuperseded = status === "issued" && superseded.includes(content!);
+    return {...row, value: {...row.value, status, isSuperseded, content, holder: row.value.record}};
   });
 }
 
@@ -150,5 +177,8 @@ export const findEqual = (
   {rows}: CertifiedContent,
 ): Row<Certificate> | undefined =>
   issued.find(
-    ({value}) => value.status === "issued" && value.rows?.keys.length === rows?.keys.length,
+    ({value}) =>
+      value.status === "issued" &&
+      !value.isSuperseded &&
+      value.rows?.keys.length === rows?.keys.length,
   );

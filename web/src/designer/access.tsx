@@ -2,9 +2,11 @@
 // Who may write a register, and read its private values.  The admins give roles to organisations
 // and to members outside them.  Only its managers give them to the staff of an organisation.
 import {setRoles} from "jotchain/actions";
+import type {RegisterTable} from "jotchain/api";
 import type {Action} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {nameMember, showOrganisation, sortedMembers} from "../members/common";
+import {listDeclaredCertificates} from "../state/certificates";
 import {hasPrivate, listTableNames} from "../state/descriptions";
 import {isManager, me, members, organisations, status} from "../state/network";
 import {listParts} from "../state/registers";
@@ -18,12 +20,15 @@ export type Roles = {
   sign?: string[];
   erase?: string[];
   hold?: string[];
+  /** Only this node gets these, and no tick gives them to a person. */
+  node?: string[];
 };
 /** The user's ticks, by the right and the id of the party. */
 export type Ticks = Record<string, boolean>;
 
+type Kind = Exclude<keyof Roles, "node">;
 /** A column of the form.  Each writing role has its own. */
-type Right = {kind: keyof Roles; id: string; title: string; roles: string[]};
+type Right = {kind: Kind; id: string; title: string; roles: string[]};
 type Party = {id: string; name: string; hint: string; roles: string[]; isOrganisation?: boolean};
 
 const listRights = (all: Roles): Right[] =>
@@ -73,7 +78,7 @@ const hasAll = (party: Party, roles: string[]): boolean =>
  * write all tables read, and so do signers and this node.  The user's organisation gets a new role.
  */
 function gets(party: Party, right: Right, roles: Roles, ticks: Ticks): boolean {
-  const hasEach = (kind: keyof Roles): boolean =>
+  const hasEach = (kind: Kind): boolean =>
     listRights(roles)
       .filter((one) => one.kind === kind)
       .every((one) => gets(party, one, roles, ticks));
@@ -96,7 +101,10 @@ const listNewRoles = (party: Party, roles: Roles, ticks: Ticks): string[] =>
     ...new Set(
       listRights(roles)
         .filter((right) => gets(party, right, roles, ticks))
-        .flatMap((right) => right.roles),
+        .flatMap((right) => right.roles)
+        .concat(
+          (party.id === (status.value.organisation ?? status.value.wallet) && roles.node) || [],
+        ),
     ),
   ]
     .filter((role) => !party.roles.includes(role))
@@ -108,7 +116,7 @@ export const nameReceivers = (role: string, roles: Roles, ticks: Ticks): string[
     .map(({name}) => name);
 
 /** Names those who will have a right in any of the tables. */
-export const nameHolders = (kind: keyof Roles, roles: Roles, ticks: Ticks): string[] =>
+export const nameHolders = (kind: Kind, roles: Roles, ticks: Ticks): string[] =>
   listParties()
     .filter((party) =>
       listRights(roles).some((one) => one.kind === kind && gets(party, one, roles, ticks)),
@@ -152,14 +160,23 @@ export const listNewReadingRoles = (compiled?: Compiled): string[] =>
     .filter(({name, privacy}) => privacy !== "none" && !hasPrivate(name))
     .map(({name}) => `reads_${name}`);
 
+/**
+ * Returns the new tables whose rights say who reads them.  A person with the reading role of such
+ * a table would read past these rights.  Only certificates need that role, for their issuers.
+ */
+export function listGuardedTables(compiled?: Compiled): RegisterTable[] {
+  const tables = compiled?.parsed?.tables ?? [];
+  const issued = listDeclaredCertificates(tables).map((kind) => kind.issued);
+  return tables.filter(
+    ({name, rights}) => !!rights?.read.length && !hasPrivate(name) && !issued.includes(name),
+  );
+}
+
 /** A manager takes the roles, and lets this node of theirs read. */
-function listStaffGrants({write, read}: Roles, granted: string[]): Grant[] {
-  return [
-    ...new Map([
-      [status.value.wallet, read],
-      [me.value!.id, [...write, ...read]],
-    ]),
-  ].flatMap(([wallet, roles]) => {
+function listStaffGrants({write, read, node = []}: Roles, granted: string[]): Grant[] {
+  const wanted = new Map([[me.value!.id, [...write, ...read]]]);
+  wanted.set(status.value.wallet, [...(wanted.get(status.value.wallet) ?? read), ...node]);
+  return [...wanted].flatMap(([wallet, roles]) => {
     const member = members.value.get(wallet);
     const give = roles.filter((role) => granted.includes(role) && !member?.roles.includes(role));
     return member?.organisation === me.value!.organisation && give.length > 0

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The page #design/CONTRACT.  The node edits the registered source, so a developer's text stays.
+// The pages #design/CONTRACT and #design/CONTRACT/upgrade.  The node edits the registered source,
+// so a developer's text stays.
 import type {Register, RegisteredContract} from "jotchain/api";
 import {apiPath} from "jotchain/transport";
 import type {JSX} from "preact";
@@ -33,6 +34,7 @@ import {RetireButton} from "./retiring/buttons";
 import {SourceButton, Submit, findObstacle, titleChange} from "./submit";
 import {useTableChoice} from "./table_choice";
 import {TimeZoneField} from "./time_zone_field";
+import {UpgradeForm} from "./upgrade_form";
 
 type Props = {contract: Register; source: string; hasFaults: boolean; onSent: (sent: Sent) => void};
 
@@ -129,7 +131,13 @@ function Form({contract, source, hasFaults, onSent}: Props): JSX.Element {
   );
 }
 
-function ChangeRegister({contract}: {contract: Register}): JSX.Element {
+function ChangeRegister({
+  contract,
+  isUpgrade,
+}: {
+  contract: Register;
+  isUpgrade: boolean;
+}): JSX.Element {
   const [sent, setSent] = useState<Sent>();
   const [open] = useOpenChange(contract);
   const status = useRef<HTMLDivElement>(null);
@@ -160,24 +168,28 @@ function ChangeRegister({contract}: {contract: Register}): JSX.Element {
         {waiting && <Approval id={waiting} />}
       </div>
       <OtherTables contract={contract.name} />
-      {!waiting && (
+      {!waiting && !(isUpgrade && isApplied) && (
         <Loaded query={query}>
-          {({source, source_id: id, needs_correction: hasFaults = false}) => (
-            <Form
-              key={id}
-              contract={contract}
-              source={source}
-              hasFaults={hasFaults}
-              onSent={setSent}
-            />
-          )}
+          {({source, source_id: id, needs_correction: hasFaults = false}) =>
+            isUpgrade ? (
+              <UpgradeForm key={id} {...{contract, source}} onSent={setSent} />
+            ) : (
+              <Form
+                key={id}
+                contract={contract}
+                source={source}
+                hasFaults={hasFaults}
+                onSent={setSent}
+              />
+            )
+          }
         </Loaded>
       )}
     </div>
   );
 }
 
-export function ChangeRegisterPage({args: [name]}: PageProps): JSX.Element {
+export function ChangeRegisterPage({args: [name, task]}: PageProps): JSX.Element {
   const contract = findContract(name);
   if (!contract) return <NotFound />;
   if (contract.retired)
@@ -189,6 +201,6 @@ export function ChangeRegisterPage({args: [name]}: PageProps): JSX.Element {
       {obstacle}
     </>
   ) : (
-    <ChangeRegister key={name} contract={contract} />
+    <ChangeRegister key={name} contract={contract} isUpgrade={task === "upgrade"} />
   );
 }

@@ -17,6 +17,7 @@ import {
   type Roles,
   type Ticks,
   listGivenRole,
+  listGuardedTables,
   listNewReadingRoles,
   nameReceivers,
   planGrants,
@@ -24,7 +25,7 @@ import {
 import {OwnGrants} from "./approval";
 import {Recomputation} from "./recompute";
 import {register} from "./registration";
-import {type Compiled, type Edit, compile, useAnswer} from "./requests";
+import {type Compiled, type Edit, type WholeEdit, compile, useAnswer} from "./requests";
 import {titleChange} from "./submit";
 import {switchesOff} from "./switched_off";
 
@@ -67,7 +68,7 @@ function Differences({compiled, receiversOf}: DifferencesProps): JSX.Element {
 /** Without edits, there is no next version yet. */
 export function useNextVersion(
   source: string,
-  edits: (Edit | {verb: "correct"})[],
+  edits: (Edit | WholeEdit)[],
   proposed: Ticks = {},
 ): NextVersion {
   const [chosen, setChosen] = useState<Ticks>({});
@@ -85,10 +86,13 @@ export function useNextVersion(
   const compiled = data?.compiled;
   const [used] = useState(listUsedRoles);
   const named = edits.flatMap((edit) => ("roles" in edit ? edit.roles! : []));
+  const isUpgrade = edits.some(({verb}) => verb === "upgrade_template");
+  const node = (isUpgrade ? listGuardedTables(compiled) : []).map(({name}) => `reads_${name}`);
   const roles = {
+    node,
     hold: named.filter((role) => !used.includes(role)),
     write: [],
-    read: listNewReadingRoles(compiled),
+    read: listNewReadingRoles(compiled).filter((role) => !node.includes(role)),
     sign: edits.flatMap((edit) => ("sign" in edit ? listGivenRole(edit.sign?.role) : [])),
   };
   async function send(): Promise<Sent> {

@@ -52,8 +52,10 @@ export type Proposal = Omit<With<DesignProposal, "contracts">, "sheets"> & {shee
 export type Grant = DesignGrant;
 
 export type Condition = With<DesignCondition, "member" | "op">;
+/** It is about no single table. */
+export type WholeEdit = {verb: "correct" | "upgrade_template"};
 export type Edit = Omit<DesignEdit, "verb" | "type" | "where" | "sign" | "formula"> & {
-  verb: Exclude<DesignEdit["verb"], "correct">;
+  verb: Exclude<DesignEdit["verb"], WholeEdit["verb"]>;
   type?: string;
   where?: Condition[];
   sign?: SignChoices;
@@ -101,7 +103,7 @@ async function requestDraft(input: object, signal: AbortSignal): Promise<Compile
 
 export const compile = (
   source: string,
-  edits: (Edit | {verb: "correct"})[],
+  edits: (Edit | WholeEdit)[],
   signal: AbortSignal,
 ): Promise<Compiled> => requestDraft({source, edits}, signal);
 

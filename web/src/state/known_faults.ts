@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The registers whose version has known faults, which an admin corrects under "Change the register".
-import {t} from "../texts";
+// The registers that an admin should give a new version: for known faults, or for a newer template.
+import {language, t} from "../texts";
 import "../texts/en_inbox";
 import {labelOf} from "../texts/format";
 import {contracts, isDeclared} from "./descriptions";
@@ -10,6 +10,18 @@ import type {Task} from "./template";
 
 export const listFaultNotices = (name: string): string[] =>
   network.value.contract_faults.flatMap(({contract, notice}) => (contract === name ? notice : []));
+
+export const findUpgradeNotice = (name: string): string | undefined =>
+  network.value.contract_upgrades?.find(({contract}) => contract === name)?.notice;
+
+export const listUpgradeTasks = (): Task[] =>
+  ((hasRole("admin") && network.value.contract_upgrades) || []).map(({contract, notice}) => ({
+    icon: "import",
+    link: linkTo("design", contract, "upgrade"),
+    title: t.upgrade.title(labelOf(contract)),
+    text: language.value === "en" ? notice : t.upgrade.advice,
+    action: t.upgrade.start,
+  }));
 
 export const listCorrectionTasks = (): Task[] =>
   contracts.value

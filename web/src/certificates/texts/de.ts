@@ -60,6 +60,7 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
   outdated: `Dieses ${one} ist veraltet.`,
   siteSaysSo: "Die Website zeigt das spätestens nach der nächsten Aktualisierung an.",
   replace: "Ersetzen",
+  toReplace: "Zu ersetzen",
   anyoneChecks: `Dieses ${one} lässt sich prüfen.`,
   scan: (address: string) => `Scannen Sie den Code. Er öffnet ${address}.`,
   codeLater: "Der Code erscheint hier nach dem Ausstellen.",
@@ -98,6 +99,8 @@ const texts: CertifiedTexts = {
     show: "Anzeigen",
     link: "Link zum Weitergeben",
     linkHint: "Wer ihn hat, sieht das Zertifikat und kann es als Datei speichern.",
+    otherResults: "Die jetzigen Formeln ergeben für seine Zeilen andere Werte.",
+    staysValid: "Es bleibt gültig, bis Sie es ersetzen.",
     changed: "Eine Angabe darauf hat sich geändert.",
     obstacles: {
       missing: "Sein Eintrag existiert nicht.",

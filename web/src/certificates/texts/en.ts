@@ -55,6 +55,7 @@ export const common = {
   outdated: "This certificate is out of date.",
   siteSaysSo: "The website says so after its next update at the latest.",
   replace: "Replace it",
+  toReplace: "To be replaced",
   anyoneChecks: "Anyone can check this certificate.",
   scan: (address: string) => `Scan the code. It opens ${address}.`,
   codeLater: "The code appears here when you issue it.",
@@ -89,6 +90,8 @@ const texts = {
     show: "Show",
     link: "Link for the holder",
     linkHint: "Anyone who has it sees the certificate, and can save it as a file.",
+    otherResults: "The present formulas give other results for its rows.",
+    staysValid: "It stays valid until you replace it.",
     changed: "A value that it shows has changed.",
     obstacles: {
       missing: "Its record does not exist.",
