@@ -5,9 +5,10 @@ import {sleep} from "jotchain/time";
 import type {Row} from "jotchain/types";
 import {useState} from "preact/hooks";
 import {describeLinks, searchRecords} from "../registers/linked_search";
+import {isNodeWallet} from "../registers/people";
 import {findTitles, ignoreUnknown, showKeyBeside} from "../registers/titles";
 import {resolveKey} from "../state/keys";
-import {members} from "../state/network";
+import {members, status} from "../state/network";
 import {useQuery} from "../state/query";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
@@ -113,7 +114,8 @@ export function RecordPicker(props: RecordPickerProps) {
 
 export function WalletPicker({control, value, onChange}: PickerProps) {
   const OTHER = "other";
-  const people = [...members.value.values()].filter(({id, revoked}) => !revoked || id === value)
+  const people = [...members.value.values()]
+    .filter((one) => one.id === value || (!one.revoked && !isNodeWallet(one, status.value.wallet)))
     .sort((a, b) => compareTexts(a.name, b.name));
   const [isOther, setOther] = useState(!!value && !members.value.has(value));
   function choose(id: string) {

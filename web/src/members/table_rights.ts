@@ -4,7 +4,7 @@
 import {computed} from "@preact/signals";
 import type {RegisterRight, RegisterStep} from "jotchain/api";
 import {labelColumns} from "../records/column_labels";
-import {describeRule} from "../records/reading_note";
+import {describeRule} from "../records/filters";
 import {labelExpression} from "../registers/contract_words";
 import {listFirstStates, listSteps, toRight} from "../registers/rights";
 import {labelChoice, scopeOfCollection} from "../registers/scope";
@@ -19,7 +19,7 @@ import {
 import {collections, functions} from "../state/network";
 import {t} from "../texts";
 import "../texts/en_rights";
-import {formatList} from "../texts/format";
+import {formatList, labelOf} from "../texts/format";
 
 export type TableRights = Record<
   "read" | "create" | "create_any" | "update" | "delete" | "erase",
@@ -103,10 +103,17 @@ export function describeRights(table: string, rights: TableRights, roles: string
       return otherwise ? `${write(right)} (${otherwise})` : write(right);
     });
   const label = (names: string[] = []): string => nameColumns(table, names);
+  const searched = new Set(
+    rights.read.flatMap(({where}) => where.flatMap((one) => one.collection ?? [])),
+  );
   const stepped = [...listFirstStates(table).keys()];
   const changesAll = stepped.length > 0 ? words.changesAllBut(label(stepped)) : words.changesAll;
   return [
-    ...describe(rights.read, ({columns}) => (columns ? words.sees(label(columns)) : words.seesAll)),
+    ...describe(rights.read, ({columns, without_history: isPresent}) => {
+      const sees = columns ? words.sees(label(columns)) : words.seesAll;
+      return isPresent ? words.withoutHistory(sees) : sees;
+    }),
+    ...[...searched].map((name) => words.searchOpens(labelOf(name))),
     ...describe(rights.create, () => words.create),
     ...describe(rights.create_any, ({columns}) => words.createsAny(label(columns))),
     ...describe(

@@ -35,6 +35,10 @@ export const hasOwnConditions = (rights: TableRights): boolean =>
     (one) => one.condition && !hasReadingCondition(rights, one),
   );
 
+/** An edit can say neither a search nor `without history`, so it would open more than before. */
+export const hasNarrowReading = ({read}: TableRights): boolean =>
+  read.some((right) => right.without_history || right.where.some((one) => one.collection));
+
 export const toRoleChoices = (rights: TableRights): RoleChoices => ({
   read: rights.read.map(({columns, where}) => ({
     columns: columns ?? "all",

@@ -11,6 +11,8 @@ import {SelectField, TextField, Tick} from "../designer/controls";
 import {toRoleName} from "../members/role_name";
 import {isPowerful} from "../members/roles";
 import {
+  type TableRights,
+  describeRights,
   nameColumns,
   listDeclaredTables,
   readTableRights,
@@ -25,12 +27,14 @@ import {t} from "../texts";
 import {formatList, labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, closeDialog} from "../widgets/sheet";
+import {Lines} from "./lines";
 import {LimitField, OwnConditions, canLimit} from "./limit_field";
 import {
   type Columns,
   type Reading,
   type RoleChoices,
   hasColumns,
+  hasNarrowReading,
   hasOwnConditions,
   listChosen,
   listConditionalRules,
@@ -134,6 +138,16 @@ function ReadingFields({table, value, onChange}: FieldProps<Reading[]>): JSX.Ele
   );
 }
 
+function NarrowReading({table, rights}: {table: string; rights: TableRights}): JSX.Element {
+  return (
+    <fieldset>
+      <legend>{t.rights.sees}</legend>
+      <p class="under">{t.rights.readsInSource}</p>
+      <Lines lines={describeRights(table, {...selectRights(rights, []), read: rights.read}, [])} />
+    </fieldset>
+  );
+}
+
 type WritingProps = FieldProps<RoleChoices> & {children: Children};
 
 function WritingFields({table, value, onChange, children}: WritingProps): JSX.Element {
@@ -212,12 +226,14 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
   const [rights] = useState(() => selectRights(readTableRights(table), [role]));
   const before = toRoleChoices(rights);
   const [chosen, setChosen] = useState(draft ?? before);
+  const isNarrow = hasNarrowReading(rights);
   const offersLimit =
+    !isNarrow &&
     !hasOwnConditions(rights) &&
     listConditionalRules(chosen).length > 0 &&
     (hasColumns(chosen.update) || rights.steps.length > 0);
-  const isLimited = offersLimit && chosen.isLimited;
-  const read = chosen.read.filter(({columns}) => hasColumns(columns));
+  const isLimited = isNarrow ? before.isLimited : offersLimit && chosen.isLimited;
+  const read = isNarrow ? [] : chosen.read.filter(({columns}) => hasColumns(columns));
   const isComplete = read.every(({where}) => where.every(isCompleteCondition));
   // Only the compiler can tell whether a writing right with a condition keeps to the same records.
   const isPlain =
@@ -228,12 +244,14 @@ function RoleSheet({basis, role, draft}: RoleProps): JSX.Element {
     read: isPlain && isComplete ? read.map(toReadingRight) : [],
     update: [toRight({columns: listChosen(chosen.update)})],
   });
-  const isReady = isComplete && selfGrants.length === 0 && (!isLimited || canLimit(table, chosen));
+  const isReady =
+    isComplete && selfGrants.length === 0 && (!isLimited || isNarrow || canLimit(table, chosen));
   const edits = isReady ? planRoleEdits(table, role, before, {...chosen, isLimited}) : [];
   return (
     <ChangeSheet basis={basis} edits={edits}>
       <div class="rights-form">
-        {hasPrivate(table) && role && !isPowerful(role) && (
+        {isNarrow && <NarrowReading {...{table, rights}} />}
+        {!isNarrow && hasPrivate(table) && role && !isPowerful(role) && (
           <ReadingFields
             table={table}
             value={chosen.read}

@@ -58,7 +58,8 @@ export function findSelfGrants(
         (!other.columns || columns?.every((name) => other.columns!.includes(name))),
     );
   function listChangeable({condition}: RegisterRight, comparison: RegisterCondition): string[] {
-    const names = (comparison.member ?? "").split(".");
+    if (!comparison.member) return []; // The line of a right with a search has its own warning.
+    const names = comparison.member.split(".");
     const paths = names.map((_, index) => names.slice(0, index + 1).join("."));
     return paths.filter((path, index) => {
       const there = index === 0 ? condition : condition.replaceAll(`${paths[index - 1]}.`, "");

@@ -13,19 +13,28 @@ import {formatNumber} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {type Column, Pager, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
+import {isPictureColumn} from "./pictures";
 import {type PublishedView, switchView} from "./published";
 
 const PAGE_ROWS = 25;
 
 type PreviewPage = With<PublishedPage, "version" | "cells">;
 
-const Cells = ({page: {columns, cells}}: {page: PreviewPage}): JSX.Element => (
+/** The node serves the pictures only while the view is on. */
+const Cells = ({
+  table,
+  page: {columns, cells},
+}: {
+  table: string;
+  page: PreviewPage;
+}): JSX.Element => (
   <Table
     scrolls
     rows={cells.map((value, at) => ({key: String(at), value, height: 0}))}
-    columns={columns.map(({label}, at): Column<string[]> => ({
+    columns={columns.map(({name, label}, at): Column<string[]> => ({
       title: label,
-      cell: ({value}) => <bdi>{value[at]}</bdi>,
+      cell: ({value}) =>
+        value[at] && isPictureColumn(table, name) ? t.publishing.picture : <bdi>{value[at]}</bdi>,
     }))}
   />
 );
@@ -76,7 +85,7 @@ export function Preview({item}: {item: PublishedView}): JSX.Element {
                 {t.publishing.staysCurrent}
               </SwitchOn>
             )}
-            <Cells page={page} />
+            <Cells table={collection} page={page} />
             {page.total > 0 && (
               <Pager offset={offset} total={page.total} size={PAGE_ROWS} onMove={setOffset} />
             )}

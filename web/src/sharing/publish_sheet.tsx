@@ -7,7 +7,7 @@ import {type ChangeBasis, ChangeSheet} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
 import {type TypedColumn, listColumns} from "../designer/columns";
 import {Conditions} from "../designer/conditions";
-import {type Option, SelectField, TextField} from "../designer/controls";
+import {type Option, SelectField, TextField, Tick} from "../designer/controls";
 import {isCompleteEdit} from "../designer/edit_forms";
 import {type ViewProposal, convertView} from "../designer/propose_view";
 import type {Edit} from "../designer/requests";
@@ -21,6 +21,7 @@ import {labelOf, labelOfView} from "../texts/format";
 import {cleanText} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import {OfferSheet, OfferedColumns, showOfferSheet} from "./offer_sheet";
+import {isPictureColumn} from "./pictures";
 
 /** The list as the user has arranged it. */
 type Start = Omit<ViewProposal, "name" | "group"> & {hasSearch?: boolean};
@@ -36,9 +37,9 @@ const listPublishable = (table: string): TypedColumn[] =>
 
 /** Behind a reference, only stored columns can be published. */
 const listWithReferenced = (table: string): TypedColumn[] =>
-  listWithPaths(table, listPublishable).filter(
-    ({name, isDerived}) => !isDerived || !name.includes("."),
-  );
+  listWithPaths(table, listPublishable)
+    .filter(({name, isDerived}) => !isDerived || !name.includes("."))
+    .concat(listColumns(table).filter(({name, kind}) => !kind && isPictureColumn(table, name)));
 
 /** A private column is published only if the user ticks it. */
 function proposeColumns({collection, columns}: Start, view?: RegisterView): string[] {
@@ -53,7 +54,14 @@ function PublishSheet({basis, start}: {basis: ChangeBasis; start: Start}): JSX.E
   const {collection} = basis;
   const [views] = useState(() => listViews(collection));
   const [view, setView] = useState(start.filters.length > 0 ? undefined : start.base);
-  const [published, setPublished] = useState(() => proposeColumns(start, view));
+  const [ticked, setTicked] = useState(() => proposeColumns(start, view));
+  const beginsWithPicture = (names: string[]): boolean =>
+    isPictureColumn(collection, names[0] ?? "");
+  const [isGallery, setGallery] = useState(beginsWithPicture(ticked));
+  const picture = ticked.find((name) => isPictureColumn(collection, name));
+  // The node shows a view whose first column is a file as a gallery.
+  const first = ticked.find((name) => isPictureColumn(collection, name) === isGallery);
+  const published = first ? [first, ...ticked.filter((name) => name !== first)] : ticked;
   const [added, setAdded] = useState(() =>
     convertView({...start, name: words.usualName(labelOf(collection)), group: "", columns: []}),
   );
@@ -67,7 +75,8 @@ function PublishSheet({basis, start}: {basis: ChangeBasis; start: Start}): JSX.E
   function choose(chosen: string): void {
     const next = views.find((one) => one.name === chosen);
     setView(next);
-    setPublished(proposeColumns(start, next));
+    setTicked(proposeColumns(start, next));
+    setGallery(beginsWithPicture(proposeColumns(start, next)));
   }
   return (
     <OfferSheet
@@ -111,9 +120,17 @@ function PublishSheet({basis, start}: {basis: ChangeBasis; start: Start}): JSX.E
       <OfferedColumns
         columns={listWithReferenced(collection)}
         hint={words.columnsHint}
-        value={published}
-        onChange={setPublished}
+        value={ticked}
+        onChange={setTicked}
       />
+      {picture && (
+        <Tick
+          label={words.asGallery}
+          advice={words.onlyPictures}
+          value={isGallery}
+          onChange={setGallery}
+        />
+      )}
     </OfferSheet>
   );
 }

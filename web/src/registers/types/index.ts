@@ -8,7 +8,7 @@ import {makeDecimalType} from "./decimal";
 import {makeEmailType} from "./email";
 import {findInstantType} from "./instant";
 import {makeIntegerType} from "./integer";
-import {ORGANISATION_TYPE, WALLET_TYPE} from "./parties";
+import {ORGANISATION_TYPE, makeWalletType} from "./parties";
 import {makeTextType} from "./text";
 import type {ValueType} from "./value_type";
 
@@ -19,7 +19,7 @@ export function typeOf(schema: Schema, name: string, scope: Scope): ValueType {
   if (format === "date") return DATE_TYPE;
   if (format === "instant") return findInstantType(zoneOf(scope.name));
   if (format === "organisation") return ORGANISATION_TYPE;
-  if (format === "wallet") return WALLET_TYPE;
+  if (format === "wallet") return makeWalletType(scope.name, name);
   if (format === "decimal" && /^[1-9]$/.test(detail))
     return makeDecimalType(Number(detail), schema);
   if (schema.title === "email") return makeEmailType(schema);

@@ -2,10 +2,12 @@
 // Organisations and wallets.  The ledger has their ids, and people see their names.
 import {type ReadonlySignal, computed} from "@preact/signals";
 import type {VNode} from "preact";
-import {members, organisations} from "../../state/network";
+import {listDescriptions} from "../../state/descriptions";
+import {findFunction, members, organisations, status} from "../../state/network";
 import {t} from "../../texts";
 import "../../texts/en_register";
 import {cleanText, compareTexts} from "../../texts/unicode";
+import {isNodeWallet, listNeededRoles} from "../people";
 import type {InputProps, ValueType} from "./value_type";
 
 /** `detail` tells it from others with the same name. */
@@ -26,8 +28,15 @@ function indexParties(all: Party[]): Map<string, Party & {text: string}> {
   );
 }
 
-function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
-  const parties = computed(() => indexParties(all.value));
+type Parties = ReadonlySignal<ReturnType<typeof indexParties>>;
+
+/** `makeTest` returns a function that says which of the active parties a picker offers. */
+function makePartyType(
+  parties: Parties,
+  makeTest = () =>
+    (_id: string): boolean =>
+      true,
+): ValueType {
   const read = (text: string): string =>
     [...parties.value.values()].find((one) => one.text === text)?.id ?? text;
   function show(id: string): string {
@@ -35,9 +44,9 @@ function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
     return text === id && name !== id ? `${name} (${detail})` : name;
   }
   function listOptions(text: string): {key: string; title: string}[] {
-    const chosen = read(text);
+    const [chosen, isOffered] = [read(text), makeTest()];
     return [...parties.value.values()]
-      .filter(({id, isActive}) => isActive || id === chosen)
+      .filter(({id, isActive}) => (isActive && isOffered(id)) || id === chosen)
       .map((one) => ({key: one.text, title: show(one.id)}));
   }
   function Input({control, value, onChange}: InputProps): VNode {
@@ -72,17 +81,19 @@ function makePartyType(all: ReadonlySignal<Party[]>): ValueType {
 
 export const ORGANISATION_TYPE = makePartyType(
   computed(() =>
-    [...organisations.value.values()].map(({id, name, suspended}) => ({
-      id,
-      name,
-      detail: id,
-      isActive: !suspended,
-    })),
+    indexParties(
+      [...organisations.value.values()].map(({id, name, suspended}) => ({
+        id,
+        name,
+        detail: id,
+        isActive: !suspended,
+      })),
+    ),
   ),
 );
 
-export const WALLET_TYPE = makePartyType(
-  computed(() =>
+const wallets = computed(() =>
+  indexParties(
     [...members.value.values()].map(({id, name, revoked, organisation}) => ({
       id,
       name,
@@ -91,3 +102,18 @@ export const WALLET_TYPE = makePartyType(
     })),
   ),
 );
+
+/** `scope` names a table or an action.  An argument is taken to fill the columns of its name. */
+export const makeWalletType = (scope: string, name: string): ValueType =>
+  makePartyType(wallets, () => {
+    const tables = [scope, ...(findFunction(scope)?.collections ?? [])];
+    const needed = listNeededRoles(
+      listDescriptions(),
+      tables.map((table) => `${table}.${name}`),
+    );
+    return (id) => {
+      const wallet = members.value.get(id)!;
+      const hasNeeded = needed.length === 0 || needed.some((role) => wallet.roles.includes(role));
+      return hasNeeded && !isNodeWallet(wallet, status.value.wallet);
+    };
+  });
