@@ -46,8 +46,11 @@ const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
   text: asSentence(t.home.waiting(view.count, showWaiting([view]))),
 }));
 
-/** A template adds hooks, so this component needs another key while there is one. */
-export function Attention({counts}: {counts: Counts}) {
+/**
+ * A template adds hooks, so this component needs another key while there is one.  With `isQuiet`,
+ * it shows nothing if there is no task.
+ */
+export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean}) {
   // No event says that a miner has gone.
   useEffect(() => {
     notify([":inbox-count"]);
@@ -56,6 +59,7 @@ export function Attention({counts}: {counts: Counts}) {
   }, []);
   const tasks = [...inbox.value?.listTasks() ?? [], ...listViewTasks(), ...listNetworkTasks(),
     ...template.value.useTasks?.(counts) ?? []];
+  if (isQuiet && tasks.length === 0) return null;
   return <section>
     <h2>{t.home.attention}</h2>
     {tasks.length === 0 && <p class="under">{t.home.nothingToDo}</p>}

@@ -4,6 +4,7 @@ import {sleep} from "jotchain/time";
 import {describeLinks, searchRecords} from "../registers/linked_search";
 import {findTitles, showKey} from "../registers/titles";
 import {listCollections, listSearched, listViews} from "../state/collections";
+import {hasOwnButton} from "../state/descriptions";
 import {functions, isInternal, mayCall, members} from "../state/network";
 import {linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
@@ -39,7 +40,8 @@ function findOthers(q: string): ResultGroup[] {
     .map((page) => ({title: t.navigation[page], link: linkTo(page)}));
   const views = listCollections().flatMap(({name}) => listViews(name))
     .map(({label, to}) => ({title: label, link: linkTo(...to)}));
-  const calls = functions.value.filter(({name}) => mayCall(name) && !isInternal(name))
+  const calls = functions.value
+    .filter(({name}) => mayCall(name) && !isInternal(name) && hasOwnButton(name))
     .map(({name}) => ({title: labelOf(name), link: linkTo("functions", name)}));
   return [
     {title: t.navigation.members, icon: "members", results: q ? keepMatches(people, q) : []},

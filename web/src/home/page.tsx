@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {isOwnView, listOwnTables} from "../registers/own_tables";
 import {listViews} from "../state/collections";
-import {describeAction, savedViews} from "../state/descriptions";
+import {describeAction, hasOwnButton, savedViews} from "../state/descriptions";
 import {collections, functions, hasRole, looksAfterNode, mayCall, me} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
@@ -45,7 +45,8 @@ const Tables = ({counts}: {counts: Counts}) => <section>
 function StartButtons() {
   const {Starts} = template.value;
   const creating = functions.value
-    .filter(({name}) => describeAction(name)?.verb === "create" && mayCall(name));
+    .filter(({name}) => describeAction(name)?.verb === "create" && mayCall(name) &&
+      hasOwnButton(name));
   return <div class="buttons starts">
     {Starts && <Starts/>}
     {creating.slice(0, STARTS_MAX).map(({name}) => <Button key={name} icon="plus"
@@ -66,6 +67,8 @@ function Safety({part}: {part: "Prompts" | "Problems" | "Upkeep"}) {
 }
 
 export function HomePage() {
+  const own = useQuery(collections.value, async (signal) =>
+    me.value && (await import("./own_record")).findOwnSections(signal), [me.value]).data;
   const sizes = useQuery([":block"], async (): Promise<Counts> =>
     new Map((await client.collections()).map(({name, count}) => [name, count])));
   const hasRegister = collections.value.length > 0;
@@ -78,11 +81,13 @@ export function HomePage() {
       <Note kind="lock" title={t.errors.signedOut} buttons={signIn}>{t.home.visitorAdvice}</Note>}
     {looksAfterNode() && <Safety part="Prompts"/>}
     <Loaded query={sizes}>{(counts) => <>
-      {me.value && <Attention key={!!template.value.useTasks} counts={counts}/>}
+      {me.value &&
+        <Attention key={!!template.value.useTasks} counts={counts} isQuiet={!!own?.sections.length}/>}
+      {me.value && own?.sections}
       {hasRegister && <Tables counts={counts}/>}
     </>}</Loaded>
     {looksAfterNode() && <Safety part="Problems"/>}
-    <Activity/>
+    {!own?.isAll && <Activity/>}
     {looksAfterNode() && <Safety part="Upkeep"/>}
   </>;
 }

@@ -6,6 +6,7 @@ import {KeysPrompt, PublishingPrompt} from "../sharing/prompts";
 import {offlineSince} from "../state/events";
 import {members, status} from "../state/network";
 import {t} from "../texts";
+import "../texts/en_invitation";
 import {AfterRestore} from "./after_restore";
 import {Survival} from "./survival";
 
@@ -32,12 +33,12 @@ function NetworkSummary(): VNode {
         <p>{t.errors.noAnswer}</p>
       ) : (
         <>
-          <p>{advice.length > 0 ? t.home.hasAdvice : t.home.works}</p>
-          <a href="#network">{t.home.connected(connected)}</a>
+          <p>{advice.length > 0 ? t.upkeep.hasAdvice : t.upkeep.works}</p>
+          <a href="#network">{t.upkeep.connected(connected)}</a>
         </>
       )}
       <p>
-        <a href="#members">{t.home.members(members.value.size)}</a>
+        <a href="#members">{t.upkeep.members(members.value.size)}</a>
       </p>
     </section>
   );

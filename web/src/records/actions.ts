@@ -13,8 +13,8 @@ import {
 } from "../registers/schema";
 import {isOfCertificate} from "../state/certificates";
 import {
-  type Verb, describeAction, describeCollection, entriesOf, findContract, hasHistory, memberOf,
-  textsOf,
+  type Verb, describeAction, describeCollection, entriesOf, findContract, hasHistory,
+  hasOwnButton, memberOf, textsOf,
 } from "../state/descriptions";
 import {functions} from "../state/network";
 
@@ -48,6 +48,7 @@ const isCorrection = ({name}: LedgerFunction) =>
 /** Returns the functions for the head of a list: those that are about no existing record. */
 export const listAdding = (collection: string) => functionsUsing(collection).filter((called) => {
   const described = describeAction(called.name);
+  if (!hasOwnButton(called.name)) return false;
   if (described?.verb) return described.verb === "create" && described.collection === collection;
   if (described) return !called.collections.some((one) => findKeyArgument(called, one));
   return !findKeyArgument(called, collection) && !isCorrection(called);

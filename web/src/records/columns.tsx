@@ -8,7 +8,7 @@ import {columnOf, isReplaced} from "../registers/columns";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
 import {findHolder} from "../registers/derived_values";
-import {type Member, isRevision, isSignOff} from "../registers/members";
+import {type Member, isForPeople, isSignOff, isTechnical} from "../registers/members";
 import {type Titles, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {describeCollection, memberOf} from "../state/descriptions";
@@ -35,11 +35,14 @@ const storageKey = (collection: string): string =>
   `hidden-columns ${network.value.id} ${collection}`;
 
 /** The browser keeps the hidden members, so that a new member appears by itself. */
-const listHidden = (collection: string): string[] =>
-  localStorage.getItem(storageKey(collection))?.split(" ") ?? [];
+const listHidden = (collection: string): string[] | undefined =>
+  localStorage.getItem(storageKey(collection))?.split(" ");
 
-function isShown({name, scope}: Member): boolean {
-  return !listHidden(scope.name).some(
+function isShown(member: Member): boolean {
+  const {name, scope} = member;
+  const chosen = listHidden(scope.name);
+  if (!chosen) return !isTechnical(member);
+  return !chosen.some(
     (hidden) => name === (isReplaced(scope.name, hidden) ? hidden : columnOf(scope.name, hidden)),
   );
 }
@@ -51,13 +54,14 @@ function nameOfFirst(collection: string, leftOut?: string): string {
 }
 
 const listOthers = (members: Member[], first: string): Member[] =>
-  members.filter((member) => member.name !== first && !isRevision(member) && !isConcealed(member));
+  members.filter((member) => member.name !== first && isForPeople(member) && !isConcealed(member));
 
 export function rememberColumns(collection: string, members: Member[], shown: string[]): void {
   const hidden = listOthers(members, nameOfFirst(collection))
     .map(({name}) => name)
     .filter((name) => !shown.includes(name));
-  if (hidden.length > 0) localStorage.setItem(storageKey(collection), hidden.join(" "));
+  if (hidden.length > 0 || members.some(isTechnical))
+    localStorage.setItem(storageKey(collection), hidden.join(" "));
   else localStorage.removeItem(storageKey(collection));
 }
 

@@ -5,7 +5,7 @@ import type {ListOptions} from "jotchain/types";
 import type {VNode} from "preact";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
-import {type Member, isRevision} from "../registers/members";
+import {type Member, isForPeople} from "../registers/members";
 import {findPathEnd} from "../registers/paths";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {itemsOf, textOf} from "../state/descriptions";
@@ -22,7 +22,7 @@ export type Condition = "range" | "oneOf" | "refers" | "empty" | "notEmpty";
 export function listConditions(member: Member): Condition[] {
   const {schema, type, isList, members, target} = member;
   const byPresence: Condition[] = ["empty", "notEmpty"];
-  if (!isReadable(member) || isConcealed(member) || isRevision(member)) return [];
+  if (!isReadable(member) || isConcealed(member) || !isForPeople(member)) return [];
   if (target) return member.path.length > 1 ? ["refers"] : ["refers", ...byPresence];
   // A member of an unknown type can have texts or numbers.
   if (!schema.type) return ["oneOf", "range", ...byPresence];
@@ -63,6 +63,7 @@ export function describeCondition(member: Member, condition: RegisterCondition):
   const {op, value, variable, days = 0} = condition;
   const words = t.register.is;
   if (op === "empty") return value === false ? words.notEmpty() : words.empty();
+  if (op === "revoked") return words.revoked();
   const values = op === "in" ? itemsOf(value) : [value];
   const text =
     variable === "today"
@@ -77,6 +78,20 @@ export function describeCondition(member: Member, condition: RegisterCondition):
           );
   return words[(["ne", "lt", "le", "gt", "ge"] as const).find((one) => one === op) ?? "eq"](text);
 }
+
+function describeTest(collection: string, condition: RegisterCondition): string {
+  const {collection: searched, where = [], op, member: path = ""} = condition;
+  if (searched) {
+    const tests = describeRule(searched, {where});
+    return t.register.searches[op === "none" ? op : "some"](labelOf(searched), tests);
+  }
+  const member = findPathEnd(collection, path);
+  return `${member.label} ${describeCondition(member, condition)}`;
+}
+
+/** Returns the conditions of a right or a view in words. */
+export const describeRule = (collection: string, {where}: {where: RegisterCondition[]}): string =>
+  formatList(where.map((condition) => describeTest(collection, condition)));
 
 const Words = ({member, text}: {member: Pick<Member, "label">; text: string}): VNode => (
   <span>

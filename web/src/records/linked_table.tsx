@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A few rows of a table, each with the buttons of its steps and of the actions that take it.
+import type {RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
 import {makeTitle} from "../registers/titles";
@@ -17,21 +18,31 @@ import {
   type StoredRecord,
   findRefusal,
   identifyOffer,
+  isRare,
   listOffers,
+  listPickOffers,
   listStepOffers,
 } from "./offers";
 
-type Props = {collection: string; rows: TitledRow[]; columns: TableColumn[]};
-type RowOffer = Offer & {record: StoredRecord};
+/** The rows refer to `parent`. */
+type Props = {parent: RecordName; collection: string; rows: TitledRow[]; columns: TableColumn[]};
+type RowOffer = Offer & {row: string; record: StoredRecord};
 
 /** Corrections, sign-offs and deletions stay on the page of the row, which shows all its values. */
 const listRowOffers = (collection: string, records?: unknown[]): Offer[] => [
   ...listStepOffers(collection, records),
-  ...listOffers(collection).filter(({verb}) => !verb),
+  ...listOffers(collection).filter((offer) => !offer.verb && !isRare(offer)),
+];
+
+/** Returns what the user's roles allow with the rows of a table that refer to a record of `parent`. */
+export const listLinkedOffers = (parent: string, collection: string): Offer[] => [
+  ...listRowOffers(collection),
+  ...listPickOffers(parent, collection),
 ];
 
 /** The dry runs take turns, so that they leave the browser's connections to the rest of the page. */
-async function readOffers({collection, rows}: Props, signal: AbortSignal): Promise<RowOffer[]> {
+async function readOffers(props: Props, signal: AbortSignal): Promise<RowOffer[]> {
+  const {parent, collection, rows} = props;
   const stored = await readRecords(
     collection,
     rows.map(({key}) => key),
@@ -39,17 +50,19 @@ async function readOffers({collection, rows}: Props, signal: AbortSignal): Promi
   );
   const offers: RowOffer[] = [];
   for (const {key, value} of stored.values()) {
-    const record = {collection, key, stored: value};
-    for (const offer of listRowOffers(collection, [value])) {
+    const picks = listPickOffers(parent.collection, collection, value);
+    for (const offer of [...listRowOffers(collection, [value]), ...picks]) {
+      const record = offer.picked ? {stored: {}, ...parent} : {collection, key, stored: value};
       const refusal = await findRefusal(offer, record, signal).catch(() => undefined);
-      offers.push({...offer, record, refusal});
+      offers.push({...offer, row: key, record, refusal});
     }
   }
   return offers;
 }
 
-/** Says why no row has the button of an action. */
-function explainMissing(offers: RowOffer[]): string[] {
+/** Says why no row has the button of an action.  Rows that can be picked exist only for that. */
+function explainMissing(all: RowOffer[]): string[] {
+  const offers = all.some(({picked}) => picked) ? all.filter(({picked}) => picked) : all;
   const usable = new Set(offers.filter(({refusal}) => !refusal).map(identifyOffer));
   const sentences = offers
     .filter((offer) => !usable.has(identifyOffer(offer)) && !isAboutOwner(offer.refusal))
@@ -59,7 +72,7 @@ function explainMissing(offers: RowOffer[]): string[] {
 
 export function LinkedTable(props: Props): VNode {
   const {collection, rows, columns} = props;
-  const possible = listRowOffers(collection);
+  const possible = listLinkedOffers(props.parent.collection, collection);
   const {data: offers = [], isLoading} = useQuery(
     [...new Set(possible.flatMap(({called}) => called.collections))],
     async (signal) => (possible.length > 0 ? readOffers(props, signal) : []),
@@ -73,7 +86,7 @@ export function LinkedTable(props: Props): VNode {
   function makeButtons({key, value, titles}: TitledRow): VNode[] {
     const title = makeTitle(collection, key, value, titles);
     return usable
-      .filter(({record}) => record.key === key)
+      .filter(({row}) => row === key)
       .map((offer) => (
         <Button
           key={identifyOffer(offer)}
@@ -86,7 +99,7 @@ export function LinkedTable(props: Props): VNode {
   }
   const buttons = {title: t.register.rowActions, class: "row-actions unprinted", cell: makeButtons};
   return (
-    <div aria-busy={isLoading}>
+    <div class="linked" aria-busy={isLoading}>
       <Table rows={rows} columns={usable.length > 0 ? [...columns, buttons] : columns} scrolls />
       {explainMissing(offers).map((sentence) => (
         <p key={sentence} class="under after unprinted">

@@ -1,10 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {CellStates} from "jotchain/types";
-import type {VNode} from "preact";
+import type {ComponentChildren as Children, VNode} from "preact";
 import {useState} from "preact/hooks";
 import {isConcealed} from "../registers/concealed";
 import {showFormula} from "../registers/derived";
-import {type Member, findMember, isRevision, isSignOff} from "../registers/members";
+import {
+  type Member,
+  findMember,
+  isForPeople,
+  isMain,
+  isSignOff,
+  isTechnical,
+} from "../registers/members";
 import {hintIn, scopeOfCollection} from "../registers/scope";
 import type {Titles} from "../registers/titles";
 import {applyStates} from "../state/cells";
@@ -31,7 +38,7 @@ type Props = CellStates & {
 };
 
 const isOrdinary = (member: Member): boolean =>
-  !isRevision(member) && !isSignOff(member) && !isConcealed(member);
+  isForPeople(member) && !isSignOff(member) && !isConcealed(member);
 
 /** What the author of the contract says about a table or a column. */
 export const Comment = ({text}: {text: string}): VNode | null =>
@@ -41,60 +48,114 @@ export const Comment = ({text}: {text: string}): VNode | null =>
     </p>
   ) : null;
 
-/** The members of a record.  A declared member also has its line while it is empty. */
-export function MemberFacts(props: Props): VNode {
-  const {collection, members, value, titles, shows = isOrdinary} = props;
-  const [showsFormulas, setShowsFormulas] = useState(false);
+type Line = {member: Member; hasValue: boolean; value: unknown};
+
+/** A declared member also has its line while it is empty. */
+function listLines(props: Props): Line[] {
+  const {collection, members, value, shows = isOrdinary} = props;
   const scope = scopeOfCollection(collection);
   const values = membersOf(applyStates(value, props));
   for (const [name, result] of entriesOf(props.derived))
     if (result !== null) values.set(name, result);
   const names = new Set([...members.map(({name}) => name), ...values.keys()]);
-  const shown = [...names]
+  return [...names]
     .filter((name) => scope.isDescribed || values.has(name))
     .map((name) => findMember(members, scope, [name]))
-    .filter((member) => shows(member) && (!member.isDerived || props.derived));
+    .filter((member) => shows(member) && (!member.isDerived || props.derived))
+    .map((member) => ({member, hasValue: values.has(member.name), value: values.get(member.name)}));
+}
+
+const awaitsConversion = ({missing}: Props, {name}: Member): boolean =>
+  missing?.[name] === "not_converted";
+
+function Lines(props: Props & {lines: Line[]; showsFormulas: boolean}): VNode {
+  const {collection, titles, lines, showsFormulas} = props;
   const lock = (
     <span role="img" aria-label={t.forms.private}>
       <Icon name="lock" />
     </span>
   );
   return (
+    <Facts
+      class="members"
+      rows={lines.map(({member, hasValue, value}) => [
+        <>
+          {member.label}
+          {member.isPrivate && lock}
+        </>,
+        <>
+          {hasValue ? (
+            <FullValue member={member} value={value} titles={titles} />
+          ) : awaitsConversion(props, member) ? (
+            <span class="sealed">{t.formula.marks.not_converted}</span>
+          ) : (
+            <span class="under">{t.records.empty}</span>
+          )}
+          {showsFormulas && member.isDerived && (
+            <small class="under formula unprinted">= {showFormula(collection, member.name)}</small>
+          )}
+          <UnsignedMark name={member.name} signatures={props.signatures} />
+          {hasValue && <Comment text={hintIn(member.scope, member.path)} />}
+        </>,
+      ])}
+    />
+  );
+}
+
+/** Returns whether the lines show their formulas, and the button that changes this. */
+function useFormulas(lines: Line[]): [boolean, VNode | false] {
+  const [isOn, setOn] = useState(false);
+  return [
+    isOn,
+    lines.some(({member}) => member.isDerived) && (
+      <Button class="quiet unprinted" icon="function" onClick={() => setOn(!isOn)}>
+        {isOn ? t.register.hideFormulas : t.register.showFormulas}
+      </Button>
+    ),
+  ];
+}
+
+/** All members of a record. */
+export function MemberFacts(props: Props): VNode {
+  const lines = listLines(props);
+  const [showsFormulas, button] = useFormulas(lines);
+  return (
     <>
-      <Facts
-        class="members"
-        rows={shown.map((member) => [
-          <>
-            {member.label}
-            {member.isPrivate && lock}
-          </>,
-          <>
-            {values.has(member.name) ? (
-              <FullValue member={member} value={values.get(member.name)} titles={titles} />
-            ) : props.missing?.[member.name] === "not_converted" ? (
-              <span class="sealed">{t.formula.marks.not_converted}</span>
-            ) : (
-              <span class="under">{t.records.empty}</span>
-            )}
-            {showsFormulas && member.isDerived && (
-              <small class="under formula unprinted">
-                = {showFormula(collection, member.name)}
-              </small>
-            )}
-            <UnsignedMark name={member.name} signatures={props.signatures} />
-            {values.has(member.name) && <Comment text={hintIn(scope, member.path)} />}
-          </>,
-        ])}
-      />
-      {shown.some(({isDerived}) => isDerived) && (
-        <Button
-          class="quiet unprinted"
-          icon="function"
-          onClick={() => setShowsFormulas(!showsFormulas)}
-        >
-          {showsFormulas ? t.register.hideFormulas : t.register.showFormulas}
-        </Button>
+      <Lines {...props} {...{lines, showsFormulas}} />
+      {button}
+    </>
+  );
+}
+
+type ArrangedProps = Props & {tasks: Children; isBusy: boolean; children: Children};
+
+/** The main members, the user's tasks, and then the rest.  Empty and technical ones are folded. */
+export function ArrangedFacts({tasks, isBusy, children, ...props}: ArrangedProps): VNode {
+  const all = listLines(props);
+  const [showsFormulas, button] = useFormulas(all);
+  const [isUnfolded, setUnfolded] = useState(false);
+  const isFolded = ({member, hasValue}: Line): boolean =>
+    isTechnical(member) || (!hasValue && !awaitsConversion(props, member));
+  const main = all.filter((line) => isMain(line.member) && !isFolded(line));
+  const rest = all.filter((line) => !main.includes(line) && (isUnfolded || !isFolded(line)));
+  return (
+    <>
+      {main.length > 0 && (
+        <section class="main-facts">
+          <Lines {...props} lines={main} showsFormulas={showsFormulas} />
+        </section>
       )}
+      {tasks}
+      <section aria-busy={isBusy}>
+        <Lines {...props} lines={rest} showsFormulas={showsFormulas} />
+        {all.some(isFolded) && (
+          <Button class="quiet unprinted" icon="columns" onClick={() => setUnfolded(!isUnfolded)}>
+            {isUnfolded ? t.register.foldColumns : t.register.unfoldColumns}
+          </Button>
+        )}
+        {button}
+        {children}
+      </section>
     </>
   );
 }

@@ -13,7 +13,9 @@ import {
   type Verb,
   describeAction,
   describeCollection,
+  findRegisterAction,
   hasHistory,
+  hasOwnButton,
   memberOf,
 } from "../state/descriptions";
 import {findFunction, mayCall, me} from "../state/network";
@@ -44,6 +46,8 @@ export type Offer = {
   verb?: Verb;
   /** The argument that takes the key of the record, unless the action is generated. */
   argument?: string;
+  /** The argument that a picked row gives, with its value. */
+  picked?: Record<string, unknown>;
   /** The name of the sign-off that it gives or withdraws. */
   sign?: string;
   /** It is this step, for which it calls `update`. */
@@ -79,9 +83,26 @@ function makeOffer(called: LedgerFunction, collection: string, value: unknown): 
 /** Returns what the user's roles allow.  A correction of the older form needs the record. */
 export const listOffers = (collection: string, value?: unknown): Offer[] =>
   functionsUsing(collection)
-    .filter(({name}) => mayCall(name))
+    .filter(({name}) => mayCall(name) && hasOwnButton(name))
     .flatMap((called) => makeOffer(called, collection, value) ?? [])
     .sort((a, b) => ORDER.indexOf(a.verb) - ORDER.indexOf(b.verb));
+
+/**
+ * Returns the actions on a record of `collection` for which the user picks a linked row of `table`.
+ * Without a row, it returns all.  A row that lacks the offered value cannot be picked.
+ */
+export const listPickOffers = (collection: string, table: string, row?: unknown): Offer[] =>
+  functionsUsing(collection)
+    .filter(({name}) => mayCall(name) && findRegisterAction(name)?.prominence !== "programs")
+    .flatMap((called) => {
+      const {path = "", offered_column: offered = ""} =
+        findRegisterAction(called.name)?.arguments.find((one) =>
+          one.offered_column.startsWith(`${table}.`),
+        ) ?? {};
+      const value = memberOf(row, offered.slice(table.length + 1));
+      const offer = offered && makeOffer(called, collection, undefined);
+      return offer && (!row || value !== undefined) ? {...offer, picked: {[path]: value}} : [];
+    });
 
 /** Returns the user's steps that fit one of the records.  Without records, it returns all. */
 export function listStepOffers(collection: string, records?: unknown[]): Offer[] {
@@ -103,16 +124,22 @@ export const makeStep = (
   stored: unknown,
 ): Action => makeUpdate(called, stored, new Map([[column, to]]));
 
+/** It stands under "More" on the page of its record. */
+export const isRare = ({verb, called}: Offer): boolean =>
+  verb === "delete" ||
+  verb === "erase" ||
+  findRegisterAction(called.name)?.prominence === "technical";
+
 export const identifyOffer = ({called, step}: Offer): string =>
   step ? identifyStep(step) : called.name;
 
 /** The arguments that say which record is meant. */
 export const nameRecord = (
-  {argument, sign}: Offer,
+  {argument, sign, picked}: Offer,
   {collection, key, stored}: StoredRecord,
 ): object =>
   argument
-    ? {[argument]: key}
+    ? {[argument]: key, ...picked}
     : {...keyArguments(collection, stored), ...(sign && {revision: revisionOf(stored)})};
 
 /** Returns the sign-offs that the contract sees in a record, even if they do not count. */
@@ -137,9 +164,15 @@ export async function findRefusal(
   // The contract would let the user change what they cannot see.
   if ((offer.step || verb === "update" || verb === "delete") && (await isLeftOut(record, signal)))
     return {code: "left_out"};
+  // A written action can demand its optional reason, which its form will ask for.
+  const asked = argument ? withRequiredReason(called) : called;
   const run = async (action: Action): Promise<Refusal | undefined> =>
-    (await client.dryRun(completeForDryRun(called, action), {signal})).failure;
+    (await client.dryRun(completeForDryRun(asked, action), {signal})).failure;
   if (offer.step) return run(makeStep(called, offer.step, record.stored));
+  if (offer.picked) {
+    const action = {action: called.name, ...nameRecord(offer, record)};
+    return called.params.required?.every((name) => name in action) ? run(action) : undefined;
+  }
   const isDescribed = !!describeAction(called.name);
   // An action that takes values of an organisation is never `for any owner`.
   if (

@@ -7,13 +7,14 @@ import {StoredReaders, listFurtherReaders} from "../forms/readers";
 import {describeRefusal, isAboutOwner} from "../forms/refusals";
 import {findCreate, revisionOf, takesRevision} from "../forms/revisions";
 import {isStoredPrivately, listDerivedTopics} from "../registers/derived";
+import {listLinksTo} from "../registers/links";
 import {type Member, toCurrentForm} from "../registers/members";
 import {fitsStep, identifyStep, joinSteps, listSteps} from "../registers/rights";
 import {commentOfCollection} from "../registers/scope";
 import {type Titles, makeTitle, readTitles} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {findChange} from "../state/changes";
-import {describeCollection, hasPrivate} from "../state/descriptions";
+import {describeCollection, findRegisterAction, hasPrivate} from "../state/descriptions";
 import {hasDocuments} from "../state/documents";
 import {maySeeReads, me, nameOrganisation} from "../state/network";
 import {useQuery} from "../state/query";
@@ -38,11 +39,19 @@ import {isErasedValue, readRemaining} from "./fates";
 import type {Signatures} from "./findings";
 import {History} from "./history";
 import {InviteButton} from "./invite_button";
-import {Comment, MemberFacts} from "./member_facts";
+import {ArrangedFacts, Comment, MemberFacts} from "./member_facts";
 import {MissingRecord} from "./missing_record";
-import {type Offer, findOwner, identifyOffer, isForeign, listStepOffers, useOffers} from "./offers";
+import {
+  type Offer,
+  findOwner,
+  identifyOffer,
+  isForeign,
+  isRare,
+  listStepOffers,
+  useOffers,
+} from "./offers";
 import {ReadingNote} from "./reading_note";
-import {Referring} from "./referring";
+import {Referring, hasTasks} from "./referring";
 import {openRestore} from "./restore_sheet";
 import {LockNote, SignOffs} from "./sign_offs";
 
@@ -121,10 +130,13 @@ function OfferButton({
         {offer.label}
       </Button>
     );
-  return <Button onClick={() => openActionOn(offer, record)}>{offer.label}</Button>;
+  const isMain = findRegisterAction(offer.called.name)?.prominence === "main";
+  return (
+    <Button class={isMain ? "main" : undefined} onClick={() => openActionOn(offer, record)}>
+      {offer.label}
+    </Button>
+  );
 }
-
-const isRare = ({verb}: Offer): boolean => verb === "delete" || verb === "erase";
 
 function RestoreButton({record, version}: {record: TitledRecord; version: Version<unknown>}) {
   const revision = revisionOf(version.value);
@@ -200,6 +212,10 @@ function Record(props: Props & Found): VNode {
   const toButton = (offer: Offer): VNode => (
     <OfferButton key={identifyOffer(offer)} {...{offer, record, value}} />
   );
+  const links = listLinksTo(collection, listed);
+  const showLinked = (some: typeof links): VNode => (
+    <Referring record={record} links={some} derived={props.derived} />
+  );
   const mayRestore = exists
     ? usable.some(({called, step}) => !step && takesRevision(called))
     : value !== undefined &&
@@ -213,14 +229,7 @@ function Record(props: Props & Found): VNode {
         back={[linkToList(collection), labelOf(collection)]}
         under={<RecordBadge collection={collection} id={id} height={height} />}
       >
-        <AsOfButton collection={collection} id={id} />
-        {me.value && <Button href={linkTo("data", collection, id)}>{t.records.allData}</Button>}
         {exists && !owner && <CertifyButton collection={collection} id={id} />}
-        {exists && hasDocuments(collection) && (
-          <Button icon="print" href={linkTo("documents", collection, "print", id)}>
-            {t.navigation.documents}
-          </Button>
-        )}
         {exists && !owner && <InviteButton {...{collection, id, stored}} />}
         {added.buttons}
         {usable
@@ -232,11 +241,21 @@ function Record(props: Props & Found): VNode {
             {t.restore.restore}
           </Button>
         )}
-        {usable.some(isRare) && (
-          <Menu label={t.navigation.more} icon="dots" class="compact">
-            {usable.filter(isRare).map(toButton)}
-          </Menu>
-        )}
+        <Menu label={t.navigation.more} icon="dots" class="compact">
+          <AsOfButton collection={collection} id={id} />
+          {me.value && (
+            <Button icon="search" href={linkTo("data", collection, id)}>
+              {t.records.allData}
+            </Button>
+          )}
+          {exists && hasDocuments(collection) && (
+            <Button icon="print" href={linkTo("documents", collection, "print", id)}>
+              {t.navigation.documents}
+            </Button>
+          )}
+          {usable.some(isRare) && <hr />}
+          {usable.filter(isRare).map(toButton)}
+        </Menu>
       </Heading>
       <Comment text={commentOfCollection(collection)} />
       {owner && (
@@ -259,14 +278,13 @@ function Record(props: Props & Found): VNode {
             )}
           </div>
         ) : (
-          <div>
-            <section aria-busy={!all}>
-              <MemberFacts {...props} />
+          <div class="record-parts">
+            <ArrangedFacts {...props} isBusy={!all} tasks={showLinked(links.filter(hasTasks))}>
               <Unavailable offers={offers} record={record} />
-            </section>
+            </ArrangedFacts>
             <SignOffs {...{record, members, value, titles, offers}} signatures={props.signatures} />
             {added.sections}
-            <Referring record={record} listed={listed} derived={props.derived} />
+            {showLinked(links.filter((link) => !hasTasks(link)))}
           </div>
         )}
         <aside>

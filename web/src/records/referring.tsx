@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // The records that refer to a record, for its page.
-import type {Collection, RecordName} from "jotchain/types";
+import type {RecordName} from "jotchain/types";
 import type {VNode} from "preact";
 import {openCall} from "../forms/call";
 import {makeCellDraft} from "../forms/cells";
-import {listDerivedTopics, withDerived} from "../registers/derived";
-import {type Member, listMembers, withInnerReferences} from "../registers/members";
+import {listDerivedTopics} from "../registers/derived";
+import type {Link} from "../registers/links";
+import {type Member, withInnerReferences} from "../registers/members";
 import {commentOfCollection} from "../registers/scope";
-import {listCollections} from "../state/collections";
 import {describeAction, memberOf} from "../state/descriptions";
 import {FIRST_VIEW, setView} from "../state/list_views";
 import {mayCall} from "../state/network";
@@ -21,18 +21,24 @@ import {formatNumber, labelOf} from "../texts/format";
 import {Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {listAdding} from "./actions";
-import {addBars, findBarTotal} from "./bars";
-import {addTitles, makeColumns} from "./columns";
+import {addBars, addUp, findBarTotal, findComparedColumn} from "./bars";
+import {type TableColumn, type TitledRow, addTitles, makeColumns} from "./columns";
 import {toWhere} from "./filters";
-import {LinkedTable} from "./linked_table";
+import {reduceColumns} from "./linked_columns";
+import {LinkedTable, listLinkedOffers} from "./linked_table";
 import {Comment} from "./member_facts";
 
 const ROWS_MAX = 10;
-const BARS_MAX = 25;
+/** Rows with bars or buttons are of use only together. */
+const LONG_ROWS_MAX = 25;
 
 /** `derived` has the results of the derived columns of the record. */
-type Props = {record: RecordName; listed: Collection[]; derived: unknown};
-type ListProps = {members: Member[]; member: Member; id: string};
+type Props = {record: RecordName; links: Link[]; derived: unknown};
+type ListProps = Link & {id: string};
+
+/** Whether the user's roles allow an action on these rows. */
+export const hasTasks = ({member}: Link): boolean =>
+  listLinkedOffers(member.target!, member.scope.name).length > 0;
 
 /** Returns an object that has only the key, at this path. */
 function fillIn(members: Member[], [name, ...rest]: string[], id: string): object {
@@ -66,27 +72,34 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
     leftOut: member.isList ? undefined : member.name,
   });
   const totals = columns.map((column) => findBarTotal(column, member));
+  const compared = findComparedColumn(columns);
+  const isLong = !!compared || totals.some(Boolean) || hasTasks({members, member});
   const query = useQuery(
     topics,
     async (signal) => {
       const {records, total = 0} = await listRecords(collection, {
         where: toWhere(filters),
         sort: "key",
-        limit: totals.some(Boolean) ? BARS_MAX : ROWS_MAX,
+        limit: isLong ? LONG_ROWS_MAX : ROWS_MAX,
         signal,
       });
       return {rows: await addTitles(members, records, signal), total};
     },
-    [filters],
+    [filters, isLong],
   );
   function showAll(): void {
     setView(collection, {...FIRST_VIEW, filters});
     navigate(linkTo("records", collection));
   }
+  function findTotal(column: TableColumn, rows: TitledRow[], count: number): unknown {
+    const name = totals[columns.indexOf(column)];
+    if (name) return memberOf(derived, name);
+    return column === compared && rows.length === count ? addUp(column, rows) : undefined;
+  }
   const isAmbiguous =
     withInnerReferences(members).filter(({target}) => target === member.target).length > 1;
   return (
-    <section>
+    <section class={query.data?.total === 0 ? "without-rows" : undefined}>
       <div class="between">
         <h2>
           {labelOf(collection)}
@@ -102,8 +115,11 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
             {total > 0 ? (
               <LinkedTable
                 {...{collection, rows}}
-                columns={columns.map((column, index) =>
-                  addBars(column, rows, memberOf(derived, totals[index] ?? "")),
+                parent={{collection: member.target!, key: id}}
+                columns={reduceColumns(
+                  columns.map((one) => addBars(one, rows, findTotal(one, rows, total))),
+                  rows,
+                  member,
                 )}
               />
             ) : (
@@ -128,21 +144,14 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
   );
 }
 
-export const Referring = ({record, listed, derived}: Props): VNode => (
+export const Referring = ({record, links, derived}: Props): VNode => (
   <>
-    {listCollections()
-      .filter(({to}) => to[0] === "records")
-      .flatMap(({name}) => {
-        const members = withDerived(name, listMembers(name, listed));
-        return withInnerReferences(members)
-          .filter(({target}) => target === record.collection)
-          .map((member) => (
-            <ReferringList
-              key={`${name}.${member.name}`}
-              {...{members, member, derived}}
-              id={record.key}
-            />
-          ));
-      })}
+    {links.map(({members, member}) => (
+      <ReferringList
+        key={`${member.scope.name}.${member.name}`}
+        {...{members, member, derived}}
+        id={record.key}
+      />
+    ))}
   </>
 );

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a collection with their types and labels, for tables, filters and records.
+import type {RegisterProminence} from "jotchain/api";
 import {isObject} from "jotchain/encoding";
 import {fileLimits} from "jotchain/file_values";
 import type {Collection, Schema} from "jotchain/types";
 import {describeCollection, entriesOf, itemsOf, memberOf, textOf} from "../state/descriptions";
 import {functions} from "../state/network";
-import {findPresentName, listStoredDefaults} from "./columns";
+import {findColumn, findPresentName, listStoredDefaults} from "./columns";
 import {plainSchema} from "./plain_schema";
 import {isPrivate, propertiesOf} from "./properties";
 import {compareNames, findTarget, isShownAsPrivate, unwrapParams} from "./schema";
@@ -109,6 +110,14 @@ export const findMember = (members: Member[], scope: Scope, path: string[]): Mem
 /** The page sends the revision of a record, and its history makes showing it needless. */
 export const isRevision = ({scope, path}: Member): boolean =>
   scope.isDescribed && path.join() === "revision";
+
+export const prominenceOf = ({scope, path}: Member): RegisterProminence =>
+  findColumn(scope.name, path.join("."))?.prominence ?? "usual";
+export const isMain = (member: Member): boolean => prominenceOf(member) === "main";
+export const isTechnical = (member: Member): boolean => prominenceOf(member) === "technical";
+/** Whether lists and records have a place for the member. */
+export const isForPeople = (member: Member): boolean =>
+  !isRevision(member) && prominenceOf(member) !== "programs";
 
 export const isSignOff = ({scope, path}: Member): boolean =>
   describeCollection(scope.name).sign_offs.some(({name}) => name === path.join("."));

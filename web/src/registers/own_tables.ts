@@ -45,7 +45,8 @@ const isUsable = (table: string): boolean =>
   functions.value.some((one) => listSubjects(one).includes(table) && mayCall(one.name));
 
 const isOwn = (table: string): boolean =>
-  (isDeclared(table) ? isUsable(table) && !isDetail(table) : !isBesideDeclared(table)) ||
+  (describeCollection(table).prominence !== "technical" &&
+    (isDeclared(table) ? isUsable(table) && !isDetail(table) : !isBesideDeclared(table))) ||
   listOwnLinks(table).length > 0 ||
   waitingViews.value.some(({collection}) => collection === table);
 
@@ -55,13 +56,13 @@ export function listOwnTables(): ReturnType<typeof listCollections> {
   return own.length > 0 ? own : listCollections();
 }
 
-/** A view of what waits for one person is no part of the job of someone for whom nothing waits. */
+/** A view of what waits for one person or role is in the menu only while something waits. */
 export function isOwnView(table: string, view: string): boolean {
-  const {attention, where} =
+  const {attention, where, roles} =
     savedViews.value.find((one) => one.table === table && one.name === view) ?? {};
   return (
     !attention ||
-    !JSON.stringify(where).includes('"caller"') ||
+    (!roles?.length && !JSON.stringify(where).includes('"caller"')) ||
     waitingViews.value.some(({collection, name}) => collection === table && name === view)
   );
 }

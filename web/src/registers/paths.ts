@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A condition can follow references, as in `licence.holder.district`.
+import type {RegisterCondition} from "jotchain/api";
 import {describeCollection, isDeclared, savedViews} from "../state/descriptions";
 import {listReadRules} from "../state/rights";
 import {isComputed} from "./columns";
@@ -52,14 +53,16 @@ export function listWithPaths<M extends Member>(
   ];
 }
 
+function listReadTables(collection: string, condition: RegisterCondition): string[] {
+  const {collection: searched, where = [], member = ""} = condition;
+  if (searched) return [searched, ...where.flatMap((one) => listReadTables(searched, one))];
+  return listPathSteps(collection, member)
+    .slice(1)
+    .map(({scope}) => scope.name);
+}
+
 /** Returns the tables whose changes can move a record into or out of a view or the user's rights. */
 export const listTestedTables = (collection: string): string[] =>
   [...listReadRules(collection), ...savedViews.value.filter((one) => one.table === collection)]
     .flatMap(({where}) => where)
-    .flatMap(
-      (one) =>
-        one.collection ||
-        listPathSteps(collection, one.member ?? "")
-          .slice(1)
-          .map(({scope}) => scope.name),
-    );
+    .flatMap((one) => listReadTables(collection, one));

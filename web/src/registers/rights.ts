@@ -34,13 +34,14 @@ export const listChangingRoles = (collection: string, column: string): string[] 
     .flatMap(({roles}) => roles);
 
 /** Completes a right of one person, as /v1/rights has it. */
-export const toRight = (right: WritingRight): RegisterRight => ({
+export const toRight = (right: WritingRight & {without_history?: boolean}): RegisterRight => ({
   roles: right.roles ?? [],
   columns: right.columns,
   where: right.where ?? [],
   condition: right.condition ?? "",
   needs_reason: !!right.reason,
   needs_own_key: !!right.own_key,
+  without_history: right.without_history,
 });
 
 function labelStep(

@@ -5,7 +5,7 @@ import {privateSchema} from "jotchain";
 import {fileLimits} from "jotchain/file_values";
 import {READERS} from "jotchain/schema";
 import type {LedgerFunction, Schema} from "jotchain/types";
-import {describeAction, memberOf, nameSkipAction} from "../state/descriptions";
+import {describeAction, hasOwnButton, memberOf, nameSkipAction} from "../state/descriptions";
 import {collections, isInternal, mayCall} from "../state/network";
 import {template} from "../state/template";
 import {plainSchema} from "./plain_schema";
@@ -103,7 +103,7 @@ export function findCollection(name: string) {
 
 /** A signer must see each record.  The page itself recalculates records, and skips numbers. */
 export const mayImport = ({name}: LedgerFunction): boolean =>
-  mayCall(name) && !isInternal(name) &&
+  mayCall(name) && !isInternal(name) && hasOwnButton(name) &&
   !["sign", "recompute"].includes(describeAction(name)?.verb ?? "") &&
   collections.value.every((table) => name !== nameSkipAction(table));
 

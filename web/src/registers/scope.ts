@@ -59,10 +59,12 @@ const withParts = (column: RegisterColumn): RegisterColumn[] => [
   ...column.parts.flatMap(withParts),
 ];
 
+type Labelled = RegisterColumn | RegisterArgument;
+
 /** The columns and the arguments by `SCOPE.PATH`.  That of the newest contract comes first. */
 const labelled = computed(() => {
-  const found = new Map<string, RegisterArgument[]>();
-  function add(scope: string, parts: RegisterArgument[]): void {
+  const found = new Map<string, Labelled[]>();
+  function add(scope: string, parts: Labelled[]): void {
     for (const part of parts) {
       const key = `${scope}.${part.path}`;
       found.set(key, [...(found.get(key) ?? []), part]);
@@ -75,7 +77,7 @@ const labelled = computed(() => {
   return found;
 });
 
-const listVersions = (scope: Scope, path: string[]): RegisterArgument[] =>
+const listVersions = (scope: Scope, path: string[]): Labelled[] =>
   labelled.value.get(`${scope.name}.${pathIn(scope, path)}`) ?? [];
 
 /** A table that a contract has taken over keeps the labels that the new contract lacks. */

@@ -78,6 +78,16 @@ export function makeTitle(
   );
 }
 
+/** Returns the title of a row for a place that already shows one of its members. */
+export function makeTitleWithout(
+  collection: string,
+  {key, value, titles}: Row<unknown> & {titles?: Titles},
+  name: string,
+): string {
+  const rest = {...(value as object), [name]: undefined};
+  return makeTitle(collection, key, rest, titles).replace(/^[\s,·]+|[\s,·]+$/g, "");
+}
+
 export function listTitleMembers(collection: string): Member[] {
   const pattern = describeCollection(collection).title + patternOfKey(collection);
   return listMembers(collection).filter(({name}) => pattern.includes(`{${name}}`));

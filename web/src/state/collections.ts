@@ -3,7 +3,7 @@ import {labelOf, labelOfView} from "../texts/format";
 import {certificateKinds, isOfCertificate, titleOfKind} from "./certificates";
 import {contracts, describeCollection, isDeclared, savedViews} from "./descriptions";
 import {isOfDocuments} from "./documents";
-import {collections} from "./network";
+import {collections, hasRole} from "./network";
 import {concealedViews} from "./rights";
 import {addressOfList} from "./router";
 import {template, traitsOf} from "./template";
@@ -13,7 +13,7 @@ export function listCollections() {
   const own = template.value.collections;
   const iconOf = (name: string) => traitsOf(name).icon;
   return [...new Set([...own.keys(), ...collections.value])]
-    .filter((name) => !isOfDocuments(name))
+    .filter((name) => !isOfDocuments(name) && describeCollection(name).prominence !== "programs")
     .filter((name) => isDeclared(name) || (own.has(name) ? iconOf(name) : !isOfCertificate(name)))
     .map((name) => ({name, label: labelOf(name), icon: iconOf(name) ?? "table",
       to: addressOfList(name), group: describeCollection(name).menu_group}));
@@ -29,7 +29,7 @@ export const listCertificates = (collection: string) => certificateKinds.value
   .map((kind) => ({label: titleOfKind(kind), icon: "paper", to: ["certified", collection]}));
 
 export const listViews = (collection: string) => savedViews.value
-  .filter((view) => view.table === collection)
+  .filter(({table, roles}) => table === collection && (!roles.length || roles.some(hasRole)))
   .filter(({name}) => !concealedViews.value.includes(`${collection}/${name}`))
   .map(({name}) =>
     ({name, label: labelOfView(name), icon: "filter", to: ["views", collection, name]}));

@@ -34,6 +34,7 @@ const UNDESCRIBED: Omit<Description, "name"> = {
   comment: "",
   singular: "",
   singular_label: "",
+  prominence: "usual",
   declared: false,
   hidden: false,
   owned: false,
@@ -103,6 +104,12 @@ export const findContractOfAction = (name: string): Register | undefined =>
   currentContracts.value.find(({functions}) => functions.includes(name));
 export const findRegisterAction = (name: string): RegisterAction | undefined =>
   findContractOfAction(name)?.actions.find((one) => one.name === name);
+
+/** An action for programs has no button, and one that picks a row has its buttons in the rows. */
+export function hasOwnButton(name: string): boolean {
+  const action = findRegisterAction(name);
+  return action?.prominence !== "programs" && !action?.arguments.some((one) => one.offered_column);
+}
 
 /** Describes an action of a contract that declares collections.  Others have no description. */
 export function describeAction(name: string): ActionDescription | undefined {

@@ -48,12 +48,13 @@ import {useView} from "./list_address";
 import {usePrintMenu} from "./list_output";
 import {PasteStatus} from "./paste";
 import {readOwnView, useForgetting} from "./private_views";
+import {putTitleLast} from "./row_summary";
 import {SaveViewSheet} from "./save_view";
 import {type ShownList, printout} from "./shown_list";
 import {GroupMenu, HeadButtons, UndoButtons} from "./tools";
 import {findTotals} from "./totals";
 import {WorkStatus} from "./work_status";
-import {type Worksheet, worksheetOf} from "./worksheet";
+import {type Worksheet, isPhone, worksheetOf} from "./worksheet";
 
 type Props = {
   collection: string;
@@ -69,8 +70,9 @@ const listFilterable = (members: Member[]): Member[] =>
 
 /** An address or a new version of the contract can lack what the user has chosen. */
 function makeList({collection, members, added, view, own}: Props, chosen: View): ShownList {
+  const usual = makeColumns(collection, members, {shown: chosen.columns});
   const columns: TableColumn[] = [
-    ...makeColumns(collection, members, {shown: chosen.columns}),
+    ...(isPhone.value && !chosen.columns ? putTitleLast(collection, usual) : usual),
     ...(added.columns ?? []),
   ];
   const {filters} = chosen;
@@ -168,7 +170,7 @@ function NoRows({list, change, isUndecided}: NoRowsProps): VNode {
     );
   const clear = (
     <Button onClick={() => change({q: "", filters: []})}>
-      {filters.length > 0 ? t.table.clearFilters : t.table.clear}
+      {filters.length > 0 ? t.grid.clearFilters : t.table.clear}
     </Button>
   );
   return (

@@ -3,7 +3,7 @@
 import type {GroupTotals, ListOptions, Totals} from "jotchain/types";
 import {isConcealed} from "../registers/concealed";
 import {isReadable} from "../registers/derived";
-import {type Member, isRevision, isSignOff} from "../registers/members";
+import {type Member, isForPeople, isRevision, isSignOff} from "../registers/members";
 import {zoneOf} from "../registers/scope";
 import {type Titles, readTitles, showValue} from "../registers/titles";
 import {readerOptions} from "../state/records";
@@ -30,6 +30,7 @@ export const isComparable = (member: Member): boolean =>
   !isRevision(member) &&
   !isSignOff(member) &&
   isReadable(member) &&
+  isForPeople(member) &&
   !isConcealed(member);
 
 export const listGroupings = (members: Member[]): Grouping[] =>

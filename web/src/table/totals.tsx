@@ -2,6 +2,7 @@
 // The totals below a list and beside its groups.
 import type {MemberTotals} from "jotchain/types";
 import type {VNode} from "preact";
+import {findColumn} from "../registers/columns";
 import type {Member} from "../registers/members";
 import {showValue} from "../registers/titles";
 import {describeCollection} from "../state/descriptions";
@@ -14,6 +15,7 @@ import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {isKnown} from "./chart/points";
 import {isComparable, isDayOrTime} from "./groups";
+import {hasUsualSum} from "./usual_total";
 
 export function listTotalKinds(member?: Member): readonly TotalKind[] {
   if (!member?.scope.isDescribed || !isComparable(member)) return [];
@@ -22,11 +24,11 @@ export function listTotalKinds(member?: Member): readonly TotalKind[] {
   return member.type.cellClass === "number" && !isKey ? TOTAL_KINDS : [];
 }
 
-/** A whole number can be a year, so only decimals have a sum unless the user chooses it. */
 export function findTotals(members: Member[], chosen: View["totals"]): Map<string, TotalKind> {
   return new Map(
     members.flatMap((member) => {
-      const wanted = chosen.get(member.name) ?? (member.schema.type === "integer" ? "" : "sum");
+      const column = findColumn(member.scope.name, member.name);
+      const wanted = chosen.get(member.name) ?? (column && hasUsualSum(column) ? "sum" : "");
       return listTotalKinds(member)
         .filter((kind) => kind === wanted)
         .map((kind) => [member.name, kind] as const);

@@ -195,7 +195,6 @@ const texts: Texts = {
     empty: "Es gibt noch keine Einträge",
     nothingFound: "Nichts gefunden",
     clear: "Suche leeren",
-    clearFilters: "Suche und Filter leeren",
     selectPage: "Alle auf dieser Seite auswählen",
     select: (key) => `${key} auswählen`,
     selectNone: "Auswahl aufheben",
@@ -226,11 +225,6 @@ const texts: Texts = {
     requests: (count: number) =>
       `${count} ${count === 1 ? "Person möchte" : "Personen möchten"} beitreten`,
     answer: "Antworten",
-    works: "Der Knoten meldet kein Problem.",
-    hasAdvice: "Der Knoten hat Hinweise für die Person, die ihn betreibt.",
-    connected: (count: number) =>
-      `Mit ${count} ${count === 1 ? "anderem" : "anderen"} Knoten verbunden`,
-    members: (count) => `${count} Teilnehmer`,
     noRegister: "Dieses Netzwerk hat noch kein Register",
     design: "Mit einer Tabelle beginnen",
     designAdvice: "Aus jedem Blatt wird eine Tabelle mit Formularen. Die Zeilen werden importiert.",

@@ -8,10 +8,6 @@ const texts: AllowedTexts = {
     hiddenTitle: (collection) => `${collection}: Private Werte sind für Sie verborgen.`,
     onlyStaff: "Nur das Personal der Organisationen, für die sie bestimmt sind, kann sie lesen.",
     askManager: (managers) => `Die Leitung Ihrer Organisation kann es erlauben: ${managers}.`,
-    onlyRows: (conditions) => `Ihre Rollen öffnen diese Einträge: ${conditions}.`,
-    moreInRows: (conditions) => `Manche Werte sehen Sie nur in diesen Einträgen: ${conditions}.`,
-    hiddenColumns: (labels) => `Für Sie verborgen: ${labels}.`,
-    toSeeMore: (admins) => `Um mehr zu sehen, fragen Sie einen Admin: ${admins}.`,
     notAccepted: "Ihre Organisation hat die Leserechte dieser Version noch nicht angenommen.",
     recordClosed: "Ihre Rollen öffnen diesen Eintrag nicht.",
     addedOutside: (key, others) =>

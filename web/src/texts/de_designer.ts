@@ -367,6 +367,11 @@ const texts: DesignerTexts = {
         "Alle erhalten diese Ansicht. Ihr Name und die Werte ihrer Filter werden öffentlich.",
     },
     refusals: {
+      no_upgrade: "Dieser Knoten hat keine neuere Version der Vorlage dieses Registers.",
+      template_edited:
+        "Die Aktualisierung kann diese Änderungen der Vorlage nicht übernehmen. Ein + steht vor einer Anweisung Ihres Quelltexts, ein - vor einer, die ihm fehlt. Nehmen Sie sie zurück, oder lassen Sie sie in die neue Vorlage einarbeiten.",
+      template_conflict:
+        "Ergänzungen dieses Registers passen in diesen Zeilen nicht zur neuen Vorlage. Entfernen Sie sie oder benennen Sie sie um, und versuchen Sie es erneut.",
       no_label: "Geben Sie einen Namen an.",
       form_taken: "Ein Formular heißt schon so. Wählen Sie einen anderen Namen.",
       bad_form:

@@ -3,6 +3,7 @@ import type {GridTexts} from "./en_grid";
 
 const texts: GridTexts = {
   grid: {
+    clearFilters: "Suche und Filter leeren",
     newRow: "Neuer Eintrag",
     newRowHint: "Tippen Sie hier, um einen Eintrag anzulegen.",
     saveRow: "Zeile speichern",

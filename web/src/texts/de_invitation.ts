@@ -46,6 +46,13 @@ const texts: InvitationTexts = {
     admit: "Gleicher Code: aufnehmen",
   },
 
+  upkeep: {
+    works: "Der Knoten meldet kein Problem.",
+    hasAdvice: "Der Knoten hat Hinweise für die Person, die ihn betreibt.",
+    connected: (count: number) =>
+      `Mit ${count} ${count === 1 ? "anderem" : "anderen"} Knoten verbunden`,
+    members: (count) => `${count} Teilnehmer`,
+  },
   survival: {
     title: "Wenn ein Knoten verloren geht",
     backedUp: "Die Sicherungen würden diesen Knoten zurückbringen.",

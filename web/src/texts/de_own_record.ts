@@ -3,6 +3,11 @@ import type {OwnRecordTexts} from "./en_own_record";
 
 const texts: OwnRecordTexts = {
   ownRecord: {
+    yours: "Ihr Eintrag",
+    certificates: "Zertifikate",
+    isNew: "Neu",
+    markSeen: "Als gesehen markieren",
+    moreInRecord: (count) => `In Ihrem Eintrag ${count === 1 ? "steht" : "stehen"} noch ${count}.`,
     invite: "Einladen",
     invitation: "Einladung",
     send:

@@ -510,7 +510,7 @@ const texts: PageTexts = {
       ],
       request: [
         "Auskunft erteilen",
-        "Öffnen Sie den Eintrag und wählen Sie Alle Daten.",
+        "Öffnen Sie den Eintrag und wählen Sie unter Mehr Alle Daten.",
         "Exportieren Sie die Daten, oder löschen Sie die privaten Werte.",
         "Öffentliche Werte bleiben dauerhaft. Tragen Sie dort deshalb nie Namen ein.",
       ],

@@ -45,12 +45,17 @@ const texts: RegisterTexts = {
       range: (from, to) => `${from} – ${to}`,
       empty: () => "ist leer",
       notEmpty: () => "ist nicht leer",
+      revoked: () => "ist gesperrt",
     },
     today: (days) =>
       days === 0
         ? "heute"
         : `heute ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "Tag" : "Tage"}`,
     variables: {caller: "Ihr Wallet", organisation: "Ihre Organisation", now: "jetzt"},
+    searches: {
+      some: (table, tests) => `${table} hat einen verknüpften Eintrag${tests && ` (${tests})`}`,
+      none: (table, tests) => `${table} hat keinen verknüpften Eintrag${tests && ` (${tests})`}`,
+    },
     matching: {some: "hat einen passenden Eintrag", none: "hat keinen passenden Eintrag"},
 
     verbs: {
@@ -99,6 +104,8 @@ const texts: RegisterTexts = {
     partlyDeleted: (done, all) => `${done} von ${all} Einträgen gelöscht.`,
     stopped: "Sie haben die Arbeit angehalten, und der Rest bleibt ausgewählt.",
     stillSelected: "Diese wurden abgelehnt und bleiben ausgewählt:",
+    unfoldColumns: "Alle Spalten zeigen",
+    foldColumns: "Weniger Spalten zeigen",
     showFormulas: "Formeln anzeigen",
     hideFormulas: "Formeln ausblenden",
     rowActions: "Aktionen",

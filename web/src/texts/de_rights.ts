@@ -62,6 +62,7 @@ const texts: RightTexts = {
     wholeRecords: "Ganze Einträge",
     roleSelfGrant: (columns) =>
       `Durch Ändern von ${columns} könnte sich diese Rolle jeden Eintrag öffnen. Nehmen Sie ihr dieses Recht, oder wählen Sie eine andere Bedingung.`,
+    readsInSource: "Diese Leserechte lassen sich nur im Quelltext ändern.",
     selfGrant: (name, table) => `${name} kann sich selbst weitere Einträge in ${table} öffnen.`,
     selfGrantAdvice: (columns) =>
       `Eine Rolle sieht Einträge je nach ${columns}, und eine andere darf das ändern. Entziehen Sie eine dieser Rollen.`,
@@ -83,6 +84,9 @@ const texts: RightTexts = {
       erase: "Löscht private Werte",
       signs: (meaning) => `Zeichnet als „${meaning}“ ab`,
       action: (name) => `Führt „${name}“ aus`,
+      withoutHistory: (right) => `${right} (keine früheren Werte)`,
+      searchOpens: (table) =>
+        `Wer in ${table} Einträge anlegen oder ändern kann, kann dieser Rolle Einträge öffnen`,
       inAllRecords: "in allen Einträgen",
       where: (right, condition) => `${right}, wenn gilt: ${condition}`,
     },

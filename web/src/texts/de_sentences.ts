@@ -216,6 +216,7 @@ const texts: NodeSentences = {
   "rights.added": "In der Tabelle $1 gilt für $2 dieses Recht: $3.",
   "rights.removed": "In der Tabelle $1 entfällt für $2 dieses Recht: $3.",
   "rights.condition": "Es betrifft Einträge mit `$1`.",
+  "rights.without_history": "Dieses Recht öffnet keine früheren Werte.",
   "rights.reason": "Dieses Recht verlangt einen Grund.",
   "rights.own_key": "Dieses Recht verlangt einen eigenen Schlüssel.",
   "rights.first_state": "In der Tabelle $1 ändert sich $2 nur durch Schritte und beginnt mit $3.",

@@ -108,6 +108,9 @@ const texts: SharingTexts = {
     previewFirst:
       "Danach zeigt eine Vorschau, was Außenstehende sehen werden. Erst dort wird eingeschaltet.",
     isDeclared: "Diese Ansicht ist mit diesen Spalten schon eingerichtet.",
+    asGallery: "Als Galerie zeigen",
+    onlyPictures: "Außenstehende erhalten nur Dateien in den Formaten PNG, JPEG und WebP.",
+    picture: "Ein Bild",
     withoutSearch: "Ihre Suche schränkt die Veröffentlichung nicht ein. Das tun nur Bedingungen.",
     view: "Ansicht",
     newView: "Eine neue Ansicht",

@@ -141,7 +141,6 @@ const texts = {
     empty: "There are no records yet",
     nothingFound: "Nothing found",
     clear: "Clear the search",
-    clearFilters: "Clear the search and the filters",
     selectPage: "Select all on this page",
     select: (key: string) => `Select ${key}`,
     selectNone: "Select none",
@@ -171,11 +170,6 @@ const texts = {
     requests: (count: number) =>
       `${count} ${count === 1 ? "person is asking" : "people are asking"} to join`,
     answer: "Answer",
-    works: "The node reports no problem.",
-    hasAdvice: "The node has advice for the person who runs it.",
-    connected: (count: number) =>
-      `${count} other ${count === 1 ? "node is" : "nodes are"} connected`,
-    members: (count: number) => `${count} ${count === 1 ? "participant" : "participants"}`,
     noRegister: "This network has no register yet",
     design: "Start from a spreadsheet",
     designAdvice: "Each sheet of a workbook becomes a table with forms. Its rows are imported.",

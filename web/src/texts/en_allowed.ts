@@ -11,11 +11,6 @@ const texts = {
     onlyStaff: "Only the staff of the organisations that they are for can read them.",
     askManager: (managers: string): string =>
       `A manager of your organisation can allow it: ${managers}.`,
-    onlyRows: (conditions: string): string => `Your roles open these records: ${conditions}.`,
-    moreInRows: (conditions: string): string =>
-      `You see some values only in these records: ${conditions}.`,
-    hiddenColumns: (labels: string): string => `Hidden from you: ${labels}.`,
-    toSeeMore: (admins: string): string => `To see more, ask an admin: ${admins}.`,
     notAccepted: "Your organisation has not accepted the reading rights of this version yet.",
     recordClosed: "Your roles do not open this record.",
     addedOutside: (key: string, others: number): string =>

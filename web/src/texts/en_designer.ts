@@ -345,6 +345,11 @@ const texts = {
       isPublic: "Everyone gets this view. Its name and the values of its filters become public.",
     },
     refusals: {
+      no_upgrade: "This node has no newer version of the template of this register.",
+      template_edited:
+        "The upgrade cannot keep these edits of the template. A + marks a statement of your source, and a - one that it lacks. Undo them, or let a developer make them in the new template.",
+      template_conflict:
+        "What was added to this register does not fit the new template in these lines. Remove or rename it, and try again.",
       no_label: "Give it a name.",
       form_taken: "A form has this name. Choose another name.",
       bad_form:

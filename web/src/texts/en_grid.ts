@@ -5,6 +5,7 @@ import "./en_register";
 
 const texts = {
   grid: {
+    clearFilters: "Clear the search and the filters",
     newRow: "New record",
     newRowHint: "Type here to add a record.",
     saveRow: "Save the row",

@@ -43,6 +43,13 @@ const texts = {
     admit: "Same code: let in",
   },
 
+  upkeep: {
+    works: "The node reports no problem.",
+    hasAdvice: "The node has advice for the person who runs it.",
+    connected: (count: number): string =>
+      `${count} other ${count === 1 ? "node is" : "nodes are"} connected`,
+    members: (count: number): string => `${count} ${count === 1 ? "participant" : "participants"}`,
+  },
   survival: {
     title: "If a node is lost",
     backedUp: "The backups would bring this node back.",

@@ -4,6 +4,11 @@ import en from "./en";
 
 const texts = {
   ownRecord: {
+    yours: "Your record",
+    certificates: "Certificates",
+    isNew: "New",
+    markSeen: "Mark as seen",
+    moreInRecord: (count: number): string => `Your record has ${count} more.`,
     invite: "Invite",
     invitation: "Invitation",
     send: "Send this link to the person. It gives no right. They make a wallet, and get a code.",

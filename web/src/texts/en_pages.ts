@@ -473,7 +473,7 @@ const texts = {
       ],
       request: [
         "Answer a data request",
-        "Open the record and choose All data.",
+        "Open the record and choose All data under More.",
         "Export it, or delete the private values.",
         "Public values stay permanently, so never type a name into a public field.",
       ],

@@ -47,12 +47,19 @@ const texts = {
       range: (from: string, to: string): string => `${from} – ${to}`,
       empty: (): string => "is empty",
       notEmpty: (): string => "is not empty",
+      revoked: (): string => "is revoked",
     },
     today: (days: number): string =>
       days === 0
         ? "today"
         : `today ${days < 0 ? "−" : "+"} ${Math.abs(days)} ${Math.abs(days) === 1 ? "day" : "days"}`,
     variables: {caller: "you", organisation: "your organisation", now: "now"},
+    searches: {
+      some: (table: string, tests: string): string =>
+        `${table} has a linked record${tests && ` in which ${tests}`}`,
+      none: (table: string, tests: string): string =>
+        `${table} has no linked record${tests && ` in which ${tests}`}`,
+    },
     matching: {some: "has a matching record", none: "has no matching record"},
 
     verbs: {
@@ -100,6 +107,8 @@ const texts = {
       `${done} of ${all} records ${done === 1 ? "was" : "were"} deleted.`,
     stopped: "You have stopped the work, and the rest is still selected.",
     stillSelected: "These were refused, and are still selected:",
+    unfoldColumns: "Show all columns",
+    foldColumns: "Show fewer columns",
     showFormulas: "Show the formulas",
     hideFormulas: "Hide the formulas",
     rowActions: "Actions",

@@ -62,6 +62,7 @@ const texts = {
     wholeRecords: "Whole records",
     roleSelfGrant: (columns: string): string =>
       `By changing ${columns}, this role could open any record to itself. Take that right away, or choose another condition.`,
+    readsInSource: "Only a developer can change these reading rights, in the source.",
     selfGrant: (name: string, table: string): string =>
       `${name} can open further records of ${table} to themselves.`,
     selfGrantAdvice: (columns: string): string =>
@@ -86,6 +87,9 @@ const texts = {
       erase: "Erases private values",
       signs: (meaning: string): string => `Signs as “${meaning}”`,
       action: (name: string): string => `Runs “${name}”`,
+      withoutHistory: (right: string): string => `${right} (no earlier values)`,
+      searchOpens: (table: string): string =>
+        `Anyone who can add or change records in ${table} can open records to this role`,
       inAllRecords: "in all records",
       where: (right: string, condition: string): string => `${right} if ${condition}`,
     },

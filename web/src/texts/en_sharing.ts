@@ -102,6 +102,9 @@ const texts = {
     previewFirst:
       "Next comes a preview of what strangers will see, with the button that switches it on.",
     isDeclared: "This view is set up with these columns already.",
+    asGallery: "Show as a gallery",
+    onlyPictures: "Visitors get only files in the formats PNG, JPEG and WebP.",
+    picture: "A picture",
     withoutSearch: "Your search does not limit what is published. Only conditions do.",
     view: "View",
     newView: "A new view",
