@@ -21,7 +21,7 @@ set(share_1
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types
     # The days of an office
-    correct_register daily_work documents large_register table_certificate trial_training)
+    correct_register daily_work documents faculty_years large_register table_certificate trial_training)
 set(share_2
     # Packages and servers
     package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server

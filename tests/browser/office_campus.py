@@ -324,7 +324,8 @@ def visit_on_a_phone():
     page.fill("Search everything", "S004")
     page.click("S004")
     page.see("Medieval History hidden")
-    assert "Zoë" not in page.text() and page.text("main button") == "As of…"
+    assert "Zoë" not in page.text()
+    expect("[...document.querySelectorAll('main button')].map((e) => e.textContent)", ["More", "As of…"])
     page.check_accessibility("visitor")
     page.go("#courses/C001/grades")
     page.see("Class list")

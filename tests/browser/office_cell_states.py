@@ -48,6 +48,7 @@ register(3, NEW_MEMBERS + "removed fee, zone;" + REQUIRED.format(""))
 
 page.go("#records/meters")
 page.go("#records/meters/M1")
+page.click("Show all columns")
 page.see("Note empty", ".facts")
 page.see("removed note (gate 4)")
 page.see("Fee erased", ".facts")

@@ -107,9 +107,9 @@ page.see("browsers warn about it")
 page.check_accessibility("setup_invite")
 assert page.run("document.querySelector('a.main').href") == f"{node.api}/#sign-in"
 assert page.run("!!document.querySelector('.qr')")
-READS = ["reads_results", "reads_students", "reads_students_certificates"]
+READS = ["reads_degree_awards_certificates", "reads_results", "reads_students", "reads_students_certificates"]
 assert read_roles() == {"Anna Lindqvist": ["admin", "officer", *READS, "registrar"],
-                        "Node 1": ["miner", "publisher", *READS, "witness"]}
+                        "Node 1": ["miner", "publisher", "reads_confidential_ballots", *READS, "witness"]}, read_roles()
 requests = [event["params"]["request"] for event in browser.events if event["method"] == "Network.requestWillBeSent"]
 posted, = (one["postData"] for one in requests if one["url"].endswith("/setup") and one["method"] == "POST")
 assert set(json.loads(posted)) == {"closed", "name", "template", "token"} and PASSPHRASE not in posted

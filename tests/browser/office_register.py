@@ -248,16 +248,16 @@ def check_actions_that_apply() -> None:
     page.click("Actions that are not possible now")
     page.see("Correct Only a draft can be changed. Issue It is not a draft.")
     page.see("Nominal Measured 10.000 9.998", ".facts table")
-    page.expect(".head .buttons > *", ["As of…", "All data", "Documents"])
+    page.expect(".head :is(a.button, button)", ["More", "As of…", "All data", "Documents"], "e.textContent")
     page.check_accessibility("register_calibration")
     page.go("#records/instruments/A2")
     page.expect(".head :is(a.button, button)",
-                ["As of…", "All data", "Documents", "Correct", "More", "Erase private values", "Delete"],
+                ["Correct", "More", "As of…", "All data", "Documents", "Erase private values", "Delete"],
                 "e.textContent")
     page.go("#records/instruments/B1")
     page.see("This record belongs to Beta Metrology.")
     page.wait("the actions", IS_LOADED)
-    page.expect(".head .buttons > *", ["As of…", "All data", "Documents"])
+    page.expect(".head :is(a.button, button)", ["More", "As of…", "All data", "Documents"], "e.textContent")
 
 
 def check_conflict() -> None:

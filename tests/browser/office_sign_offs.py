@@ -274,6 +274,7 @@ def mark_unsigned_value_and_invent_no_reason() -> None:
     sign_in(node, ANNA).submit_and_follow({"action": "update_permit", "revision": 2, "reason": "Scrapped",
                                            "record": {"id": "P2", "holder": "H2", "plate": []}})
     officer.go("#records/permits/P2")
+    officer.click("Show all columns")
     officer.see("Plate empty", ".facts")
     assert 'plate: "Van of H2" → (emptied)' in node.cli("history", "permits", "P2")
     officer.click("Restore revision 1")

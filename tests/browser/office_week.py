@@ -83,7 +83,7 @@ def delete_record() -> None:
     page.go(address)
     page.see("Dieser Eintrag wurde gelöscht.")
     page.see("1061 Tom Berg Kurs STAP Gültig bis 02.02.2028 Gebühr 45,50", ".facts")
-    page.expect(".head :is(a.button, button)", ["Stichtag…", "Alle Daten", "Wiederherstellen", "Mehr",
+    page.expect(".head :is(a.button, button)", ["Wiederherstellen", "Mehr", "Stichtag…", "Alle Daten",
                                                 "Private Werte löschen"], "e.textContent")
     page.check_accessibility("week_deleted")
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a clerk does with documents, on a page of Playwright.  Tables have their names in the source.
+import {followUnderMore} from "./grid.js";
 const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
 
 export const goTo = (page, address) => page.goto(new URL(`#${address}`, page.url()).href);
@@ -79,7 +80,8 @@ export const findDocuments = (page) => page.locator("article.document");
 /** Goes from a record to its document, and returns that. */
 export async function openDocument(page, table, key, wording) {
   await goTo(page, `records/${table}/${encodeURIComponent(key)}`);
-  await page.getByRole("link", {name: "Documents", exact: true}).click();
+  await page.locator(".record-page").waitFor();
+  await followUnderMore(page, "Documents");
   await page.getByLabel("Wording", {exact: true}).selectOption({label: wording});
   return findDocuments(page);
 }

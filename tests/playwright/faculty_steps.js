@@ -3,7 +3,21 @@
 // the pictures of docs/FACULTY.md.
 import {appendFile, readFile, writeFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
-import {signIn} from "./fixtures.js";
+import {
+  act,
+  button,
+  click,
+  dialogOf,
+  expectMenu,
+  fact,
+  go,
+  linked,
+  openTab,
+  resultOf,
+  see,
+  submit,
+  waitUntilSaved,
+} from "./faculty_pages.js";
 import {expectCell, follow, openTable, takePicture, typeInto} from "./grid.js";
 import {invite} from "./invitations.js";
 
@@ -15,27 +29,6 @@ const TUTORIAL = await readFile(new URL("../../docs/FACULTY.md", import.meta.url
 const [STUDENTS, COURSES] = [...TUTORIAL.matchAll(/^```csv\n(.*?)^```/gms)].map(([, text]) => text);
 const MANIFEST = new URL("../../contracts/faculty/template.json", import.meta.url);
 const {faults: FAULTS} = JSON.parse(await readFile(MANIFEST, "utf8"));
-
-const button = (within, name) => within.getByRole("button", {name, exact: true});
-const click = (within, name) => button(within, name).click();
-const dialogOf = (page) => page.getByRole("dialog");
-const see = (page, text) => expect(page.locator("main")).toContainText(text);
-const go = (page, address) => page.goto(new URL(`#${address}`, page.url()).href);
-const linked = (page, name) =>
-  page.locator("section", {has: page.getByRole("heading", {name, level: 2})}).locator("tbody tr");
-const fact = (page, label) =>
-  page.locator(".facts.members > div", {has: page.getByText(label, {exact: true})}).locator("dd");
-const resultOf = (...key) => `records/results/${encodeURIComponent(JSON.stringify(key))}`;
-const expectMenu = (page, names) => expect(page.locator(".side > ul a")).toHaveText(names);
-const waitUntilSaved = (page) =>
-  expect(page.locator(".me .state")).toHaveAttribute("data-state", /final|alone/);
-
-async function openTab({openPage, node}, name, time) {
-  const page = await openPage();
-  if (time) await page.clock.setSystemTime(time);
-  await signIn(page, {...node, walletFile: `${node.folder}/${name}.jwe`});
-  return page;
-}
 
 async function illustrate(page, name, height) {
   expect(TUTORIAL).toContain(`](${name}.webp)`);
@@ -51,33 +44,6 @@ async function illustrate(page, name, height) {
   const {data} = await session.send("Page.captureScreenshot", {format: "webp", quality: 70});
   await writeFile(`${folder}/${name}.webp`, data, "base64");
   await page.setViewportSize(usual);
-}
-
-/** Fills in the open form by its labels, and sends it.  A refused form is closed. */
-async function submit(page, values = {}, refusal = "") {
-  const dialog = dialogOf(page);
-  for (const [label, value] of Object.entries(values)) {
-    const field = dialog
-      .getByLabel(label, {exact: true})
-      .and(page.locator("input, select, textarea"));
-    const type = await field.evaluate((element) => element.type);
-    if (type === "select-one") await field.selectOption({label: value});
-    else if (type === "file") await field.setInputFiles(value);
-    else await field.fill(value);
-  }
-  await dialog.locator("footer button:not([type=button])").click();
-  if (refusal) {
-    await expect(dialog).toContainText(refusal);
-    await click(dialog, "Cancel");
-  }
-  await expect(dialog).toBeHidden();
-  await waitUntilSaved(page);
-}
-
-async function act(page, address, label, values, refusal) {
-  await go(page, address);
-  await click(page.locator("main"), label);
-  await submit(page, values, refusal);
 }
 
 const chooseFile = (page, text) =>
@@ -200,8 +166,13 @@ export const STEPS = {
 
     await follow(admin, "Import");
     const groups = admin.getByLabel("Where do the rows go?").locator("optgroup");
-    await expect(groups.first().locator("option")).toHaveText(["Students", "Courses", "Results"]);
-    await expect(groups.last()).toContainText("Add course");
+    await expect(groups.first().locator("option")).toContainText([
+      "Students",
+      "Courses",
+      "Results",
+    ]);
+    await expect(groups.last()).toContainText("Enrol");
+    await expect(groups.last().locator("[value=add_course]")).toHaveCount(0);
     await expect(groups.last().locator("[value*=certificate], [value^=skip_]")).toHaveCount(0);
   },
 
@@ -227,6 +198,7 @@ export const STEPS = {
     const limit = dialogOf(admin).getByRole("group", {name: "In which records"});
     await expect(limit).toContainText(/Changes Grade.*Teacher.*open/s);
     await expect(limit.getByRole("checkbox")).toHaveCount(0);
+    await expect(dialogOf(admin)).toContainText("Sees all columns (no earlier values) if");
     await takePicture(admin, "faculty_rights");
     await click(dialogOf(admin), "Cancel");
   },
@@ -249,13 +221,14 @@ export const STEPS = {
     await expectMenu(zoe, [
       "Home",
       "Students",
+      "Transcript",
       "Courses",
       "Results",
       "Votes",
-      "To count",
       "Informal polls",
       "Tokens",
       "My tokens",
+      "Gallery",
     ]);
     await act(zoe, "records/courses/C2", "Enrol", {Student: "S1"}, "This course is full.");
     await act(
@@ -276,12 +249,14 @@ export const STEPS = {
     await expect(dialogOf(zoe).getByRole("combobox")).toHaveValue(/S1|Zoë/);
     await submit(zoe);
     await openTable(zoe, "Results");
-    await see(zoe, "open these records: Student → Account is you. You see some values only in");
+    await expect(zoe.locator("tr.record")).toHaveCount(1);
+    await expect(zoe.locator("main .note")).toHaveCount(0);
   },
 
-  async "a teacher sees names, and grades only his course"({ivo}) {
+  async "a teacher sees the names of his students, and grades only his course"({ivo}) {
     await openTable(ivo, "Students");
-    await expectCell(ivo, "S3", "Name", "Mei Chen");
+    await expectCell(ivo, "S2", "Name", TOM);
+    await expect(ivo.getByRole("grid")).not.toContainText("Mei Chen");
     await expect(ivo.getByRole("grid")).not.toContainText(/Date of birth|E-mail|2004|example/);
     await go(ivo, resultOf("C2", "S2", 1));
     await see(ivo, "Actions that are not possible now");
@@ -532,7 +507,7 @@ export const STEPS = {
     await click(admin.locator(".head"), "More");
     await click(admin, "Audit statement");
     for (const name of ["Options", "Ballots", "Voters"])
-      await dialogOf(admin).getByLabel(name).check();
+      await dialogOf(admin).getByLabel(name, {exact: true}).check();
     const [file] = await Promise.all([
       admin.waitForEvent("download"),
       click(admin, "Make audit statement"),
@@ -566,7 +541,7 @@ export const STEPS = {
     await go(admin, "settings");
     await admin.getByText("Deutsch").click();
     await go(admin, "records/votes/2");
-    await expect(admin.locator("main > .comment")).toContainText("Die Stimmen sind offen");
+    await expect(admin.locator("main > .comment")).toContainText("Alle sehen, wer abgestimmt hat");
     await see(admin, "Abstimmen: Sie haben schon abgestimmt.");
     await takePicture(admin, "faculty_german");
   },

@@ -4,7 +4,7 @@ import {readFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
 import {test} from "./fixtures.js";
-import {expectCell, openTable, takePicture, typeInto} from "./grid.js";
+import {expectCell, followUnderMore, openTable, takePicture, typeInto} from "./grid.js";
 
 test.use({nodeScript: "licensing_office.py"});
 
@@ -152,7 +152,7 @@ test("the register does all that the workbook did", async ({office, usualRegiste
   });
 
   await test.step("an erasure warns of the totals, and a count is then partial", async () => {
-    await office.getByRole("link", {name: "All data"}).click();
+    await followUnderMore(office, "All data");
     await click(office, "Erase…");
     await expect(dialog).toContainText(/changes totals and balances.*Invoices \(Amount, Paid\)/);
     await takePicture(office, "erasure");

@@ -41,6 +41,15 @@ export async function follow(page, name, {exact = false} = {}) {
   await link.click();
 }
 
+/** Follows a link under "More" on the page of a record. */
+export async function followUnderMore(page, name) {
+  const head = page.locator(".head");
+  const link = head.getByRole("link", {name, exact: true, includeHidden: true});
+  await expect(link).toBeAttached();
+  await head.getByRole("button", {name: "More"}).click();
+  await link.click();
+}
+
 export async function openTable(page, name) {
   await follow(page, name, {exact: true});
   await expect(page.getByRole("grid", {name})).toBeVisible();

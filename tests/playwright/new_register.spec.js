@@ -3,7 +3,7 @@
 import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
-import {expectCell, follow, openTable, takePicture} from "./grid.js";
+import {expectCell, follow, followUnderMore, openTable, takePicture} from "./grid.js";
 import {chooseWorkbook} from "./workbooks.js";
 
 const DUES = [
@@ -252,7 +252,7 @@ test.describe(() => {
 
     await test.step("All data finds the new rows", async () => {
       await office.goto(`${node.url}/#records/holders/H007`);
-      await main.getByRole("link", {name: "All data"}).click();
+      await followUnderMore(office, "All data");
       await expect(main).toContainText(/Blocked exit.*Wet floor/);
       await expect(main).not.toContainText("Broken lamp");
     });

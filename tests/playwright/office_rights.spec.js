@@ -152,7 +152,7 @@ async function lookUpNames(page, office) {
   await giveRole(office, "trainee", TRAINEE);
   await expect(headings(page)).toHaveText(["Holder ID", "Name"]);
   await expectCell(page, "H003", "Name", "Tom O'Neill");
-  await expect(page.getByText("Hidden from you: Email and District.")).toBeVisible();
+  await expect(page.locator("main .note")).toHaveCount(0);
   await expect(page.locator("nav.side").getByRole("link", {name: "Import"})).toBeHidden();
   await takePicture(page, "trainee");
 
@@ -191,8 +191,8 @@ async function lookUpNames(page, office) {
 async function inspectNorth(page, node) {
   await expect(page.locator(".tables li").first()).toHaveText("Holders 33");
   await openTable(page, "Holders");
-  await expect(page.getByText("Your roles open these records: District is North.")).toBeVisible();
   await expect(page.locator(".pages")).toContainText("of 33");
+  await expect(page.locator("main .note")).toHaveCount(0);
   await expectCell(page, "H003", "Email", "holder3@example.org");
   await takePicture(page, "inspector");
   await page.goto(`${node.url}/#records/holders/H004`);

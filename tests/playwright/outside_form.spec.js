@@ -81,7 +81,8 @@ test("a stranger applies to the faculty", async ({office, browser, usualRegister
     await choose("Remove the form");
     await expect(office.getByRole("dialog")).toContainText("Waiting entries stay");
     await apply();
-    await expect(office.locator("main")).toContainText("Nothing is published.");
+    await expect(office.locator("main")).not.toContainText("Apply for 2027/28");
+    await expect(office.locator("main")).toContainText("Gallery");
     expect((await stranger.goto(url)).status()).toBe(404);
   });
 });

@@ -11,7 +11,8 @@ from harness import ENV, FOLDER, cache_passphrase_keys, preloading
 from servers import serve
 from usual_register import serve_browser
 
-STAFF = [Person("carol", "Wen Tanaka", "registrar,reads_students,reads_results,reads_students_certificates"),
+READS = "reads_students,reads_results,reads_students_certificates,reads_degree_awards_certificates"
+STAFF = [Person("carol", "Wen Tanaka", f"registrar,{READS}"),
          Person("alice", "Ivo Petrov", "teacher,senate"), Person("bob", "Ines Duarte", "teacher,senate")]
 
 if __name__ == "__main__":
