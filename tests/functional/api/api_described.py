@@ -114,6 +114,7 @@ assert not post("/v1/inbox/reject", {"numbers": ["x"]}, reader)["rejected"]
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "script": "main.js", "action": "add_course", "document": "OPERATIONS.md", "request": "x",
             "table": "pings", "name": "add_course", "view": "None", "account": alice.id, "key_id": "x", "entry": "x",
+            "picture": "x",
             "key": "S001", "transaction": transaction, "wallet": alice.id, "contract": "ping", "organisation": "alpha"}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")
@@ -121,6 +122,7 @@ EVENTS = ("GET", "/v1/events")
 UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS,
             *(("POST", f"/v1/mail/{step}") for step in ("subscribe", "confirm", "unsubscribe"))}
 UNTESTED.add(("GET", "/v1/inbox/entries/{entry}"))  # inbox_restore_test.py has entries
+UNTESTED.add(("GET", "/published/{table}/{view}/{picture}"))  # faculty_template_test.py has a gallery
 # The tests in sign_on/ have the provider that these need.
 UNTESTED |= {(method, path) for method, path in description.operations if path.startswith("/v1/sign-on")}
 # service_accounts_test.py, plain_api_test.py and published_views_test.py have the accounts and views that these need.

@@ -83,6 +83,8 @@ published = node.api + "/published/students/all"  # It ignores all credentials.
 assert fetch(published, headers={"Authorization": f"Bearer {other}"}) == fetch(published)
 assert call(node, "/published/students/all", other, {})[0] == call(node, "/published/students/all", None, {})[0]
 for_strangers = {(method, "/published/{table}/{view}") for method in ("GET", "POST")}
+for_strangers.add(("GET", "/published/{table}/{view}/{picture}"))
+assert fetch(published + "/1", headers={"Authorization": f"Bearer {other}"}) == fetch(published + "/1")
 for method, path in api_description().operations.keys() - {("GET", "/metrics")} - for_strangers:
     def answer():
         status = call(node, re.sub(r"\{\w+\}", "1", path), other, {} if method == "POST" else None)[0]

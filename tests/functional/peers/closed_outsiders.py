@@ -17,7 +17,8 @@ OPEN = {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs", "/docs
         "/healthz", "/readyz", "/v1/openapi.json", "/v1/errors/{code}", "/announce", "/v1/welcome",
         "/v1/login/challenge", "/v1/login", "/v1/login/jwks.json", "/v1/browser/enter", "/v1/files/{file}",
         "/v1/torrents", "/v1/torrents/{file}", "/v1/organisation-requests", "/v1/organisation-requests/{request}",
-        "/published/{table}/{view}", *(f"/v1/sign-on/{step}" for step in ("begin", "finish", "renew", "end"))}
+        "/published/{table}/{view}", "/published/{table}/{view}/{picture}",
+        *(f"/v1/sign-on/{step}" for step in ("begin", "finish", "renew", "end"))}
 
 alice, bob, carol = Wallet("alice"), Wallet("bob"), Wallet("carol")
 founder, = create_network("closed", 1, *alice.registration("registrar"), *bob.registration("registrar"), closed=True)

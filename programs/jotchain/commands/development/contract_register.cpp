@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -189,14 +190,15 @@ void register_as_unit(const ContractRegisterOptions& options, const Source& sour
 }
 
 void print_reader_notes(const lang::File& file) {
-    for (const auto& collection : file.collections) {
-        if (!collection.type.has_private || collection.is_foreign) continue;
+    std::map<bool, std::vector<std::string>> roles;  // by whether organisations own the values
+    for (const auto& collection : file.collections)
+        if (collection.type.has_private && !collection.is_foreign)
+            roles[collection.type.has_own].push_back("reads_" + collection.name);
+    for (const auto& [has_own, names] : roles)
         print_error(std::string{"note: This contract has private values. "} +
-                    (collection.type.has_own
-                         ? "Each manager lets the organisation's node read its own"
-                         : "Make sure that at least two members can read them") +
-                    ": jotchain roles WALLET --give reads_" + collection.name);
-    }
+                    (has_own ? "Each manager lets the organisation's node read its own"
+                             : "Make sure that at least two members can read them") +
+                    ": jotchain roles WALLET --give " + join(names, ","));
 }
 
 /// A file has precedence over a template with its name.

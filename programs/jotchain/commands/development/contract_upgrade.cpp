@@ -58,11 +58,14 @@ void upgrade_register(const cli::CommonOptions& common, const std::string& name)
     if (generation < 5)
         throw RefusedError{"The new version of the template " + name +
                            " needs protocol version 4. Upgrade all nodes, and switch with "
-                           "`jotchain network params --protocol-version 4`."};
+                           "`jotchain network params --protocol-version 4`. If you have done "
+                           "that, wait until `jotchain status` shows version 4."};
     const design::Edit edit{{}, design::UpgradeTemplate{}};
     const auto text =
         design::edit_source(text_of(node.get("/v1/contracts/" + name), "source"), {&edit, 1});
     register_next_version(common, {name + ".jot", text, lang::compile(text, generation).value()});
+    print_error("note: No node can read the private values of the new tables until it has their "
+                "roles. UPGRADING.md has this and the other next steps.");
 }
 
 /// Returns false if the network has no register whose template can be upgraded.
