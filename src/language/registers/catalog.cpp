@@ -78,8 +78,8 @@ SharedTable share_earlier_table(std::string_view record, const std::string& coll
     for (const auto& id : base::loose::list_texts(head, "parts"))
         if (const auto part = state.get(ledger::description_part_key(id));
             part && part->contains(member))
-            if (auto parsed = share_register(*part, state); parsed->find_table(collection))
-                return share_table(std::move(parsed), collection);
+            if (const auto parsed = share_register(*part, state); parsed->find_table(collection))
+                return share_table(parsed, collection);
     return share_table(share_register("null", state), collection);
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/errors.hpp"
 #include "contract/formats.hpp"
 #include "design/json/optional_members.hpp"
 #include "design/names.hpp"

@@ -11,6 +11,7 @@
 
 #include "base/json.hpp"
 #include "client/client.hpp"
+#include "client/errors.hpp"
 
 namespace design {
 
