@@ -72,6 +72,8 @@ test("an admin changes columns in their headings", async ({office, usualRegister
     await expect(await owed("M004")).toHaveText("division by zero");
     const column = await heading("Owed").getAttribute("data-column");
     const total = office.locator(`tfoot [data-column="${column}"]`);
+    await total.getByText("Total", {exact: true}).click(); // A quotient gets no sum by itself.
+    await total.getByRole("button", {name: "Sum", exact: true}).click();
     await expect(total).toContainText("incomplete");
     const before = await total.textContent();
     await node.cli(
