@@ -85,7 +85,7 @@ class Office:
         harness.wait_until_idle([self.node])
         site = harness.FOLDER / f"site_{self.tables}"
         self.node.cli("site", site, "--no-record")
-        return max(int(file.stat().st_size) for file in site.glob("*/*")) / 1000
+        return max(int(file.stat().st_size) for file in site.glob("certificate-*.jwe")) / 1000
 
 
 def measure_call(call: Callable[[], object]) -> float:
