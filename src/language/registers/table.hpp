@@ -106,7 +106,7 @@ struct Table {
     std::string comment = {};  // as the source has it
     Labels labels = {};
     Labels singular_labels = {};
-    std::string menu_group = {};  // empty if the table stands in none
+    std::string menu_group = {};  // empty if the table has no group
     Prominence prominence = Prominence::usual;
     Labels comments = {};
     /// It differs between two versions if their descriptions do, also in a part that this program

@@ -23,7 +23,7 @@ namespace {
 constexpr std::int64_t kLogRowsMax = 50'000;
 
 /// The record functions/NAME has no trail, but a function without a contract has nothing else.
-/// The head of a contract stands for its parts.
+/// The head of a contract represents its parts.
 bool is_logged(const ledger::RecordKey& key, std::string_view actions) {
     if (const auto parts = ledger::description_part_key("");
         key.collection == parts.collection && key.key.starts_with(parts.key))

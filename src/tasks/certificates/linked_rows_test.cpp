@@ -110,7 +110,7 @@ TEST(LinkedRows, name_the_mistake_in_their_declaration) {
              {"show flights where flown: id;", "name the reference to this record"},
              {"show flights by pilot;", "write `show payments by invoice: day, amount;`"},
              {"show flights by pilot: id, id;", "`id` is shown twice"},
-             {"show flights by pilot: hours or id;", "`or` stands between two public members"},
+             {"show flights by pilot: hours or id;", "`or` must join two public members"},
              {"show flights by pilot: twice;", "the derived column `twice` cannot be used here"},
              {"show flights by pilot: id; show total, total;", "`total` is shown twice"},
              {"show flights by pilot where plane.id == 1: id;", "cannot follow a reference"},

@@ -124,7 +124,7 @@ export const makeStep = (
   stored: unknown,
 ): Action => makeUpdate(called, stored, new Map([[column, to]]));
 
-/** It stands under "More" on the page of its record. */
+/** The page of its record lists it under "More". */
 export const isRare = ({verb, called}: Offer): boolean =>
   verb === "delete" ||
   verb === "erase" ||

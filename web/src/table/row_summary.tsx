@@ -13,7 +13,7 @@ const STATUS = /status|^(state|stage|stand|zustand)$/i;
 
 const SUMMARY_MAX = 2;
 
-/** The parts of a key that the title repeats would otherwise stand right beside it. */
+/** The parts of a key that the title repeats would otherwise be right beside it. */
 export function putTitleLast(collection: string, [first, ...others]: TableColumn[]): TableColumn[] {
   const {key, title} = describeCollection(collection);
   const isRepeated = ({member}: TableColumn): boolean =>

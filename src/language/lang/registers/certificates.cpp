@@ -155,7 +155,7 @@ class CertificateDescriber {
             if (is_private(rows.shown[place - 1]) || is_private(rows.shown[place]) ||
                 std::ranges::count(rows.fallbacks, place - 1) > 0)
                 throw Diagnostic{rows.shown[place].front().position,
-                                 "`or` stands between two public members",
+                                 "`or` must join two public members",
                                  "write `credits or course.credits`"};
             paths.push_back(columns[place]);
         }
