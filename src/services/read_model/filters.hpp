@@ -7,6 +7,7 @@
 #include "api/records/queries.hpp"
 #include "read_model/sqlite.hpp"
 #include "read_model/terms.hpp"
+#include "registers/cell.hpp"
 
 namespace read_model {
 
@@ -30,17 +31,25 @@ struct SortKeyFilter {
     [[nodiscard]] bool passes(const base::Json& record, const registers::Table& description) const;
 };
 
-/// The result of a filter for one record.
-enum class Verdict : std::uint8_t { fails, undecided, passes };
+/// The result of a filter for one record.  `erased` is undecided too, but only for erased cells, so
+/// no other reader could decide it either.
+enum class Verdict : std::uint8_t { fails, undecided, erased, passes };
 /// Returns the verdict of two filters together.
 inline Verdict combine(Verdict a, Verdict b) {
-    if (a == Verdict::fails || b == Verdict::fails) return Verdict::fails;
-    return a == Verdict::passes ? b : a;
+    for (const auto stronger : {Verdict::fails, Verdict::undecided, Verdict::erased})
+        if (a == stronger || b == stronger) return stronger;
+    return Verdict::passes;
 }
+inline bool is_undecided(Verdict one) { return one != Verdict::fails && one != Verdict::passes; }
 inline Verdict to_verdict(bool passes) { return passes ? Verdict::passes : Verdict::fails; }
+inline Verdict to_verdict(registers::Cause cause) {
+    return registers::count_expiry_as_erasure(cause) == registers::Cause::erased
+               ? Verdict::erased
+               : Verdict::undecided;
+}
 /// Returns the verdict about a cell whose value is missing.
-inline Verdict test_missing(const SortKeyFilter& filter) {
-    return filter.accepts_missing ? Verdict::passes : Verdict::undecided;
+inline Verdict test_missing(const SortKeyFilter& filter, registers::Cause cause) {
+    return filter.accepts_missing ? Verdict::passes : to_verdict(cause);
 }
 
 /// Returns the name of the row of `members` whose sort keys are the keys at this path.

@@ -266,10 +266,11 @@ std::expected<Verdict, api::QueryRefusal> test_version(std::int64_t id, std::str
     if (conversions) erased = add_converted_names(std::move(erased), *conversions);
     for (const auto& filter : filters) {
         if (collection.is_derived(filter.member)) continue;
-        const bool is_missing = filter.needs_whole_cell(description) &&
-                                registers::resolve_cell(description, record, erased, filter.member);
-        verdict = combine(verdict, is_missing ? test_missing(filter)
-                                              : to_verdict(filter.passes(record, description)));
+        const auto cause = filter.needs_whole_cell(description)
+                               ? registers::resolve_cell(description, record, erased, filter.member)
+                               : std::nullopt;
+        verdict = combine(verdict, cause ? test_missing(filter, *cause)
+                                         : to_verdict(filter.passes(record, description)));
     }
     if (verdict == Verdict::fails || collection.derived == nullptr) return verdict;
     return combine(verdict, collection.derived->test(id, filters));
@@ -314,8 +315,9 @@ std::expected<RecordPage, api::QueryRefusal> read_earlier_page(
         const auto verdict =
             test_version(after.record, version.view(0), query, filters, collection, conversions);
         if (!verdict) return std::unexpected{verdict.error()};
-        if (verdict == Verdict::undecided) ++collection.undecided;
-        if (verdict == Verdict::passes || (verdict == Verdict::undecided && query.with_undecided))
+        if (is_undecided(*verdict)) ++collection.undecided.all;
+        if (verdict == Verdict::erased) ++collection.undecided.erased;
+        if (verdict == Verdict::passes || (is_undecided(*verdict) && query.with_undecided))
             page.rows.push_back(
                 {after.sort_key, version.text(0), {version.integer(1) / kPositionsPerBlock}});
     }

@@ -67,7 +67,8 @@ Verdict test_private_cell(const Collection& collection, std::int64_t record,
     if (!sort_key) return to_verdict(!is_items(filter.index) && filter.accepts(kAbsent));
     if ((sort_key == kAbsent || !collection.visible(record, terms, filter.member).exists) &&
         !terms.is_plain(filter.member)) {
-        if (filter.accepts_missing || !filter.needs_only_digest) return test_missing(filter);
+        if (filter.accepts_missing || !filter.needs_only_digest)
+            return test_missing(filter, registers::Cause::withheld);
         return to_verdict(filter.accepts(kContainerSortKey));
     }
     if (!is_items(filter.index)) return to_verdict(filter.accepts(*sort_key));
@@ -79,6 +80,7 @@ Verdict test_private_cell(const Collection& collection, std::int64_t record,
 struct Candidates {
     Selection selected;
     RecordIds undecided = {};  // it can also have records that are no longer selected
+    RecordIds unread = {};     // those of `undecided` that lack a value which is not erased
 
     [[nodiscard]] RecordIds list_undecided() const { return intersect(selected, undecided); }
     void drop_undecided() {
@@ -110,15 +112,18 @@ RecordIds test_values(const Collection& collection, Selection selected, const So
 
 void apply_filter(const Collection& collection, Candidates& candidates, const SortKeyFilter& filter,
                   std::int64_t count) {
-    auto& [selected, undecided] = candidates;
+    auto& selected = candidates.selected;
     const auto missing = filter.needs_whole_cell(*collection.description)
-                             ? intersect(selected, collection.list_missing(filter.member))
+                             ? intersect(selected, collection.list_missing(filter.member).all)
                              : RecordIds{};
     RecordIds unread;
     selected = test_values(collection, std::move(selected), filter, count, unread);
     if (!missing.empty()) selected = unite(*selected, missing);
-    if (test_missing(filter) == Verdict::undecided)
-        undecided = unite(undecided, unite(unread, missing));
+    if (filter.accepts_missing) return;
+    unread = unite(unread, missing);
+    candidates.undecided = unite(candidates.undecided, unread);
+    if (!missing.empty()) unread = subtract(unread, collection.list_missing(filter.member).erased);
+    candidates.unread = unite(candidates.unread, unread);
 }
 
 Candidates find_candidates(const Collection& collection, Selection selected,
@@ -140,15 +145,18 @@ Candidates find_candidates(const Collection& collection, Selection selected,
 
 void test_each(const Collection& collection, Candidates& candidates,
                const std::function<Verdict(std::int64_t)>& test) {
-    auto& [selected, undecided] = candidates;
+    auto& selected = candidates.selected;
     if (!selected) selected = collection.list_records();
     RecordIds marked;
+    RecordIds unread;
     std::erase_if(*selected, [&](std::int64_t record) {
         const auto verdict = test(record);
-        if (verdict == Verdict::undecided) marked.push_back(record);
+        if (is_undecided(verdict)) marked.push_back(record);
+        if (verdict == Verdict::undecided) unread.push_back(record);
         return verdict == Verdict::fails;
     });
-    undecided = unite(undecided, marked);
+    candidates.undecided = unite(candidates.undecided, marked);
+    candidates.unread = unite(candidates.unread, unread);
 }
 
 /// Returns what a text of words between spaces must contain to match.
@@ -257,7 +265,7 @@ RecordIds Collection::list_in_ranges(const SortKeyFilter& filter) const {
     return ids;
 }
 
-const RecordIds& Collection::list_missing(const std::string& member) const {
+const Collection::MissingCells& Collection::list_missing(const std::string& member) const {
     if (const auto known = known_missing.find(member); known != known_missing.end())
         return known->second;
     auto records = list_erased_records(database, id, *description, member);
@@ -266,13 +274,17 @@ const RecordIds& Collection::list_missing(const std::string& member) const {
         records = unite(records, list_in_ranges({member, member, {{absent, kAfterSortKeys}}}));
     }
     // Otherwise each erased name leaves a gap, and the records need not be read.
-    if (description->lineage.replaced.contains(member) ||
-        description->lineage.defaults.contains(member))
-        std::erase_if(records, [&](std::int64_t record) {
-            return !registers::resolve_cell(*description, read_record(record),
-                                            read_erased_names(database, record), member);
-        });
-    return known_missing[member] = std::move(records);
+    if (!description->lineage.replaced.contains(member) &&
+        !description->lineage.defaults.contains(member))
+        return known_missing[member] = {records, records};
+    MissingCells cells;
+    for (const auto record : records) {
+        const auto cause = registers::resolve_cell(*description, read_record(record),
+                                                   read_erased_names(database, record), member);
+        if (cause) cells.all.push_back(record);
+        if (cause == registers::Cause::erased) cells.erased.push_back(record);
+    }
+    return known_missing[member] = std::move(cells);
 }
 
 bool Collection::is_derived(const std::string& member) const {
@@ -321,7 +333,7 @@ base::Json Collection::read_record(std::int64_t record) const {
 
 std::optional<std::int64_t> Collection::count(const SortKeyFilter& filter) const {
     if (!members.contains(filter.member) || is_key(filter.member) || is_private(filter.member) ||
-        !list_missing(filter.member).empty())
+        !list_missing(filter.member).all.empty())
         return std::nullopt;
     return count_sort_keys(database, sorted_member(filter.index), filter.ranges);
 }
@@ -412,7 +424,9 @@ std::optional<RecordIds> select_records(const Collection& collection, const api:
     if (std::ranges::any_of(filters, is_derived))
         test_each(collection, candidates,
                   [&](std::int64_t record) { return collection.derived->test(record, filters); });
-    collection.undecided = std::ssize(candidates.list_undecided());
+    const auto undecided = candidates.list_undecided();
+    collection.undecided = {std::ssize(undecided),
+                            std::ssize(subtract(undecided, candidates.unread))};
     if (!query.with_undecided) candidates.drop_undecided();
     return std::move(selected);
 }

@@ -47,9 +47,13 @@ struct Collection {
     LinkConditions* links = nullptr;  // null unless the query has conditions on other records
     /// Each returns further matches of a search.
     std::vector<std::function<RecordIds(const text::SearchTerm&, bool is_whole)>> searches = {};
-    mutable std::int64_t undecided = 0;    // records of the last selection
-    std::shared_ptr<RowRules> rules = {};  // null unless the caller reads by `read` rights
-    mutable std::map<std::string, RecordIds> known_missing = {};  // of `list_missing`
+    mutable api::UndecidedCount undecided = {};  // of the last selection
+    std::shared_ptr<RowRules> rules = {};        // null unless the caller reads by `read` rights
+    struct MissingCells {
+        RecordIds all;
+        RecordIds erased;
+    };
+    mutable std::map<std::string, MissingCells> known_missing = {};  // of `list_missing`
 
     /// Returns the terms of a record if the caller may use their sort keys of this member, and
     /// otherwise those of a record without any values.
@@ -66,7 +70,7 @@ struct Collection {
     /// Returns the records that have a public sort key in the ranges.  Throws SortKeysMissing.
     [[nodiscard]] RecordIds list_in_ranges(const SortKeyFilter& filter) const;
     /// Returns the records in which this column is erased or not converted.
-    [[nodiscard]] const RecordIds& list_missing(const std::string& member) const;
+    [[nodiscard]] const MissingCells& list_missing(const std::string& member) const;
     [[nodiscard]] bool is_derived(const std::string& member) const;
     /// Whether sorting or filtering by this member needs `private_terms`.
     [[nodiscard]] bool is_private(const std::string& member) const;

@@ -55,7 +55,7 @@ class PrivateColumn {
 
 /// Returns the records whose cells make the totals of a member incomplete.
 RecordIds list_incomplete(const Collection& collection, const std::string& member) {
-    const auto& missing = collection.list_missing(member);
+    const auto& missing = collection.list_missing(member).all;
     return collection.description->column(member).origin == registers::Origin::computed
                ? unite(missing, collection.list_outdated())
                : missing;
@@ -71,7 +71,7 @@ UnconvertedValues read_unconverted(const Collection& collection, const std::stri
     if (old.empty()) return {};
     UnconvertedValues values;
     const PrivateColumn column{collection, old};
-    for (const auto record : intersect(selected, collection.list_missing(member))) {
+    for (const auto record : intersect(selected, collection.list_missing(member).all)) {
         const auto stored = collection.read_record(record);
         if (registers::resolve_cell(table, stored, read_erased_names(collection.database, record),
                                     member) != registers::Cause::not_converted)
@@ -115,7 +115,7 @@ class TotalsReader {
         }
         if (query.group && !derived_.contains(query.group->member))
             tally_.add_ungrouped(std::ranges::count_if(
-                collection.list_missing(query.group->member), [this](std::int64_t record) {
+                collection.list_missing(query.group->member).all, [this](std::int64_t record) {
                     return !selected_ || std::ranges::binary_search(*selected_, record);
                 }));
         std::set<std::string> stored;

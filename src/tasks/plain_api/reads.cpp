@@ -154,7 +154,8 @@ api::Response answer_list(const Call& call) {
                       }).read_page(query);
     auto list = Json::object();
     list.set("records", std::move(records));
-    for (const char* name : {"next", "outdated", "total", "undecided", "warning"})
+    for (const char* name :
+         {"next", "outdated", "total", "undecided", "undecided_erased", "warning"})
         if (const Json* value = page.find(name)) list.set(name, *value);
     return api::json_response(list);
 }

@@ -343,7 +343,12 @@ TEST_F(CellStates, a_condition_on_a_withheld_value_is_refused_or_counted) {
     erase("M2", "fee");
     EXPECT_EQ(list("alice", "gt.twice=50&where.district=north"), "?");
     EXPECT_EQ(list("alice", "gt.fee=20&where.tariff=day"), "M3") << "M2 fails the other condition";
-    EXPECT_THAT(get("alice", "totals/meters/private?gt.fee=20"), HasSubstr(R"("undecided":1)"));
+    EXPECT_THAT(get("alice", "totals/meters/private?gt.fee=20"),
+                HasSubstr(R"("undecided":1,"undecided_erased":1)"));
+    for (const char* path : {"private/meters?gt.twice=50", "tables/meters?gt.fee=20"})
+        EXPECT_THAT(get("alice", path), HasSubstr(R"("undecided_erased":1)")) << path;
+    EXPECT_THAT(get("bob", "private/meters?ne.fee=30.00&key=M3"),
+                testing::Not(HasSubstr("undecided_erased")));
     EXPECT_THAT(get("alice", "tables/meters?gt.twice=50&format=csv"),
                 testing::ContainsRegex("\nM2,.*#erased,#erased.*\nM3,"));
     client::RecordReader reader{clerk.node, client::request_collection(clerk.node, "meters")};

@@ -66,6 +66,12 @@ struct RecordQuery {
     bool with_following = false;
 };
 
+/// Counts the records about which a filter cannot decide.
+struct UndecidedCount {
+    std::int64_t all = 0;
+    std::int64_t erased = 0;  // of these, only erased cells leave them undecided
+};
+
 struct RecordPage {
     struct Row {
         std::string key;
@@ -80,7 +86,7 @@ struct RecordPage {
     std::string unknown_member = {};         // one that the query names, but no record has
     /// Of the whole collection, if it has formulas.  It is not known for an earlier height.
     std::optional<std::int64_t> outdated = {};
-    std::int64_t undecided = 0;        // records about which a filter cannot decide
+    UndecidedCount undecided = {};
     bool continues_at_offset = false;  // because the node cannot open the position in `after`
     /// With `with_following` and in the order of a derived column: the keys of all later pages.
     std::vector<std::string> following = {};

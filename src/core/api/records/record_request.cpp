@@ -157,10 +157,11 @@ Outcome query_collection(
         });
 }
 
-void add_cautions(base::Json& answer, const std::string& unknown_member, std::int64_t undecided) {
+void add_cautions(base::Json& answer, const std::string& unknown_member, UndecidedCount undecided) {
     if (!unknown_member.empty())
         answer.set("warning", "No record has the member `" + unknown_member + "`.");
-    if (undecided > 0) answer.set("undecided", undecided);
+    if (undecided.all > 0) answer.set("undecided", undecided.all);
+    if (undecided.erased > 0) answer.set("undecided_erased", undecided.erased);
 }
 
 }  // namespace api

@@ -51,7 +51,8 @@ Outcome query_collection(
     const std::function<Response(Queries&, const engine::View&, PrivateReader*)>& read,
     const std::optional<base::WalletId>& person = {});
 
-/// Sets the members `warning` and `undecided` of an answer, if there is a reason.
-void add_cautions(base::Json& answer, const std::string& unknown_member, std::int64_t undecided);
+/// Sets the members `warning`, `undecided` and `undecided_erased` of an answer, if there is a
+/// reason.
+void add_cautions(base::Json& answer, const std::string& unknown_member, UndecidedCount undecided);
 
 }  // namespace api

@@ -67,7 +67,7 @@ struct Totals {
     GroupTotals all = {};
     std::vector<GroupTotals> groups = {};  // in ascending order
     std::string unknown_member = {};       // one that the query names, but no record has
-    std::int64_t undecided = 0;            // as in RecordPage
+    UndecidedCount undecided = {};
 };
 
 }  // namespace api

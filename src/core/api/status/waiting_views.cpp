@@ -49,7 +49,8 @@ std::vector<AttentionView> list_attention_views(const ledger::State& state,
 
 struct ListCount {
     std::int64_t matches = 0;
-    bool is_complete = false;  // the caller has all values that the conditions need
+    bool is_complete =
+        false;  // the caller has all values that the conditions need, except erased ones
     auto operator<=>(const ListCount&) const = default;
 };
 
@@ -60,7 +61,8 @@ ListCount count_list(NodeHandler list, const NodeRequest& request, Queries& quer
     const auto answer =
         base::parse_json(query->answer(queries, request.view).body).value_or(Json{});
     return {loose::number_or(answer, "total", 0),
-            answer.find("total") != nullptr && loose::number_or(answer, "undecided", 0) == 0};
+            answer.find("total") != nullptr && loose::number_or(answer, "undecided", 0) ==
+                                                   loose::number_or(answer, "undecided_erased", 0)};
 }
 
 Response answer_waiting(const Caller& caller, const std::string& today, Queries& queries,

@@ -174,7 +174,7 @@ std::optional<Cell> CellReader::read_sort_key(std::int64_t record, const std::st
     if (sort_key == kContainerSortKey && type.is_private && is_withheld)
         return Cell{std::unexpected{Cause::withheld}};
     if (is_missing(sort_key) && !is_unconverted(member) &&
-        !std::ranges::binary_search(collection_.list_missing(member), record))
+        !std::ranges::binary_search(collection_.list_missing(member).all, record))
         return Cell{};
     return std::nullopt;
 }

@@ -90,7 +90,7 @@ Verdict DerivedCells::test(std::int64_t record, const std::vector<SortKeyFilter>
         if (!has(filter.member) || verdict == Verdict::fails) continue;
         const auto cell = compute_cell(own_.at(filter.member), record);
         verdict = combine(verdict, cell.value ? to_verdict(filter.accepts(cell.sort_key))
-                                              : test_missing(filter));
+                                              : test_missing(filter, cell.value.error().cause));
     }
     return verdict;
 }

@@ -12,8 +12,7 @@ namespace read_model {
 namespace {
 
 Verdict negate_if(bool is_negated, Verdict verdict) {
-    return is_negated && verdict != Verdict::undecided ? to_verdict(verdict == Verdict::fails)
-                                                       : verdict;
+    return is_negated && !is_undecided(verdict) ? to_verdict(verdict == Verdict::fails) : verdict;
 }
 
 /// The cell of a column that is not converted has its value in another member.
@@ -28,7 +27,7 @@ registers::Cell read_compared(CellReader& table, std::int64_t record, const std:
 Verdict compare_cell(CellReader& table, std::int64_t record, const std::string& member,
                      const registers::Condition& filter) {
     const auto cell = read_compared(table, record, member);
-    if (!cell) return Verdict::undecided;
+    if (!cell) return to_verdict(cell.error().cause);
     const auto* kind = table.collection().description->type_of(member).kind;
     return to_verdict(make_plain_filter(filter, kind).accepts(sort_key_of(&*cell, kind)));
 }
@@ -77,7 +76,7 @@ Verdict LinkConditions::test_path(Path& path, std::size_t step, CellReader& tabl
     if (is_last && path.filter->op != registers::Operator::revoked)
         return compare_cell(table, record, member, *path.filter);
     const auto key = read_compared(table, record, member);
-    if (!key) return Verdict::undecided;
+    if (!key) return to_verdict(key.error().cause);
     if (is_last) return to_verdict(names_revoked_wallet(*key, tables_.state()));
     const auto& target = table.collection().description->type_of(member).target;
     if (key->string() == nullptr || target.empty()) return Verdict::fails;
@@ -108,7 +107,7 @@ Verdict LinkConditions::test_search(Search& search, std::int64_t record) {
     for (auto& one : comparisons) {
         if (one.other.empty()) continue;
         const auto value = read_compared(own_, record, one.other);
-        if (!value) return Verdict::undecided;
+        if (!value) return to_verdict(value.error().cause);
         if (value->is_null()) return Verdict::fails;
         one.value = *value;
     }
@@ -118,7 +117,7 @@ Verdict LinkConditions::test_search(Search& search, std::int64_t record) {
             verdict = combine(verdict, negate_if(one.is_negated,
                                                  compare_cell(table, candidate, one.column, one)));
         if (verdict == Verdict::passes) return verdict;
-        if (verdict == Verdict::undecided) found = verdict;
+        if (is_undecided(verdict) && found != Verdict::undecided) found = verdict;
     }
     return found;
 }

@@ -206,7 +206,8 @@ class StateCheck {
             require(states_.at(client::text_of(row, "key")) == CellState::empty, "a filter",
                     client::text_of(row, "key") + " is found as empty");
         require(client::number_of(page, "total") == count(CellState::empty) &&
-                    loose::number_or(page, "undecided", 0) == count(CellState::erased),
+                    loose::number_or(page, "undecided", 0) == count(CellState::erased) &&
+                    loose::number_or(page, "undecided_erased", 0) == count(CellState::erased),
                 "a filter", "it finds too few empty cells, or miscounts the undecided ones");
     }
 
