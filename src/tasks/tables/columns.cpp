@@ -56,12 +56,7 @@ bool includes_name_part(std::string_view name, std::string_view part) {
 }
 
 bool names_one_of(const std::vector<registers::Column>& columns, const std::string& header) {
-    const auto folded = text::fold_name(header);
-    return std::ranges::any_of(columns, [&](const registers::Column& column) {
-        return text::fold_name(column.name) == folded ||
-               std::ranges::count(column.labels.by_language | std::views::values, folded,
-                                  text::fold_name) > 0;
-    });
+    return std::ranges::any_of(columns, [&](const auto& one) { return names_column(one, header); });
 }
 
 bool names_derived_column(const registers::ActionDescription& action, const std::string& header) {
@@ -69,6 +64,13 @@ bool names_derived_column(const registers::ActionDescription& action, const std:
 }
 
 }  // namespace
+
+bool names_column(const registers::Column& column, const std::string& header) {
+    const auto folded = text::fold_name(header);
+    return text::fold_name(column.name) == folded ||
+           std::ranges::count(column.labels.by_language | std::views::values, folded,
+                              text::fold_name) > 0;
+}
 
 ImportColumns::ImportColumns(ArgumentFields fields, const sheets::Rows& rows,
                              std::size_t header_index, const ImportChoices& choices)
@@ -113,6 +115,19 @@ std::set<std::string> ImportColumns::find_fields(const std::string& option,
 bool ImportColumns::is_export() const {
     return fields_.description().takes_record() &&
            std::ranges::count(header_, std::string{registers::kRevisionArgument}) > 0;
+}
+
+const ArgumentField* ImportColumns::find_identifying_field() const {
+    const auto& action = fields_.description();
+    if (action.verb() != registers::Verb::update) return nullptr;
+    const ArgumentField* found = nullptr;
+    for (const auto& path : paths_) {
+        const auto* field = fields_.find(path);
+        if (field == nullptr || field->steps.size() != 2) continue;
+        if (field->about.is_key) return nullptr;
+        if (found == nullptr && action.table().column(field->short_path()).is_unique) found = field;
+    }
+    return found;
 }
 
 bool ImportColumns::fits() const {
@@ -352,7 +367,8 @@ void ImportColumns::check_matches() {
             question.remark.message = "Several columns match " + field.path + ". Choose one" +
                                       option + ", or join them with --join.";
         } else if (columns.empty() && is_needed && !takes_files(field) &&
-                   (field.about.is_key || !is_export()) && &field != find_reason_field(fields_)) {
+                   (field.about.is_key ? find_identifying_field() == nullptr : !is_export()) &&
+                   &field != find_reason_field(fields_)) {
             const auto row = header_index_ == 0
                                  ? "The first row"
                                  : fmt::format("Row {}", rows_[header_index_].number());

@@ -14,6 +14,9 @@
 
 namespace tables {
 
+/// Whether a heading is the name or a label of the column.
+bool names_column(const registers::Column& column, const std::string& header);
+
 /// Knows which columns of a file have which field of an action.
 class ImportColumns {
   public:
@@ -36,6 +39,9 @@ class ImportColumns {
     /// Returns true if no required field lacks a column, and each heading names a column of the
     /// table.  That can also be one which no file can fill, such as a derived one.
     [[nodiscard]] bool fits() const;
+    /// Returns the first field of a unique column that the file has, if the action is a generated
+    /// `update` and the file lacks its key.  Otherwise it returns null.
+    [[nodiscard]] const client::ArgumentField* find_identifying_field() const;
     [[nodiscard]] const client::ArgumentFields& fields() const { return fields_; }
     [[nodiscard]] const ColumnNames& names() const { return names_; }
     /// Returns the names of the columns, without the empty ones at the end.

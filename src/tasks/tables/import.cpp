@@ -25,6 +25,7 @@
 #include "tables/registers/row_order.hpp"
 #include "tables/registers/running_numbers.hpp"
 #include "tables/registers/taken_numbers.hpp"
+#include "tables/registers/unique_values.hpp"
 #include "tables/row_checker.hpp"
 #include "tables/row_safeguards.hpp"
 #include "tables/wait_notice.hpp"
@@ -169,7 +170,8 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     const auto function = node_.get("/v1/functions/" + settings_.action);
     const RunningNumbers numbers{columns_.fields()};
     DryRunner runner{node_, wallet, signer, sealer_};
-    resolve_named_references(node_, runner, columns_, select_rows(is_valid_row));
+    resolve_named_references(node_, runner, columns_, select_rows(is_valid_row), wallet);
+    identify_by_unique_values(node_, columns_, select_rows(is_valid_row), wallet);
     identify_rows(wallet, numbers);
 
     auto valid = select_rows(is_valid_row);

@@ -37,10 +37,11 @@ Json make_private_fields_optional(Json schema) {
         });
 }
 
-/// An export may have only some columns.  Its rows then keep the other values of their records.
+/// An export may have only some columns.  Its rows then keep the other values of their records.  A
+/// file that finds its records by a unique column lacks even their keys.
 Json make_absent_fields_optional(Json schema, const ImportColumns& columns,
                                  const std::string& prefix = {}) {
-    if (!columns.is_export()) return schema;
+    if (!columns.is_export() && columns.find_identifying_field() == nullptr) return schema;
     return registers::change_members(std::move(schema), [&](const auto& name, Json& member,
                                                             bool& is_required) {
         const auto inside = prefix + name + '.';
