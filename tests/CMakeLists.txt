@@ -56,7 +56,7 @@ jot_check(difficulty_oracle ${python} ${root}/tests/vectors/difficulty_oracle.py
 foreach(contract campus certificates nfts proposals)
     jot_check(contract_gas_${contract} jotchain contract gas ${root}/contracts/${contract}.jot --check)
 endforeach()
-foreach(name calibration custody documents faculty incidents membership notary)
+foreach(name buttons calibration custody documents faculty incidents membership notary)
     jot_check(template_${name} jotchain contract test ${root}/contracts/${name}/${name}.jot --fuzz 2000)
 endforeach()
 jot_check(template_faculty_protocol_3 jotchain contract test ${root}/contracts/faculty/protocol_3.jot)
