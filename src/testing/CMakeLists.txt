@@ -7,7 +7,7 @@ endif()
 jot_module(test_node TESTING
     USES base testnet tables statement_files read_model private_data os node log lang jose http engine disk design csv
         client chain archive api inbox
-    TESTS_USE contract registers
+    TESTS_USE contract published registers
     LINKS source_tree GTest::gtest)
 jot_module(lives TESTING
     USES base client design os registers sheets sim statement_files statements tables test_node testnet contract

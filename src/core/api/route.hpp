@@ -21,6 +21,12 @@ inline constexpr std::size_t kHttpBodyBytesMax = 128 * 1024;
 /// A spreadsheet of 32 MiB, and 4 MiB for the choices of the user.
 inline constexpr std::size_t kTableBodyBytesMax = 36 << 20;
 
+/// A form with three files of 10 MB.
+inline constexpr std::size_t kFormBodyBytesMax = 32 << 20;
+inline constexpr const char* kFormType = "application/x-www-form-urlencoded";
+/// An endpoint that takes kFormType also takes this.
+inline constexpr const char* kFormWithFilesType = "multipart/form-data";
+
 struct BodyLimit {
     std::uint64_t bytes = kHttpBodyBytesMax;
     std::string_view refusal = {};  // the sentence for a larger body

@@ -14,6 +14,7 @@
 #include "lang/registers/literals.hpp"
 #include "lang/registers/quantities.hpp"
 #include "lang/registers/readers.hpp"
+#include "lang/registers/reasons.hpp"
 #include "lang/registers/sign_offs.hpp"
 
 namespace lang {
@@ -167,8 +168,10 @@ class Checker {
         function_ = &function;
         loops_ = 0;
         expressions_.begin_function(function);
+        // Generated code never reads an optional reason, so a constant can have that name.
         for (std::size_t i = 0; i < function.parameters.size(); ++i)
-            if (!function.parameters[i].optional || function.generated_for.empty())
+            if (!function.parameters[i].optional || function.generated_for.empty() ||
+                function.parameters[i].name != kReasonParameter)
                 declare_variable(static_cast<int>(i), function.parameters[i].position);
         check_body(function.body);
         if (!function.result_type.is(none) && !always_returns(function.body))

@@ -82,6 +82,7 @@ void describe_rules(const Collection& collection, const File& file, std::string_
         if (const auto& pattern = member.number_pattern)
             entry.set("number",
                       pattern->empty() ? Json::object() : Json::object({{"pattern", *pattern}}));
+        if (member.office_pattern) add("numbers", member, *member.office_pattern);
         for (const auto& name : list_readers(find_field(collection.type, member.name)->type))
             readers.insert(name);
         if (member.value && member.value->kind == Expr::Kind::name && file.generation >= 2)

@@ -264,6 +264,8 @@ struct MemberRules {
     std::optional<std::string> number_pattern = {};  // of a running number; it can be empty
     std::string successor = {};                      // of `replaced by`
     std::vector<Token> retired_choices = {};         // forms no longer offer them
+    /// Of a running number that is not the key; it can be empty.
+    std::optional<std::string> office_pattern = {};
 };
 
 /// `derived NAME: TYPE = FORMULA;`
@@ -404,8 +406,10 @@ struct Form {
     Position position;
     std::string name;
     Token collection = {};
-    std::vector<Token> columns = {};
+    std::vector<Token> columns = {};  // each can be a path
     std::string introduction = {};
+    std::string office = {};
+    std::string declaration = {};
 };
 
 /// `show COLLECTION by REFERENCE where CONDITION: MEMBERS;` in a certificate

@@ -51,9 +51,10 @@ FieldDescription ActionDescription::describe_field(const std::string& path) cons
     const auto name = path.substr(prefix.size());
     const auto& column = table_->column(name);
     field.is_key = column.is_key;
-    field.is_number = column.origin == Origin::numbered;
-    field.is_always_stored = column.presence == Presence::always_stored;
-    field.needs_value = !column.may_be_emptied();
+    field.is_number = column.is_key && column.origin == Origin::numbered;
+    // An update keeps a number of the office that it is not given.
+    field.is_always_stored = column.presence == Presence::always_stored || column.number_pattern;
+    field.needs_value = !column.may_be_emptied() || column.number_pattern;
     field.position = find_described_position(table_->order, name);
     field.hint = column.comment;
     field.default_value = column.default_value;

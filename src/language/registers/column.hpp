@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -69,6 +70,8 @@ struct Column {
     std::vector<Choice> choices = {};
     std::vector<Column> parts = {};
     Prominence prominence = Prominence::usual;
+    /// Only a number of the office has it.  See Table::number_pattern.
+    std::optional<std::string> number_pattern = {};
 
     /// Whether a new record needs a value, which can be a default.
     [[nodiscard]] bool is_required() const { return presence != Presence::optional; }

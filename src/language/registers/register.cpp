@@ -45,6 +45,21 @@ std::set<std::string> Register::list_reading_roles() const {
     return roles;
 }
 
+TableColumn Register::follow_path(const std::string& collection, const std::string& path) const {
+    const auto dot = path.find('.');
+    if (dot == std::string::npos) return {collection, path};
+    return {table(collection).type_of(path.substr(0, dot)).target, path.substr(dot + 1)};
+}
+
+std::string Register::find_present_path(const std::string& collection,
+                                        const std::string& path) const {
+    const auto dot = path.find('.');
+    const auto first = table(collection).lineage.find_column(path.substr(0, dot));
+    if (dot == std::string::npos) return first;
+    const auto& target = table(table(collection).type_of(first).target);
+    return first + '.' + target.lineage.find_column(path.substr(dot + 1));
+}
+
 SharedTable share_table(const SharedRegister& owner, std::string_view collection) {
     return {owner, &owner->table(collection)};
 }

@@ -68,6 +68,12 @@ struct Register {
     [[nodiscard]] const Action* find_action(std::string_view collection, Verb verb) const;
     /// Returns null if the table has no such view.
     [[nodiscard]] const View* find_view(std::string_view collection, std::string_view view) const;
+    /// These two take a column of a table, or a path such as `holder.name`.  The first one returns
+    /// where the path ends.  The second one takes former names too, and returns the present ones.
+    [[nodiscard]] TableColumn follow_path(const std::string& collection,
+                                          const std::string& path) const;
+    [[nodiscard]] std::string find_present_path(const std::string& collection,
+                                                const std::string& path) const;
     /// Returns the name of the collection with the counts behind `unique` and `ref`.  No other one
     /// can be hidden.
     [[nodiscard]] std::string name_index() const { return name + "_index"; }

@@ -145,6 +145,7 @@ class RegisterWriter {
                                   {"successor", table.lineage.find_successor(path)},
                                   {"target", column.type.target},
                                   {"unique", column.is_unique}});
+        if (column.number_pattern) json.set("number_pattern", *column.number_pattern);
         if (!column.schema.is_null()) json.set("schema", column.schema);
         if (!column.default_value.is_null()) json.set("default", column.default_value);
         if (table.lineage.defaults.contains(path))
@@ -207,6 +208,7 @@ class RegisterWriter {
                                   {"title", certificate.title},
                                   {"until", certificate.until},
                                   {"where", write_conditions(certificate.where)}});
+        if (certificate.is_until_stated) json.set("stated", true);
         if (const auto& rows = certificate.rows)
             json.set("rows", Json::object({{"fallbacks", write(rows->fallbacks)},
                                            {"formulas", rows->formulas},
@@ -278,7 +280,9 @@ class RegisterWriter {
     [[nodiscard]] Json write(const Form& form) const {
         return Json::object({{"columns", write(form.columns)},
                              {"comment", form.introductions.choose(language_, form.introduction)},
+                             {"declaration", form.declaration},
                              {"introduction", form.introduction},
+                             {"office", form.office},
                              {"label", write(form.labels)},
                              {"name", form.name},
                              {"table", form.collection}});

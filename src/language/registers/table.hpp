@@ -70,6 +70,8 @@ struct Certificate {
     std::string until = {};  // the column with the last day, if there is one
     std::vector<std::string> roles = {};
     std::optional<Rows> rows = {};
+    /// `until` is private or derived, so the issuer states its day.
+    bool is_until_stated = false;
 };
 
 struct History {
@@ -117,6 +119,10 @@ struct Table {
     [[nodiscard]] bool is_for_owner() const { return privacy == Privacy::owner; }
     /// Whether the contract gives the only key column.
     [[nodiscard]] bool is_numbered() const { return number_pattern && key.size() == 1; }
+    /// Returns what people call one record.
+    [[nodiscard]] std::string name_record(const std::string& language) const {
+        return singular_labels.choose(language, write_in_words(singular));
+    }
     /// Whether it is being retired; see kClosingCheck.
     [[nodiscard]] bool is_closed() const;
 

@@ -32,8 +32,10 @@ struct View {
 struct Form {
     std::string collection = {};
     std::string name = {};
-    std::vector<std::string> columns = {};
-    std::string introduction = {};  // as the source has it
+    std::vector<std::string> columns = {};  // each can follow one reference, which is the same
+    std::string introduction = {};          // as the source has it
+    std::string office = {};
+    std::string declaration = {};  // if there is one, the sender must tick it
     Labels labels = {};
     Labels introductions = {};
 

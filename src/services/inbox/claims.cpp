@@ -41,9 +41,13 @@ void Claims::delete_accepted(const chain::ExecutedBlock& block) {
     for (std::size_t i = 0; i < block.receipts.size(); ++i) {
         const auto& receipt = block.receipts[i];
         if (receipt.status != contract::Status::applied) continue;
-        if (const auto entry = find_marked(block.content.entries.at(i), receipt.sender))
-            files_.remove([&](const auto& number, base::Time) { return number == entry->number; },
-                          checked_);
+        const auto entry = find_marked(block.content.entries.at(i), receipt.sender);
+        if (!entry) continue;
+        Closing closing{Closing::Outcome::accepted, block.header().iat};
+        for (const auto& [key, value] : receipt.changes)
+            if (value) closing.written.push_back(key);
+        files_.remove([&](const auto& number, base::Time) { return number == entry->number; },
+                      checked_, closing);
     }
 }
 

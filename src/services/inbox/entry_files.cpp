@@ -5,13 +5,16 @@
 #include <charconv>
 #include <cstdint>
 #include <filesystem>
+#include <iterator>
 #include <ranges>
 #include <set>
 #include <sstream>
+#include <system_error>
 #include <utility>
 
 #include "base/base64url.hpp"
 #include "base/loose_json.hpp"
+#include "base/no_space.hpp"
 #include "jose/gcm.hpp"
 #include "os/random.hpp"
 #include "os/whole_file.hpp"
@@ -37,10 +40,27 @@ std::int64_t read_leading_number(std::string_view line) {
 
 std::string name_file(const Entry& entry) { return "inbox." + entry.number.substr(0, 1) + ".txt"; }
 
+std::string name_sent_file(const Entry& entry, std::int64_t index) {
+    return "inbox." + entry.number + '.' + std::to_string(index) + ".file";
+}
+
+std::string seal_bytes(std::string_view bytes, const jose::Secret& key) {
+    const auto nonce = os::random_bytes(kEntryNonceBytes);
+    return nonce + jose::seal_gcm(key, nonce, bytes);
+}
+
+std::optional<std::string> open_bytes(std::string_view sealed, const jose::Secret& key) {
+    if (sealed.size() < kEntryNonceBytes) return std::nullopt;
+    return jose::open_gcm(key, sealed.substr(0, kEntryNonceBytes), sealed.substr(kEntryNonceBytes));
+}
+
 std::string seal_entry(const Entry& entry, const jose::Secret& key) {
     const auto& columns = entry.private_columns;
     const auto json = Json::object({{"collection", entry.sent.collection},
+                                    {"declaration", entry.sent.declaration},
                                     {"for_owner", entry.is_for_owner},
+                                    {"linked", entry.sent.linked_collection},
+                                    {"linked_for_owner", entry.is_linked_for_owner},
                                     {"form", entry.sent.form},
                                     {"organisation", entry.organisation},
                                     {"private", Json::Array(columns.begin(), columns.end())},
@@ -48,26 +68,25 @@ std::string seal_entry(const Entry& entry, const jose::Secret& key) {
                                     {"secret", entry.secret},
                                     {"values", entry.sent.values},
                                     {"version", entry.sent.version}});
-    const auto nonce = os::random_bytes(kEntryNonceBytes);
     return std::to_string(entry.received.seconds) + ' ' +
-           base::base64url(nonce + jose::seal_gcm(key, nonce, base::write_json(json)));
+           base::base64url(seal_bytes(base::write_json(json), key));
 }
 
 EntryPtr open_entry(const std::string& line, const jose::Secret& key) {
     const auto bytes = base::base64url_decode(line.substr(line.find(' ') + 1)).value_or("");
-    if (bytes.size() < kEntryNonceBytes) return nullptr;
-    const auto json = base::parse_json(
-        jose::open_gcm(key, bytes.substr(0, kEntryNonceBytes), bytes.substr(kEntryNonceBytes))
-            .value_or(""));
+    const auto json = base::parse_json(open_bytes(bytes, key).value_or(""));
     if (!json) return nullptr;
     return complete_entry(
         {NewEntry{loose::text_or_empty(*json, "collection"), loose::text_or_empty(*json, "form"),
-                  loose::number_or(*json, "version", 0), loose::member_or_null(*json, "values")},
+                  loose::number_or(*json, "version", 0), loose::member_or_null(*json, "values"),
+                  loose::text_or_empty(*json, "linked"),
+                  loose::text_or_empty(*json, "declaration")},
          loose::list_texts(*json, "private"),
          loose::text_or_empty(*json, "secret"),
          {loose::number_or(*json, "received", 0)},
          loose::text_or_empty(*json, "organisation"),
-         loose::member_or_null(*json, "for_owner") == Json{true}});
+         loose::member_or_null(*json, "for_owner") == Json{true},
+         loose::member_or_null(*json, "linked_for_owner") == Json{true}});
 }
 
 }  // namespace
@@ -79,9 +98,29 @@ EntryFiles::EntryFiles(std::string home, const jose::Secret& key)
         if (!name.starts_with("inbox.")) continue;
         if (name.ends_with(".txt")) read(name);
         // An interrupted write could keep entries beyond their deletion.
-        if (name.ends_with(".txt.new")) std::filesystem::remove(file);
+        if (name.ends_with(".new")) std::filesystem::remove(file);
     }
     std::ranges::sort(entries_, {}, &Entry::received);
+    delete_stray_files();
+}
+
+/// An entry that this key does not open can still need its files.
+void EntryFiles::delete_stray_files() {
+    if (count_unreadable() > 0) return;
+    std::set<std::string> needed;
+    for (const auto& entry : entries_)
+        for (const auto& file : list_files(entry->sent))
+            needed.insert(name_sent_file(*entry, file.index));
+    for (const auto& file : std::filesystem::directory_iterator{home_})
+        if (const std::string name = file.path().filename();
+            name.starts_with("inbox.") && name.ends_with(".file") && !needed.contains(name))
+            std::filesystem::remove(file);
+}
+
+std::optional<std::string> EntryFiles::read_sent(const Entry& entry, std::int64_t index) const {
+    constexpr std::size_t kSealedBytesMax = 2 * kFileBytesMax;
+    const auto sealed = os::read_file(home_ + '/' + name_sent_file(entry, index), kSealedBytesMax);
+    return sealed ? open_bytes(*sealed, key_) : std::nullopt;
 }
 
 void EntryFiles::read(const std::string& name) {
@@ -125,12 +164,19 @@ base::Height EntryFiles::find_checked(base::Height final) const {
     return final;
 }
 
-void EntryFiles::add(const EntryPtr& entry, base::Height checked) {
+void EntryFiles::add(const EntryPtr& entry, base::Height checked,
+                     const std::vector<std::string>& contents) try {
+    for (std::int64_t index = 0; const auto& content : contents)
+        os::write_file(home_ + '/' + name_sent_file(*entry, index++), seal_bytes(content, key_),
+                       0600);
     const auto name = name_file(*entry);
     File file{checked, files_[name].lines};
     file.lines.push_back({seal_entry(*entry, key_), entry->received, entry->number});
     write(name, std::move(file));
     entries_.push_back(entry);
+} catch (const std::system_error&) {
+    if (!contents.empty()) delete_stray_files();
+    throw;
 }
 
 void EntryFiles::replace(const Entries& changed) {
@@ -143,17 +189,30 @@ void EntryFiles::replace(const Entries& changed) {
     for (const auto& name : names) write(name, files_.at(name));
 }
 
-void EntryFiles::remove(const Filter& is_removed, base::Height checked) {
+void EntryFiles::remove(const Filter& is_removed, base::Height checked, const Closing& closing) {
     const auto matches = [&](const Line& line) { return is_removed(line.number, line.received); };
     for (const auto& [name, file] : files_) {
         std::set<std::string> numbers;
         for (const auto& line : file.lines)
             if (matches(line)) numbers.insert(line.number);
         if (numbers.empty()) continue;
+        const auto is_closed = [&](const EntryPtr& one) { return numbers.contains(one->number); };
+        Entries closed;
+        std::ranges::copy_if(entries_, std::back_inserter(closed), is_closed);
+        try {
+            note_closed(home_, closed, closing);
+        } catch (const std::system_error& error) {
+            // The deletion can free the space that the disk lacks.
+            if (!base::is_no_space(error)) throw;
+        }
         File rest{checked, file.lines};
         std::erase_if(rest.lines, matches);
         write(name, std::move(rest));
-        std::erase_if(entries_, [&](const EntryPtr& one) { return numbers.contains(one->number); });
+        std::erase_if(entries_, is_closed);
+        for (const auto& entry : closed)
+            for (const auto& sent : list_files(entry->sent))
+                std::filesystem::remove(home_ + '/' + name_sent_file(*entry, sent.index));
+        if (numbers.contains("")) delete_stray_files();
     }
 }
 

@@ -3,13 +3,19 @@
 //
 // Each change replaces a whole file.  So nothing of a deleted entry remains in it, and the next
 // increment of the backup has the deletion.  There are 32 files, which keeps each write small.
+//
+// A file that came with an entry is in `inbox.NUMBER.INDEX.file`.  It is written before its entry
+// and deleted after it, and a start deletes those without an entry.
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "inbox/closed_entries.hpp"
 #include "inbox/entry.hpp"
 #include "jose/secret.hpp"
 
@@ -30,12 +36,18 @@ class EntryFiles {
     /// Returns the lowest `checked` of the files, but at most `final`.
     [[nodiscard]] base::Height find_checked(base::Height final) const;
 
-    void add(const EntryPtr& entry, base::Height checked);
+    /// Returns nullopt if the file is missing or damaged.
+    [[nodiscard]] std::optional<std::string> read_sent(const Entry& entry,
+                                                       std::int64_t index) const;
+
+    /// `contents` has those of the entry's files, by their index.
+    void add(const EntryPtr& entry, base::Height checked,
+             const std::vector<std::string>& contents = {});
     /// Replaces the entries with these numbers.  They change in memory even if a write fails.
     void replace(const Entries& changed);
     /// The number of an unreadable entry is empty.
     using Filter = std::function<bool(const std::string& number, base::Time received)>;
-    void remove(const Filter& is_removed, base::Height checked);
+    void remove(const Filter& is_removed, base::Height checked, const Closing& closing);
     /// Writes the files whose `checked` is higher, as after a restore, or is much lower.
     void save_checked(base::Height checked);
 
@@ -51,6 +63,7 @@ class EntryFiles {
     };
 
     void read(const std::string& name);
+    void delete_stray_files();
     void write(const std::string& name, File file);
 
     std::string home_;

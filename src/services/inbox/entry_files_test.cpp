@@ -29,7 +29,8 @@ TEST(InboxFiles, keep_the_entries_of_another_key_and_drop_an_interrupted_write) 
     ASSERT_NE(own.find(entry->number), nullptr);
     EXPECT_EQ(own.entries().front()->sent.values, entry->sent.values);
     EXPECT_EQ(own.find_checked({30}).value, 10);
-    foreign.remove([](const auto&, base::Time received) { return received.seconds == 7; }, {10});
+    foreign.remove([](const auto&, base::Time received) { return received.seconds == 7; }, {10},
+                   {Closing::Outcome::expired, {8}});
     EXPECT_TRUE(std::filesystem::is_empty(home.path()));
 }
 
@@ -46,6 +47,37 @@ TEST(InboxFiles, keep_the_organisation_that_an_entry_gets_later) {
     ASSERT_EQ(entries.size(), 1U);
     EXPECT_EQ(entries.front()->organisation, "town");
     EXPECT_TRUE(entries.front()->is_for_owner);
+}
+
+TEST(InboxFiles, delete_the_sent_files_that_have_no_entry) {
+    const TemporaryFolder home;
+    const jose::Secret key{std::string(32, 'a')};
+    const auto values = base::Json::object({{"scan", SentFile{"", 0, "a.pdf", "", 3}.to_json()}});
+    const auto entry = complete_entry({{"people", "Apply", 1, values}, {}, "secret", {7}});
+    EntryFiles{home.path(), key}.add(entry, {20}, {"abc"});
+    const auto stray = home / "inbox.AAAA-AAAA-AAAA.0.file";
+    os::write_file(stray, "rest", 0600);
+    EXPECT_FALSE(EntryFiles(home.path(), jose::Secret{std::string(32, 'b')}).read_sent(*entry, 0));
+    EXPECT_TRUE(std::filesystem::exists(stray)) << "an unreadable entry may need it";
+    EXPECT_EQ(EntryFiles(home.path(), key).read_sent(*entry, 0), "abc");
+    EXPECT_FALSE(std::filesystem::exists(stray));
+}
+
+TEST(InboxFiles, forget_no_accepted_entry_in_a_flood) {
+    const TemporaryFolder home;
+    const auto make = [](int place) {
+        return std::make_shared<const Entry>(Entry{.sent = {},
+                                                   .private_columns = {},
+                                                   .secret = {},
+                                                   .received = {},
+                                                   .number = 'A' + std::to_string(place)});
+    };
+    note_closed(home.path(), {make(0)}, {Closing::Outcome::accepted, {1}});
+    Entries flood;
+    for (int place = 1; place <= 501; ++place) flood.push_back(make(place));
+    note_closed(home.path(), flood, {Closing::Outcome::rejected, {2}});
+    EXPECT_TRUE(find_closed(home.path(), "A0") && find_closed(home.path(), "A2"));
+    EXPECT_FALSE(find_closed(home.path(), "A1"));
 }
 
 TEST(InboxMark, is_found_after_a_payload_of_any_length) {

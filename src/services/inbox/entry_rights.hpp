@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Decides who sees an entry: those who may add its record, and may read all of its columns.
+// Decides who sees an entry: those who may add its record, and may read all of its columns, also
+// those of the linked record.
 //
 // The record does not exist yet.  So a `read` right counts only if the values of the entry prove
 // its condition, and a `create` only if it has none.  In a table without such a `create`, the
@@ -26,7 +27,9 @@ class EntryRights {
     EntryRights(const engine::View& node, const api::Caller& caller, api::Queries& queries);
 
     Sight find_sight(const Entry& entry);
-    const registers::Table& table_of(const Entry& entry) { return *find_access(entry).table; }
+    const registers::Table& table_of(const EntryPart& part) {
+        return *find_access(part.collection).table;
+    }
     [[nodiscard]] const std::optional<ledger::Wallet>& wallet() const { return wallet_; }
 
   private:
@@ -35,7 +38,7 @@ class EntryRights {
         api::ReadRights reading;
         std::optional<registers::ColumnRight> create;  // unless it has a condition
     };
-    const Access& find_access(const Entry& entry);
+    const Access& find_access(const std::string& collection);
 
     const engine::View& node_;
     const api::Caller& caller_;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <map>
 #include <stdexcept>
 #include <system_error>
@@ -26,6 +27,8 @@ namespace {
 
 constexpr std::size_t kInboxJobsMax = 256;
 constexpr std::size_t kEntrySecretBytes = 32;
+/// Files of strangers leave this much of the disk to the register and to entries without files.
+constexpr std::int64_t kSparedDiskBytes = 256 << 20;
 constexpr std::chrono::days kOverdueAge{30};
 
 std::unexpected<api::Response> refuse_claim(std::string detail) {
@@ -44,11 +47,27 @@ void end_batch(api::SubmitBatch& batch, std::size_t count, api::Response refusal
     batch.refusal = std::move(refusal);
 }
 
-EntryPtr assign_organisation(Entry entry, const registers::Table& table, const engine::View& node) {
+EntryPtr assign_organisation(Entry entry, const engine::View& node) {
+    const auto table = registers::find_table(node.tip->state, entry.sent.collection);
+    const auto linked = registers::find_table(node.tip->state, entry.sent.linked_collection);
     const auto own = api::find_node_wallet(node);
-    if (table.is_owned && own) entry.organisation = own->organisation();
-    entry.is_for_owner = table.is_for_owner();
+    if ((table->is_owned || linked->is_owned) && own) entry.organisation = own->organisation();
+    entry.is_for_owner = table->is_for_owner();
+    entry.is_linked_for_owner = linked->is_for_owner();
     return complete_entry(std::move(entry));
+}
+
+std::vector<std::string> list_private_paths(const NewEntry& sent, const engine::View& node) {
+    std::vector<std::string> paths;
+    for (const auto& member : base::loose::members_or_none(sent.values)) {
+        const auto dot = member.name.find('.');
+        const auto table = registers::find_table(
+            node.tip->state, dot == std::string::npos ? sent.collection : sent.linked_collection);
+        if (table->column(table->lineage.find_column(member.name.substr(dot + 1)))
+                .has_private_part())
+            paths.push_back(member.name);
+    }
+    return paths;
 }
 
 bool has_full_form(const Entries& entries) {
@@ -95,34 +114,58 @@ bool Inbox::try_with_files(const Task& task, bool throws_if_full) {
     }
 }
 
-void Inbox::add(NewEntry sent, OnAdded done) {
+void Inbox::add(NewEntry sent, OnAdded done, std::vector<std::string> contents) {
     if (base::write_json(sent.values).size() > kEntryBytesMax)
         return done(std::unexpected{Refusal::too_large});
     const auto answer = std::make_shared<OnAdded>(std::move(done));
+    auto job = [this, entry = std::move(sent), files = std::move(contents), answer](const auto&) {
+        (*answer)(store(entry, files));
+    };
     jobs_.start();
-    if (!jobs_.push(
-            [this, entry = std::move(sent), answer](const auto&) { (*answer)(store(entry)); }, {},
-            os::JobQueue::Priority::low))
+    if (!jobs_.push(std::move(job), {}, os::JobQueue::Priority::low))
         (*answer)(std::unexpected{Refusal::unavailable});
 }
 
-std::expected<std::string, Refusal> Inbox::store(const NewEntry& sent) {
+bool Inbox::has_space_for_files(const NewEntry& sent) const {
+    auto weight = weigh_files(sent);
+    if (std::cmp_less(std::filesystem::space(node_.home).available, weight + kSparedDiskBytes))
+        return false;
+    for (const auto& entry : files_.value().entries()) weight += weigh_files(entry->sent);
+    return weight <= kFilesQuota;
+}
+
+std::expected<std::string, Refusal> Inbox::store(const NewEntry& sent,
+                                                 const std::vector<std::string>& contents) {
     std::expected<std::string, Refusal> result = std::unexpected{Refusal::unavailable};
     try_with_files([&](const engine::View& node) {
         if (is_full(files_->entries(), sent)) {
             result = std::unexpected{Refusal::full};
-            return;
+        } else if (!contents.empty() && !has_space_for_files(sent)) {
+            result = std::unexpected{Refusal::no_space_for_files};
+        } else {
+            const auto entry =
+                assign_organisation({sent, list_private_paths(sent, node),
+                                     base::hex(os::random_bytes(kEntrySecretBytes)), node.now},
+                                    node);
+            files_->add(entry, claims_->checked(), contents);
+            result = entry->number;
         }
-        Entry entry{sent, {}, base::hex(os::random_bytes(kEntrySecretBytes)), node.now};
-        const auto table = registers::find_table(node.tip->state, sent.collection);
-        for (const auto& member : base::loose::members_or_none(sent.values))
-            if (table->column(table->lineage.find_column(member.name)).has_private_part())
-                entry.private_columns.push_back(member.name);
-        const auto complete = assign_organisation(std::move(entry), *table, node);
-        files_->add(complete, claims_->checked());
-        result = complete->number;
     });
     return result;
+}
+
+std::optional<std::string> Inbox::read_file(const Entry& entry, std::int64_t index) {
+    std::optional<std::string> content;
+    try_with_files([&](const engine::View&) { content = files_->read_sent(entry, index); });
+    return content;
+}
+
+std::optional<base::Json> Inbox::find_outcome(const std::string& number) {
+    std::optional<base::Json> closed;
+    try_with_files([&](const engine::View&) {
+        if (!files_->find(number)) closed = find_closed(node_.home, number);
+    });
+    return closed;
 }
 
 void Inbox::claim(api::SubmitBatch batch, const OnClaimed& done) {
@@ -191,14 +234,14 @@ std::optional<std::size_t> Inbox::reject(const std::set<std::string>& numbers,
                                          const std::string& person) {
     if (numbers.empty()) return 0;
     std::optional<std::size_t> count;
-    const auto remove = [&](const engine::View&) {
+    const auto remove = [&](const engine::View& node) {
         const auto claimed = claims_->list_claimed();
         const auto before = files_->entries().size();
         files_->remove(
             [&](const std::string& number, base::Time) {
                 return numbers.contains(number) && !claimed.contains(number);
             },
-            claims_->checked());
+            claims_->checked(), {Closing::Outcome::rejected, node.now});
         count = before - files_->entries().size();
         node_.log.write("access", "Entries of the inbox that " + person +
                                       " has rejected: " + std::to_string(*count));
@@ -223,7 +266,7 @@ void Inbox::assign_organisations(const engine::View& node) {
         if (owner && owner->has_owned_records)
             table->second = registers::find_table(node.tip->state, name);
         if (table->second && table->second->is_owned)
-            changed.push_back(assign_organisation(*entry, *table->second, node));
+            changed.push_back(assign_organisation(*entry, node));
     }
     files_->replace(changed);
 }
@@ -238,7 +281,7 @@ os::Worker::Pause Inbox::run_round() {
             [&](const std::string& number, base::Time received) {
                 return find_expiry(received) <= node.now && !claimed.contains(number);
             },
-            claims_->checked());
+            claims_->checked(), {Closing::Outcome::expired, node.now});
         claims_->follow(node);
         files_->save_checked(claims_->checked());
         latest.is_full = has_full_form(files_->entries());

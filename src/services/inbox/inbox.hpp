@@ -12,6 +12,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "api/endpoints.hpp"
 #include "api/status/node_info.hpp"
@@ -46,7 +47,8 @@ class Inbox {
     /// Gets the number of the entry.
     using OnAdded = std::function<void(std::expected<std::string, Refusal>)>;
     /// Does not block.  Calls `done` on any thread, with a number only if the entry is on the disk.
-    void add(NewEntry sent, OnAdded done);
+    /// `contents` has those of its files, by their index.
+    void add(NewEntry sent, OnAdded done, std::vector<std::string> contents = {});
     [[nodiscard]] static std::int64_t days_kept() { return kDaysKept; }
 
     /// Call this with the index of the first transaction that the engine refuses.  It never blocks.
@@ -58,6 +60,10 @@ class Inbox {
 
     /// Returns nullopt if the files cannot be read.  It can wait for the disk.
     std::optional<Contents> read();
+    /// Returns nullopt if the file is missing, or cannot be read.  It waits for the disk.
+    std::optional<std::string> read_file(const Entry& entry, std::int64_t index);
+    /// Says what has become of an entry (closed_entries.hpp).  It waits for the disk.
+    std::optional<base::Json> find_outcome(const std::string& number);
     /// Deletes those that have no claim, and returns their count, or nullopt if the disk fails.
     /// Throws std::system_error if the disk is full.
     std::optional<std::size_t> reject(const std::set<std::string>& numbers,
@@ -72,7 +78,9 @@ class Inbox {
     using Task = std::function<void(const engine::View&)>;
     /// Runs the task under the lock, with open files.  Returns false after a failure.
     bool try_with_files(const Task& task, bool throws_if_full = false);
-    std::expected<std::string, Refusal> store(const NewEntry& sent);
+    std::expected<std::string, Refusal> store(const NewEntry& sent,
+                                              const std::vector<std::string>& contents);
+    [[nodiscard]] bool has_space_for_files(const NewEntry& sent) const;
     /// Returns the flag `is_refused` of the new claim, or null if the transaction needs none.
     using Decision = std::expected<std::shared_ptr<std::atomic<bool>>, api::Response>;
     Decision decide_claim(std::string_view token, const engine::View& node);

@@ -32,6 +32,10 @@ api::Response report_failed_files() {
                         "The node cannot use the files of its inbox. Its log says why.");
 }
 
+api::Response report_unseen_entry() {
+    return api::problem(404, "Not Found", "The inbox has no such entry that you may see.");
+}
+
 bool has_term(const Entry& entry, const text::SearchTerm& term) {
     return std::ranges::any_of(term, [&](const auto& spelling) {
         return std::ranges::all_of(spelling,
@@ -89,7 +93,7 @@ class VisibleInbox {
         return api::json_response(Json::object({{"days", kDaysKept}, {"forms", forms}}));
     }
 
-    api::Response search(const Json& body) {
+    api::Response search(const Json& body, Inbox& entries) {
         if (!is_search_request(body))
             return api::bad_request(
                 "The body must be an object with the optional texts `collection` "
@@ -97,28 +101,50 @@ class VisibleInbox {
         const auto collection = loose::text_or_empty(body, "collection");
         const auto searched = loose::text_or_empty(body, "search");
         const auto terms = text::parse_search(searched);
+        const auto number = read_number(searched);
         const auto offset = loose::number_or(body, "offset", 0);
         Json::Array numbers;
         Json::Array page;
         for (const auto& entry : visible_) {
+            const bool has_terms =
+                (!terms.empty() || searched.empty()) &&
+                std::ranges::all_of(terms, [&](const auto& one) { return has_term(*entry, one); });
             if ((!collection.empty() && entry->sent.collection != collection) ||
-                (terms.empty() && !searched.empty()) ||
-                !std::ranges::all_of(terms, [&](const auto& one) { return has_term(*entry, one); }))
+                (!has_terms && number != entry->number))
                 continue;
             if (std::ssize(numbers) >= offset && page.size() < kEntriesPerPage)
                 page.push_back(show(*entry));
             numbers.emplace_back(entry->number);
         }
-        return api::json_response(Json::object({{"entries", page}, {"numbers", numbers}}));
+        auto answer = Json::object({{"entries", page}, {"numbers", numbers}});
+        if (const auto& wallet = rights_.wallet(); number && wallet && !wallet->revoked)
+            if (auto closed = entries.find_outcome(*number)) answer.set("closed", *closed);
+        return api::json_response(answer);
     }
 
     api::Response open(const std::string& number) {
-        const auto found = std::ranges::find(visible_, number, &Entry::number);
-        if (found == visible_.end())
-            return api::problem(404, "Not Found", "The inbox has no such entry that you may see.");
-        auto item = show(**found);
-        item.set("mark", make_mark((*found)->secret, rights_.wallet().value().id));
+        const auto entry = find(number);
+        if (!entry) return report_unseen_entry();
+        auto item = show(*entry);
+        item.set("mark", make_mark(entry->secret, rights_.wallet().value().id));
         return api::json_response(item);
+    }
+
+    /// No browser shows the answer as a page.
+    api::Response download(const api::PathValues& path, Inbox& entries) {
+        const auto entry = find(path.at("entry"));
+        if (!entry) return report_unseen_entry();
+        for (const auto& file : list_files(entry->sent)) {
+            if (std::to_string(file.index) != path.at("index")) continue;
+            auto content = entries.read_file(*entry, file.index);
+            if (!content) break;
+            show(*entry);  // for the log of reads
+            return {200,
+                    "application/octet-stream",
+                    std::move(*content),
+                    {{"Content-Disposition", "attachment"}}};
+        }
+        return api::not_found("The entry has no such file, or the node has lost it.");
     }
 
     api::Response reject(const Json& body, Inbox& entries) const {
@@ -137,14 +163,25 @@ class VisibleInbox {
     }
 
   private:
-    /// Gives the values their present columns and types, and notes the read.
-    Json show(const Entry& entry) {
-        const auto& table = rights_.table_of(entry);
+    [[nodiscard]] EntryPtr find(const std::string& number) const {
+        const auto found = std::ranges::find(visible_, number, &Entry::number);
+        return found == visible_.end() ? nullptr : *found;
+    }
+
+    /// Gives the values their present columns and types, and notes the read.  `prefix` begins the
+    /// paths of its files.
+    Json show_part(const EntryPart& part, const std::string& number, const std::string& prefix,
+                   Json::Array& files) {
+        const auto& table = rights_.table_of(part);
         auto values = Json::object();
         auto unplaced = Json::object();
         std::vector<std::string> columns;
-        for (const auto& [name, sent] : loose::members_or_none(entry.sent.values)) {
+        for (const auto& [name, sent] : loose::members_or_none(part.values)) {
             const auto& column = columns.emplace_back(table.lineage.find_column(name));
+            if (sent.members() != nullptr) {
+                files.emplace_back(sent).set("column", prefix + column);
+                continue;
+            }
             const bool is_converted =
                 std::ranges::count(table.lineage.list_predecessors(column), name) > 0;
             const auto value = is_converted ? registers::read_in_type(sent, table.type_of(column))
@@ -153,16 +190,30 @@ class VisibleInbox {
             (fits ? values : unplaced).set(column, fits ? *value : sent);
         }
         if (const auto& reads = request_.caller.reads)
-            reads->add({entry.sent.collection, std::move(columns)}, entry.number);
-        auto item = Json::object({{"claimed", all_.claimed.contains(entry.number)},
-                                  {"collection", entry.sent.collection},
-                                  {"expires", find_expiry(entry.received).seconds},
-                                  {"form", entry.sent.form},
-                                  {"number", entry.number},
-                                  {"received", entry.received.seconds},
-                                  {"unplaced", unplaced},
-                                  {"values", values},
-                                  {"version", entry.sent.version}});
+            reads->add({part.collection, std::move(columns)}, number);
+        return Json::object(
+            {{"collection", part.collection}, {"unplaced", unplaced}, {"values", values}});
+    }
+
+    Json show(const Entry& entry) {
+        const auto parts = list_parts(entry);
+        Json::Array files;
+        auto item = show_part(parts.front(), entry.number, "", files);
+        if (parts.size() > 1) {
+            const auto reference =
+                rights_.table_of(parts.front()).lineage.find_column(parts.back().reference);
+            auto linked = show_part(parts.back(), entry.number, reference + '.', files);
+            linked.set("reference", reference);
+            item.set("linked", std::move(linked));
+        }
+        item.set("claimed", all_.claimed.contains(entry.number));
+        item.set("expires", find_expiry(entry.received).seconds);
+        item.set("form", entry.sent.form);
+        item.set("number", entry.number);
+        item.set("received", entry.received.seconds);
+        item.set("version", entry.sent.version);
+        if (!files.empty()) item.set("files", std::move(files));
+        if (!entry.sent.declaration.empty()) item.set("declaration", entry.sent.declaration);
         if (withheld_.contains(entry.number)) item.set("withheld", true);
         return item;
     }
@@ -184,8 +235,9 @@ api::Response answer_inbox(Inbox& entries, api::InboxRequest what, const api::Re
     const auto body = base::parse_json(request.body).value_or(Json{});
     switch (what) {
         case api::InboxRequest::count: return visible.count();
-        case api::InboxRequest::search: return visible.search(body);
+        case api::InboxRequest::search: return visible.search(body, entries);
         case api::InboxRequest::open: return visible.open(request.route.values.at("entry"));
+        case api::InboxRequest::download: return visible.download(request.route.values, entries);
         case api::InboxRequest::reject: return visible.reject(body, entries);
     }
     std::unreachable();

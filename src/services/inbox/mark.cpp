@@ -13,6 +13,8 @@ namespace {
 
 constexpr std::string_view kMarkDigits = " \t\n\r";
 constexpr std::string_view kMarkPrefix = "form";
+/// Crockford's Base32 has no letters that look like digits.
+constexpr std::string_view kNumberDigits = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 constexpr std::size_t kMarkPartBytes = 12;
 constexpr std::size_t kMarkSize = 4 * (kMarkPrefix.size() + 2 * kMarkPartBytes);
 
@@ -21,12 +23,11 @@ std::string derive_part(std::string_view secret, std::string_view subject) {
     return std::string{base::view(hash).substr(0, kMarkPartBytes)};
 }
 
-/// Crockford's Base32 has no letters that look like digits.
 std::string write_number(std::string_view part) {
     std::string number;
     for (const char byte : part) {
         if (number.size() % 5 == 4) number += '-';
-        number += "0123456789ABCDEFGHJKMNPQRSTVWXYZ"[byte & 31];
+        number += kNumberDigits[static_cast<std::size_t>(byte & 31)];
     }
     return number;
 }
@@ -34,6 +35,19 @@ std::string write_number(std::string_view part) {
 }  // namespace
 
 std::string derive_number(std::string_view secret) { return write_number(derive_part(secret, "")); }
+
+std::optional<std::string> read_number(std::string_view typed) {
+    std::string part;
+    for (char sign : typed) {
+        if (sign == '-' || sign == ' ') continue;
+        if (sign >= 'a' && sign <= 'z') sign = static_cast<char>(sign - 'a' + 'A');
+        if (sign == 'O') sign = '0';
+        if (sign == 'I' || sign == 'L') sign = '1';
+        if (!kNumberDigits.contains(sign)) return std::nullopt;
+        part += static_cast<char>(kNumberDigits.find(sign));
+    }
+    return part.size() == kMarkPartBytes ? std::optional{write_number(part)} : std::nullopt;
+}
 
 std::string make_mark(std::string_view secret, const base::WalletId& wallet) {
     std::string mark;

@@ -15,6 +15,8 @@ namespace inbox {
 
 /// Returns a text such as `7KQ2-M9XD-41TB`.
 std::string derive_number(std::string_view secret);
+/// Returns the number that a person means, in any case and with or without dashes.
+std::optional<std::string> read_number(std::string_view typed);
 std::string make_mark(std::string_view secret, const base::WalletId& wallet);
 
 struct Mark {

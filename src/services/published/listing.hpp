@@ -18,6 +18,7 @@ class Listing {
         const registers::ValueType* kind = nullptr;
         std::vector<registers::Choice> choices = {};
         bool has_pictures = false;
+        std::string csv_header = {};  // programs rely on it, so it has the label of each step
     };
 
     Listing(const Publication& publication, const Extract& extract, const Selection& selection,
@@ -39,6 +40,8 @@ class Listing {
 
   private:
     [[nodiscard]] std::string write_cell(const Column& column, const base::Json& value) const;
+    /// Spells the dates and the decimals in the result of `write_cell` as the language does.
+    [[nodiscard]] std::string localise(const Column& column, std::string cell) const;
 
     const Selection& selection_;
     const Matches& matches_;

@@ -49,6 +49,12 @@ td.number, td.date { white-space: nowrap; }
 .entry p:empty { display: none; }
 .entry :is(input, select, textarea) { display: block; width: 100%; min-height: 2.75rem;
   margin-top: .3rem; scroll-margin-top: 6rem; }
+.entry fieldset { display: flex; flex-direction: column; gap: 1.1rem; min-width: 0; margin: 0;
+  padding: 1rem; border: 1px solid var(--line); border-radius: .5rem; }
+.entry legend { padding: 0 .35rem; font-weight: 600; }
+.entry .office { margin: 0; color: var(--muted); font-weight: 600; }
+.entry .tick { display: flex; gap: .75rem; font-weight: 400; white-space: pre-line; }
+.entry .tick input { flex: none; width: 1.5rem; min-height: 1.5rem; height: 1.5rem; margin: 0; }
 .entry button { min-height: 2.75rem; }
 .entry .sheet { padding: 1rem; }
 .entry .sheet a { margin-right: .75rem; }

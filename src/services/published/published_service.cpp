@@ -144,19 +144,28 @@ void PublishedService::preview(const api::Request& request, const Respond& respo
         return respond(std::move(*refusal));
     if (lists_ == nullptr) return respond(refuse_without_lists());
     if (const auto form = catalog_->read(*view_.get())->find_form(read_view_name(request)))
-        return respond(Reception::preview(*form, request));
+        return respond(Reception::preview(*form, request, *view_.get()));
     api::Query query{std::bind_front(answer_preview, request.caller, read_view_name(request),
                                      Selection::parse(request.query))};
     lists_->ask_published(request.client, true, std::move(query), respond);
 }
 
+std::shared_ptr<const OfferedForm> PublishedService::find_open_form(const api::Request& request,
+                                                                    const engine::View& node) {
+    const auto name = read_view_name(request);
+    auto form = lists_ != nullptr && may_be_on(node, name) ? catalog_->read(node)->find_form(name)
+                                                           : nullptr;
+    return form && form->find_state(node) == State::on ? form : nullptr;
+}
+
+std::expected<std::shared_ptr<void>, api::Response> PublishedService::admit_upload(
+    const api::Request& request, std::uint64_t bytes) {
+    return reception_->admit_upload(find_open_form(request, *view_.get()), request, bytes);
+}
+
 void PublishedService::submit(const api::Request& request, const Respond& respond) {
     const auto now = view_.get();
-    const auto name = read_view_name(request);
-    auto form = lists_ != nullptr && may_be_on(*now, name) ? catalog_->read(*now)->find_form(name)
-                                                           : nullptr;
-    if (form && form->find_state(*now) != State::on) form.reset();
-    reception_->receive(form, request, *now, respond);
+    reception_->receive(find_open_form(request, *now), request, *now, respond);
 }
 
 void PublishedService::change(const api::Request& request, const Respond& respond) {

@@ -2,6 +2,7 @@
 // Shows published views and forms to anybody.  extract.hpp explains why nothing else can show.
 #pragma once
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string>
@@ -23,6 +24,7 @@ class Availability;
 class Catalog;
 class ExtractCache;
 class Reception;
+struct OfferedForm;
 
 /// Its thread drops old extracts and finds unavailable views, even if nobody asks for one.  Any
 /// thread may call it.
@@ -39,6 +41,10 @@ class PublishedService {
     /// Calls one of the two functions, possibly later and on a thread of the read model.
     void answer(api::PublishedRequest what, const api::Request& request, const Respond& respond,
                 const SendPicture& send_picture);
+    /// Decides from the header whether the node reads a form with files.  Keep the result until the
+    /// request is answered.
+    std::expected<std::shared_ptr<void>, api::Response> admit_upload(const api::Request& request,
+                                                                     std::uint64_t bytes);
     /// Returns the paths of the views that are switched on, but that visitors do not get.
     [[nodiscard]] std::vector<std::string> list_unavailable() const;
     void stop() { worker_.stop(); }
@@ -51,6 +57,9 @@ class PublishedService {
     /// `send_picture` is empty unless the visitor asks for one.
     void show(const api::Request& request, const Respond& respond, const SendPicture& send_picture);
     void preview(const api::Request& request, const Respond& respond);
+    /// Returns null unless a form is switched on at the address of the request.
+    std::shared_ptr<const OfferedForm> find_open_form(const api::Request& request,
+                                                      const engine::View& node);
     void submit(const api::Request& request, const Respond& respond);
     void change(const api::Request& request, const Respond& respond);
 

@@ -12,6 +12,9 @@ struct Words {
     std::string_view entry, entries, no_entries;
     std::string_view page, of, previous, next;
     std::string_view not_found, bad_request, unavailable;
+    /// Its arguments are the year, the month and the day as in `2027-04-08`, then `Apr` and `8`.
+    std::string_view date;
+    char decimal_mark;
 };
 
 inline constexpr Words kEnglish{
@@ -33,6 +36,8 @@ inline constexpr Words kEnglish{
     .not_found = "Nothing is published at this address.",
     .bad_request = "The address has a mistake.",
     .unavailable = "This list is not available at present. Try again later.",
+    .date = "{4} {3} {0}",
+    .decimal_mark = '.',
 };
 
 inline constexpr Words kGerman{
@@ -54,6 +59,8 @@ inline constexpr Words kGerman{
     .not_found = "Unter dieser Adresse ist nichts veröffentlicht.",
     .bad_request = "Die Adresse enthält einen Fehler.",
     .unavailable = "Diese Liste ist zurzeit nicht verfügbar. Versuchen Sie es später noch einmal.",
+    .date = "{2}.{1}.{0}",
+    .decimal_mark = ',',
 };
 
 inline const Words& choose_words(std::string_view language) {

@@ -16,7 +16,7 @@ namespace backup {
 
 /// A backup gets the lowest format that has all its files, so that older programs read it if they
 /// can.  store/node_files.def has the first format of each file.
-inline constexpr std::int64_t kBackupFormat = 5;
+inline constexpr std::int64_t kBackupFormat = 6;
 inline constexpr const char* kManifestFile = "manifest.json";
 inline constexpr std::size_t kManifestBytesMax = 256 << 20;  // more than a million files
 inline constexpr const char* kChecksumsFile = "SHA256SUMS";

@@ -187,8 +187,16 @@ Json DeclaredCertificate::show_record(const ledger::RecordKey& own,
     return values;
 }
 
+bool DeclaredCertificate::agrees_with_day(const Json& issued, const std::string& day,
+                                          base::Time now) const {
+    if (const auto stated = loose::text_or_empty(issued, "expires"); !stated.empty())
+        return stated == day;
+    return contract::parse_date(day).value_or(INT64_MAX) >= contract_->utc_offset.day_of(now);
+}
+
 std::set<std::string> DeclaredCertificate::list_private_tables(const Json& issued) const {
     std::set<std::string> tables;
+    if (declared_.is_until_stated) tables.insert(collection_);
     const auto add = [&](std::string collection, std::string path) {
         if (const auto dot = path.find('.'); dot != std::string::npos) {
             const auto& own = contract_->table(collection);

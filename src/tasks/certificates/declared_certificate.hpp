@@ -61,6 +61,14 @@ class DeclaredCertificate {
     [[nodiscard]] std::string find_row_parent(const base::Json& stored) const;
     /// `issued` is the record of a certificate.  It can name members by their former names.
     [[nodiscard]] ShownContent show(const base::Json& issued, const SourceRecords& records) const;
+    /// Returns the column whose day the issuer states as the last one, or an empty text.
+    [[nodiscard]] std::string find_stated_column() const {
+        return declared_.is_until_stated ? declared_.until : "";
+    }
+    /// Whether a certificate agrees with the present day in that column, which can be empty.  One
+    /// without a last day does so until the day has passed.
+    [[nodiscard]] bool agrees_with_day(const base::Json& issued, const std::string& day,
+                                       base::Time now) const;
     /// Returns the tables of which this certificate shows a private column.
     [[nodiscard]] std::set<std::string> list_private_tables(const base::Json& issued) const;
     [[nodiscard]] base::Json current_form(const std::string& collection, base::Json stored) const;

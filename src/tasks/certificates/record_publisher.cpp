@@ -153,6 +153,8 @@ void RecordPublisher::read_sources(const std::vector<ListedRecord>& issued) {
         for (const auto& one : issued)
             for (const auto& [key, digests] : declared_.show(one.stored, records_).sources)
                 if (!records_.contains(key)) missing[key.collection].keys.push_back(key.key);
+        if (const auto own = missing.find(declared_.collection()); own != missing.end())
+            own->second.with_derived = !declared_.find_stated_column().empty();
         for (const auto& one : missing) {
             const auto keep = [&](const ListedRecord& record) {
                 records_[{one.first, record.key}] = record;
@@ -196,6 +198,19 @@ bool RecordPublisher::has_valid_rows(const Json& issued) const {
     });
 }
 
+bool RecordPublisher::has_other_last_day(const ListedRecord& issued) {
+    const auto column = declared_.find_stated_column();
+    const auto record = records_.find({declared_.collection(), text_of(issued.stored, "record")});
+    if (column.empty() || record == records_.end()) return false;
+    const auto& cells = record->second.cells;
+    if (const auto cause = cells.find_cause(column); !cause || !registers::is_only_unread(*cause))
+        return !declared_.agrees_with_day(issued.stored, cells.text(column),
+                                          publication_.node().clock().now());
+    auto& undelivered = publication_.summary().undelivered;
+    if (undelivered.empty() || undelivered.back() != issued.key) undelivered.push_back(issued.key);
+    return publication_.was_outdated(issued.key);
+}
+
 // Compares values, not digests: a value that was submitted again has a new digest.  One that is
 // erased or not delivered counts as changed.  A certificate that is out of date has no file, so an
 // erased value also leaves the site.
@@ -206,8 +221,8 @@ void RecordPublisher::add_issued(const ListedRecord& issued, const std::set<std:
     const bool has_changed = is_undelivered ? publication_.was_outdated(issued.key)
                                             : member_of(shown, "shows") != Json{content.hash()};
     if (is_undelivered) publication_.summary().undelivered.push_back(issued.key);
-    if (has_changed || !content.is_as_signed(issued.stored) || !has_valid_rows(issued.stored) ||
-        !certifiable_.contains(text_of(issued.stored, "record")))
+    if (has_changed || has_other_last_day(issued) || !content.is_as_signed(issued.stored) ||
+        !has_valid_rows(issued.stored) || !certifiable_.contains(text_of(issued.stored, "record")))
         publication_.add_outdated(issued.key);
     if (!publication_.is_outdated(issued.key)) {
         if (!is_undelivered && !write_credential(issued, content, signers)) return;

@@ -34,6 +34,8 @@ class RecordPublisher {
     void read_row_parents(const std::vector<client::ListedRecord>& issued);
     /// Returns whether each linked row is named once, belongs to the record and meets `where`.
     [[nodiscard]] bool has_valid_rows(const base::Json& issued) const;
+    /// A day that this wallet or this node cannot read leaves the certificate as it was.
+    bool has_other_last_day(const client::ListedRecord& issued);
     void add_issued(const client::ListedRecord& issued, const std::set<std::string>& signers);
     /// Returns false if it has postponed the certificate, or left it out.
     bool write_credential(const client::ListedRecord& issued, const ShownContent& content,

@@ -146,7 +146,7 @@ TEST_F(PublishedForms, say_beside_a_field_what_is_wrong_and_keep_the_other_answe
         EXPECT_TRUE(base::is_utf8(page.body));
     }
     for (const auto& body :
-         std::vector<std::string>{"id=%", "id=1&id=2", std::string(33, '&'), std::string(257, 'x')})
+         std::vector<std::string>{"id=%", "id=1&id=2", std::string(34, '&'), std::string(257, 'x')})
         EXPECT_EQ(post(body).status, 400);
     EXPECT_EQ(post("id=K1&name=Zoe&desk=attic").status, 409);
     EXPECT_TRUE(list_entries().empty());

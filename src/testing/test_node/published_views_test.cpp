@@ -286,6 +286,8 @@ TEST_F(LinkedPublishedViews, show_only_the_chosen_columns_of_referenced_records)
     EXPECT_EQ(list_names("where.holder.name=Zoe&q=city"), "Zoe");
     EXPECT_THAT(visit("format=csv").body,
                 HasSubstr("ID,Holder: Name,Holder: Town: Size\nK1,Zoe,City"));
+    EXPECT_THAT(visit("").body,
+                HasSubstr(R"(<td data-label="Name">Zoe</td><td data-label="Size">)"));
     for (const char* query : {"q=tom", "q=5551", "q=h1", "q=kiel"})
         EXPECT_EQ(list_names(query), "");
     EXPECT_EQ(list_names("where.holder.phone=5551"), "400");

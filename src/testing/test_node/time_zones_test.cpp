@@ -147,11 +147,14 @@ TEST_F(RegisterInBerlin, reads_the_argument_of_a_command_only_if_it_is_one_time)
 TEST_F(RegisterInBerlin, shows_local_times_to_people_and_utc_to_programs) {
     clerk.import_table("visits", "id,begins\nA,2027-07-31T22:30:00Z\nB,2027-10-31T01:30:00Z\n"
                                  "C,1800-01-01T00:00:00Z\n");
-    for (const auto& shown :
-         {export_for_people(), visit("GET", "Plan"), visit("GET", "Plan?format=csv")})
+    for (const auto& shown : {export_for_people(), visit("GET", "Plan?format=csv")})
         for (const char* time :
              {"2027-08-01 00:30:00+02:00", "2027-10-31 02:30:00+01:00", "1800-01-01T00:00:00Z"})
             EXPECT_THAT(shown, HasSubstr(time));
+    for (const char* time : {">1 Aug 2027 00:30 UTC+02:00<", ">31 Oct 2027 02:30 UTC+01:00<",
+                             ">1 Jan 1800 00:00 UTC<"})
+        EXPECT_THAT(visit("GET", "Plan"), HasSubstr(time));
+    EXPECT_THAT(visit("GET", "Plan?lang=de"), HasSubstr(">01.08.2027 00:30 UTC+02:00<"));
     EXPECT_THAT(visit("GET", "Plan?format=json"), HasSubstr("2027-07-31T22:30:00Z"));
     for (const auto& row : clerk.import_table("visits", export_for_people()))
         EXPECT_EQ(row.status, tables::RowStatus::unchanged);

@@ -218,8 +218,8 @@ struct Dispatcher::Impl {
         };
     }
 
-    /// Checks the header as `handle` does, so only a member can make the node keep a body that is
-    /// larger than a batch.
+    /// Checks the header as `handle` does, so only a member or an open form can make the node keep
+    /// a body that is larger than a batch.
     http::UploadDecision accept_upload(api::Request request, std::uint64_t bytes) {
         if (request.route.policy().body.bytes <= api::kHttpBodyBytesMax)
             return std::unexpected{api::problem(413, "Payload Too Large",
@@ -240,6 +240,8 @@ struct Dispatcher::Impl {
                            : api::respond(request, *view.get(), *present_info());
         if (auto* refusal = std::get_if<api::Response>(&outcome))
             return std::unexpected{std::move(*refusal)};
+        if (std::holds_alternative<api::PublishedRequest>(outcome))
+            return accept_form(std::move(request), bytes);
         if (bytes > policy.body.bytes)
             return std::unexpected{
                 api::problem(413, "Payload Too Large", std::string{policy.body.refusal})};
@@ -256,6 +258,26 @@ struct Dispatcher::Impl {
             });
             if (error) respond(std::move(*error));
         }};
+    }
+
+    /// The body arrives in parts, so that a slow phone has time for its files.
+    http::UploadDecision accept_form(api::Request request, std::uint64_t bytes) {
+        auto slot = published_views.admit_upload(request, bytes);
+        if (!slot) return std::unexpected{std::move(slot.error())};
+        const auto whole = std::make_shared<api::Request>(std::move(request));
+        whole->body.reserve(bytes);
+        const auto append = [whole](std::string_view part) { whole->body += part; };
+        return http::Upload{
+            [this, whole, append, held = std::move(*slot)](const std::string& rest,
+                                                           const http::Respond& respond) {
+                append(rest);
+                const auto release = [held, respond](http::Reply reply) {
+                    respond(std::move(reply));
+                };
+                if (auto error = api::catch_unreadable([&] { dispatch(*whole, release); }))
+                    respond(std::move(*error));
+            },
+            append};
     }
 
     std::optional<api::Response> open_tickets(api::Request& request) const {

@@ -91,6 +91,7 @@ std::optional<Response> refuse_other_type(const Request& request, std::string_vi
     if (has_content_type(request, type)) return std::nullopt;
     if (request.method == "PATCH" && has_content_type(request, kMergePatchType))
         return std::nullopt;
+    if (type == kFormType && has_content_type(request, kFormWithFilesType)) return std::nullopt;
     if (type == "application/jwt" && has_content_type(request, "application/sd-jwt"))
         return std::nullopt;
     return problem(415, "Unsupported Media Type",

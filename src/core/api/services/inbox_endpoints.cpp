@@ -17,6 +17,9 @@ std::span<const Endpoint> inbox_endpoints() {
         Endpoint{"GET", "/v1/inbox/entries/{entry}", ask_service<InboxRequest::open>,
                  Access::reader, "Returns an entry, and the mark with which the caller accepts it.",
                  "", kShowsValues},
+        Endpoint{"GET", "/v1/inbox/entries/{entry}/files/{index}",
+                 ask_service<InboxRequest::download>, Access::reader,
+                 "Returns a file that has come with an entry.", "", kShowsValues},
         Endpoint{"POST", "/v1/inbox/reject", ask_service<InboxRequest::reject>, Access::reader,
                  "Deletes entries of the inbox.", "application/json", kLogged},
     };

@@ -8,7 +8,7 @@
 namespace api {
 
 /// A request about the entries that strangers have sent through forms (module `inbox`).
-enum class InboxRequest : std::uint8_t { count, search, open, reject };
+enum class InboxRequest : std::uint8_t { count, search, open, download, reject };
 
 std::span<const Endpoint> inbox_endpoints();
 

@@ -7,6 +7,10 @@ namespace api {
 
 std::span<const Endpoint> published_endpoints() {
     constexpr Policy kForStrangers{.is_link_target = true, .audience = Audience::strangers};
+    constexpr Policy kTakesAnswers{
+        .body = {kFormBodyBytesMax, "A form takes at most three files of 10 MB."},
+        .is_link_target = true,
+        .audience = Audience::strangers};
     constexpr Policy kPrivate{.logging = Logging::private_read};
     static constexpr std::array kRows{
         Endpoint{"GET", "/published/{table}/{view}", ask_service<PublishedRequest::show>,
@@ -16,8 +20,8 @@ std::span<const Endpoint> published_endpoints() {
                  ask_service<PublishedRequest::picture>, Access::outsiders,
                  "Returns a picture of a published view.", "", kForStrangers},
         Endpoint{"POST", "/published/{table}/{view}", ask_service<PublishedRequest::submit>,
-                 Access::outsiders, "Puts the answers to a form into the inbox.",
-                 "application/x-www-form-urlencoded", kForStrangers},
+                 Access::outsiders, "Puts the answers to a form into the inbox.", kFormType,
+                 kTakesAnswers},
         Endpoint{"GET", "/v1/published", ask_service<PublishedRequest::list>, Access::signed_in,
                  "Lists the views and forms that this node can publish."},
         Endpoint{"POST", "/v1/published", ask_service<PublishedRequest::change>, Access::reader,

@@ -43,7 +43,7 @@ struct ActionText {
 
 constexpr ActionText kCertificateActions[] = {
     {"certify_$ONE(id: key(45..45), record: key, link: $PRIVATE string(66..66), "
-     "shows: $PRIVATE string(64..64)$ROW_KEYS) by $ISSUERS",
+     "shows: $PRIVATE string(64..64)$ROW_KEYS$STATED_DAY) by $ISSUERS",
      R"(require(exists($CERTIFIED[record]), $IS_MISSING);
 let _stored = $CERTIFIED[record];
 $CHECK_OWNER
@@ -141,6 +141,7 @@ class CertificateWriter {
         words_["CHECK_SIGNED"] = write_signed_values_check(certified_, file);
         const auto entry = describe_certificate(certificate, file).value();
         add_checks(entry);
+        add_expiry(entry.find("stated") != nullptr);
         add_rows(entry.find("rows"));
     }
 
@@ -208,7 +209,21 @@ class CertificateWriter {
         words_["CHECK_WHILE"] = fill_if(
             !tests.empty(),
             R"(require($WHILE, "this $NOUN does not meet the condition of its certificate");)");
-        words_["SET_EXPIRY"] = certificate_.until ? write_expiry(certificate_.until->text) : "";
+    }
+
+    void add_expiry(bool is_stated) {
+        words_["STATED_DAY"] = fill_if(is_stated, ", expires?: date");
+        words_["SET_EXPIRY"] = "";
+        if (!certificate_.until) return;
+        const auto& column = certificate_.until->text;
+        const auto day = is_stated ? "expires" : "_stored." + column;
+        const auto text =
+            fmt::format(R"(require({0} >= today, "its certificate would have expired already"); )"
+                        "{1}[id].expires = {0};",
+                        day, words_.at("ISSUED"));
+        words_["SET_EXPIRY"] = is_stated || find_field(certified_.type, column)->optional
+                                   ? fmt::format("if (exists({})) {{ {} }}", day, text)
+                                   : text;
     }
 
     /// The action reads no row, because 120 wide ones exceed the limits of a call.  The proof shows
@@ -223,16 +238,6 @@ class CertificateWriter {
             "{}[id].rows = {{ keys: rows, collection: {}, members: {}, formulas: {}{} }};",
             words_.at("ISSUED"), write("collection"), write("show"), write("formulas"),
             rows->find("fallbacks") != nullptr ? ", fallbacks: " + write("fallbacks") : "");
-    }
-
-    [[nodiscard]] std::string write_expiry(const std::string& member) const {
-        const auto text = fmt::format(
-            R"(require(_stored.{0} >= today, "its certificate would have expired already"); )"
-            "{1}[id].expires = _stored.{0};",
-            member, words_.at("ISSUED"));
-        return find_field(certified_.type, member)->optional
-                   ? fmt::format("if (exists(_stored.{})) {{ {} }}", member, text)
-                   : text;
     }
 
     /// The values are not searched again, so a `$` in a string of the author stays.

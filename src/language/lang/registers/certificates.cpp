@@ -45,7 +45,7 @@ class CertificateDescriber {
             {{"roles", Json::Array(certificate_.roles.begin(), certificate_.roles.end())},
              {"title", certificate_.title},
              {"where", describe_conditions(certificate_.filters, collection_, "`while`")}});
-        if (certificate_.until) entry.set("until", add_until(*certificate_.until));
+        if (certificate_.until) add_until(*certificate_.until, entry);
         entry.set("show", shown_);
         if (certificate_.rows) add_rows(*certificate_.rows, entry);
         return entry;
@@ -181,12 +181,21 @@ class CertificateDescriber {
         return std::ranges::count(shown_, Json{name}) > 0;
     }
 
-    /// The date is always shown, so that a change of it makes the certificate out of date.
-    std::string add_until(const Token& member) {
-        if (!value_or_throw(find_member_type(collection_.type, member)).is(Type::Kind::date))
-            throw Diagnostic{member.position, "`until` needs a public member of the type date", ""};
-        if (!is_shown(member.text)) add_own({member});
-        return member.text;
+    /// A public date is always shown, so that a change of it makes the certificate out of date.  A
+    /// contract cannot read a private or a derived one, so the issuer states it.
+    void add_until(const Token& column, Json& entry) {
+        const auto* derived = find_derived(collection_, column.text);
+        const auto type = derived != nullptr
+                              ? derived->type
+                              : value_or_throw(find_member_type(collection_.type, column));
+        const bool is_private = type.is(Type::Kind::sealed);
+        if (!(is_private ? *type.item : type).is(Type::Kind::date))
+            throw Diagnostic{column.position, "`until` needs a member of the type date", ""};
+        entry.set("until", column.text);
+        if (is_private || derived != nullptr)
+            entry.set("stated", true);
+        else if (!is_shown(column.text))
+            add_own({column});
     }
 
     [[nodiscard]] Json::Array describe_conditions(const std::vector<View::Filter>& filters,

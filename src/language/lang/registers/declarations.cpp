@@ -38,6 +38,7 @@ class DeclarationChecker {
         for (const auto& member : declared_.members) {
             check_member(member, *find_field(collection_.type, member.name));
             if (member.number_pattern) check_number(member);
+            if (member.office_pattern) check_office_number(member);
             if (!member.successor.empty()) check_successor(member);
             check_retired_choices(member);
             for (const auto& name : member.former_names) add_former_name(name, member.position);
@@ -95,6 +96,13 @@ class DeclarationChecker {
     void check_number(const MemberRules& member) {
         if (std::ranges::count_if(declared_.members, &MemberRules::is_key) > 1)
             report(member.position, "a running number must be the whole key");
+    }
+
+    void check_office_number(const MemberRules& member) {
+        if (!member.is_unique || member.value || member.is_initial || member.formula)
+            report(member.position,
+                   "a number beside the key is `unique`, and has no other value in the source",
+                   "write " + quoted(member.name + R"(?: number "INV-{0000}" unique;)"));
     }
 
     void check_successor(const MemberRules& member) {
@@ -256,7 +264,7 @@ void check_generation(const File& file, std::vector<Diagnostic>& diagnostics) {
         for (const auto& column : declared.derived) refuse(column.position, "derived");
         for (const auto& member : declared.members) {
             if (member.formula) refuse(member.position, member.name + " = …");
-            if (member.number_pattern) refuse(member.position, "number");
+            if (member.number_pattern || member.office_pattern) refuse(member.position, "number");
             if (!member.successor.empty()) refuse(member.position, "replaced by");
         }
         for (const auto& right : declared.rights) {

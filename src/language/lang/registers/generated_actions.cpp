@@ -104,9 +104,10 @@ class ActionWriter {
         // No `check` may prevent an erasure, and it changes nothing that is counted.
         out_.open_function(fmt::format("{} gas {}", head, kGeneratedGas), collection_.name,
                            right.verb == "erase");
-        if (const auto* number = find_number(collection_); number && right.verb == "create")
-            out_.add(fmt::format("if (!exists(record.{0})) {{ record.{0} = {1}(); }}", number->name,
-                                 name_numberer(collection_, file_)));
+        for (const auto& member : rules_)
+            if (right.verb == "create" && gets_number(collection_, member))
+                out_.add(fmt::format("if (!exists(record.{0})) {{ record.{0} = {1}(); }}",
+                                     member.name, name_numberer(collection_, member, file_)));
         out_.add(fmt::format("let _key = {};", write_key(collection_, key_prefix)));
         if (right.needs_reason && has_private_reason(right, collection_))
             out_.add(R"(require(reason != none, "a reason is required");)");
@@ -121,7 +122,7 @@ class ActionWriter {
             const auto& member = rules_[i];
             if (!is_taken_by(is_update ? "update" : "create", member)) continue;
             taken.push_back(members_[i]);
-            if (member.value || (is_update ? is_kept(member) : member.number_pattern.has_value()))
+            if (member.value || (is_update ? is_kept(member) : gets_number(collection_, member)))
                 taken.back().optional = true;
         }
         auto members = write_members(taken, "; ");
@@ -150,7 +151,7 @@ class ActionWriter {
     /// Whether the member stays if `update` is not given it.
     [[nodiscard]] bool is_kept(const MemberRules& member) const {
         const Type& type = find_field(collection_.type, member.name)->type;
-        return type.has_private || is_file_or_files(type);
+        return type.has_private || is_file_or_files(type) || member.office_pattern;
     }
 
     void require_condition(const Right& right, const std::string& record) {
@@ -197,7 +198,8 @@ class ActionWriter {
                              write_refusal(kRecordExists, {{noun_ + ' ', "_key"}})));
         std::vector<std::string> added;
         for (const auto& member : rules_) {
-            if (member.number_pattern) added.push_back(member.name + ": record." + member.name);
+            if (gets_number(collection_, member))
+                added.push_back(member.name + ": record." + member.name);
             if (!member.value) continue;
             out_.set_origin(member.value->position);
             if (!member.is_initial)

@@ -27,6 +27,7 @@ constexpr std::size_t kPaddedDigitsMax = 12;
 constexpr std::string_view kSuppliedNumberMax = "999_999_999_999";
 /// A skip cannot be undone, so this limits the harm of a typing error.
 constexpr int kSkippedMax = 10'000;
+constexpr int kOfficeNumberCharactersMax = 200;
 constexpr std::string_view kYearField = "{year}";
 
 constexpr std::string_view kDigitParserBody = R"(if (len(digits) > 15) { return 0; }
@@ -68,6 +69,8 @@ struct NumberPattern {
     }
 };
 
+bool is_number(const MemberRules& member) { return member.number_pattern || member.office_pattern; }
+
 /// Returns the length that a part of a pattern has in a key.
 std::size_t count_key_characters(std::string_view part) {
     return base::code_points(part) - (part.contains(kYearField) ? kYearField.size() - 4 : 0);
@@ -92,6 +95,35 @@ std::string write_skip_callers(const Collection& collection) {
     return roles + (create->needs_own_key ? " with own key" : "");
 }
 
+std::string name_for_member(const std::string& prefix, const Collection& collection,
+                            const MemberRules& member, const File& file) {
+    const auto place = &member - collection.declared.value().members.data();
+    return name_generated(prefix + (member.is_key ? "" : std::to_string(place)) + '_', collection,
+                          file);
+}
+
+std::string parse_pattern(Cursor& cursor, const TypeExpr& type) {
+    constexpr const char* kHint = R"(write `number`, or `number "TR-{year}-{0000}"`)";
+    if (type.min || !type.choices.empty())
+        cursor.fail(type.position, "a running number has no parentheses", kHint);
+    if (cursor.peek().kind != Token::Kind::text) return {};
+    const Token token = cursor.next();
+    const auto pattern = NumberPattern::parse(token.text);
+    if (!pattern)
+        cursor.fail(token.position,
+                    "a pattern has one number such as {0000}, and can have one {year}", kHint);
+    if (!is_number_pattern(token.text))
+        cursor.fail(token.position,
+                    "a pattern has at most 40 bytes and 12 zeros, and no control characters");
+    return token.text;
+}
+
+void set_number_type(TypeExpr& type, const char* name, std::int64_t max) {
+    type.name = name;
+    type.min = 1;
+    type.max = max;
+}
+
 class NumberWriter {
   public:
     NumberWriter(const Collection& collection, const MemberRules& member, const File& file,
@@ -100,16 +132,21 @@ class NumberWriter {
           file_{file},
           out_{out},
           member_{member},
-          pattern_{NumberPattern::parse(*member_.number_pattern).value_or(NumberPattern{})},
+          pattern_{NumberPattern::parse(
+                       member.number_pattern.value_or(member.office_pattern.value_or("")))
+                       .value_or(NumberPattern{})},
           index_{name_index(file)},
-          speller_{name_generated("__spell_", collection, file)},
-          head_{collection.is_owned ? R"(organisation + "-")" : R"("")"} {}
+          speller_{name_for_member("__spell", collection, member, file)},
+          head_{collection.is_owned && member.is_key ? R"(organisation + "-")" : R"("")"} {}
 
     void run() {
         out_.set_origin(member_.position);
         write_speller();
         write_numberer();
-        write_check();
+        if (member_.is_key)
+            write_check();
+        else
+            write_office_check();
     }
 
     void write_skip(const std::string& name) {
@@ -151,7 +188,10 @@ class NumberWriter {
     }
 
     void read_range() {
-        out_.add(fmt::format(R"(let range = sha256("{}+" + {} + year);)", collection_.name, head_));
+        out_.add(member_.is_key ? fmt::format(R"(let range = sha256("{}+" + {} + year);)",
+                                              collection_.name, head_)
+                                : fmt::format(R"(let range = sha256("{}+" + holder + "-" + year);)",
+                                              name_counted(collection_, member_.name)));
         out_.add("let first = 0;");
         out_.add("let last = 0;");
         out_.open(fmt::format("if (exists({}[range]))", index_));
@@ -171,14 +211,23 @@ class NumberWriter {
         return fmt::format("exists({}[{}])", index_, write_note_key(collection_, "key"));
     }
 
+    [[nodiscard]] std::string write_use_test(bool is_text) const {
+        if (member_.is_key)
+            return fmt::format("exists({}[key]) || {}", collection_.name, write_deletion_test());
+        return fmt::format("exists({}[sha256({})])", index_,
+                           write_unique_text(name_counted(collection_, member_.name), "holder",
+                                             is_text ? "key" : "last"));
+    }
+
     void write_numberer() {
         const bool is_text = find_field(collection_.type, member_.name)->type.is(Type::Kind::text);
-        open(name_numberer(collection_, file_) + (is_text ? "(): string" : "(): int"));
+        open(name_numberer(collection_, member_, file_) + (is_text ? "(): string" : "(): int"));
+        if (!member_.is_key)
+            out_.add(collection_.is_owned ? "let holder = organisation;" : R"(let holder = "";)");
         read_present_range();
         out_.add(R"(let key = "";)");
         // An earlier pattern can have made the same key from another number.
-        out_.open(fmt::format(R"(while (key == "" || exists({}[key]) || {}))", collection_.name,
-                              write_deletion_test()));
+        out_.open(fmt::format(R"(while (key == "" || {}))", write_use_test(is_text)));
         out_.add("last = last + 1;");
         out_.add(fmt::format("key = {}(year, last);", speller_));
         out_.close();
@@ -199,32 +248,58 @@ class NumberWriter {
                            base::code_points(pattern_.before) + before_year(pattern_.after));
     }
 
-    void write_check() {
-        const auto require = [&](const std::string& test) {
-            out_.add(fmt::format(
-                "require({}, {});", test,
-                write_refusal(kNumberRefused, {{name_record(collection_) + ' ', "key"}})));
-        };
-        const auto before = count_key_characters(pattern_.before);
-        open(name_number_check(collection_, file_) + "(key: string)");
-        out_.add(fmt::format("if ({}) {{ return; }}", write_deletion_test()));
+    void require_number(const std::string& test) {
+        out_.add(
+            fmt::format("require({}, {});", test,
+                        write_refusal(kNumberRefused, {{name_record(collection_) + ' ', "key"}})));
+    }
+
+    void count_digits() {
         out_.add(fmt::format("let start = len({});", head_));
         out_.add(fmt::format("let digits = len(key) - start - {};",
-                             before + count_key_characters(pattern_.after)));
-        require("digits > 0");
-        out_.add(
-            fmt::format("let number = __parse_digits(slice(key, start + {}, digits));", before));
+                             count_key_characters(pattern_.before) +
+                                 count_key_characters(pattern_.after)));
+    }
+
+    /// Returns the test whether `key` has the pattern.
+    std::string read_number() {
+        out_.add(fmt::format("let number = __parse_digits(slice(key, start + {}, digits));",
+                             count_key_characters(pattern_.before)));
         out_.add(pattern_.has_year()
                      ? fmt::format("let year = slice(key, {}, 4);", write_year_position())
                      : R"(let year = "";)");
         read_range();
-        require(
-            fmt::format("number > 0{} && key == {}(year, number) && (first == 0 && number <= {} "
-                        "|| number >= first && number <= last + 1)",
-                        pattern_.has_year() ? " && __parse_digits(year) > 0" : "", speller_,
-                        kSuppliedNumberMax));
+        return fmt::format("number > 0{} && key == {}(year, number)",
+                           pattern_.has_year() ? " && __parse_digits(year) > 0" : "", speller_);
+    }
+
+    void raise_range() {
         out_.add(
             fmt::format("if (number > last) {{ {}[range] = {{ first, last: number }}; }}", index_));
+    }
+
+    void write_check() {
+        open(name_number_check(collection_, member_, file_) + "(key: string)");
+        out_.add(fmt::format("if ({}) {{ return; }}", write_deletion_test()));
+        count_digits();
+        require_number("digits > 0");
+        const auto has_pattern = read_number();
+        require_number(fmt::format(
+            "{} && (first == 0 && number <= {} || number >= first && number <= last + 1)",
+            has_pattern, kSuppliedNumberMax));
+        raise_range();
+        out_.close();
+    }
+
+    void write_office_check() {
+        open(name_number_check(collection_, member_, file_) + "(key: string, holder: string)");
+        count_digits();
+        out_.add("if (digits <= 0) { return; }");
+        const auto has_pattern = read_number();
+        out_.add(fmt::format("if (!({} && number <= {})) {{ return; }}", has_pattern,
+                             kSuppliedNumberMax));
+        require_number(fmt::format("first == 0 || number <= last + {}", kSkippedMax));
+        raise_range();
         out_.close();
     }
 
@@ -240,27 +315,28 @@ class NumberWriter {
 
 }  // namespace
 
+bool is_number_pattern(const std::string& text) {
+    const auto pattern = NumberPattern::parse(text);
+    return pattern && text.size() <= kPatternBytesMax && pattern->width <= kPaddedDigitsMax &&
+           !base::has_control(text);
+}
+
 std::string parse_number_type(Cursor& cursor, const Collection& collection, TypeExpr& type) {
-    constexpr const char* kHint = R"(write `number`, or `number "TR-{year}-{0000}"`)";
-    if (type.min || !type.choices.empty())
-        cursor.fail(type.position, "a running number has no parentheses", kHint);
-    const bool has_pattern = cursor.peek().kind == Token::Kind::text;
-    type.name = has_pattern || collection.is_owned ? "key" : "int";
-    if (type.name == "int") {
-        type.min = 1;
-        type.max = base::kJsonIntegerMax;
-    }
-    if (!has_pattern) return {};
-    const Token token = cursor.next();
-    const auto pattern = NumberPattern::parse(token.text);
-    if (!pattern)
-        cursor.fail(token.position,
-                    "a pattern has one number such as {0000}, and can have one {year}", kHint);
-    if (token.text.size() > kPatternBytesMax || pattern->width > kPaddedDigitsMax ||
-        base::has_control(token.text))
-        cursor.fail(token.position,
-                    "a pattern has at most 40 bytes and 12 zeros, and no control characters");
-    return token.text;
+    auto pattern = parse_pattern(cursor, type);
+    if (pattern.empty() && !collection.is_owned)
+        set_number_type(type, "int", base::kJsonIntegerMax);
+    else
+        type.name = "key";
+    return pattern;
+}
+
+std::string parse_office_number_type(Cursor& cursor, TypeExpr& type) {
+    auto pattern = parse_pattern(cursor, type);
+    if (pattern.empty())
+        set_number_type(type, "int", base::kJsonIntegerMax);
+    else
+        set_number_type(type, "string", kOfficeNumberCharactersMax);
+    return pattern;
 }
 
 const MemberRules* find_number(const Collection& collection) {
@@ -270,19 +346,28 @@ const MemberRules* find_number(const Collection& collection) {
     return nullptr;
 }
 
-std::string name_numberer(const Collection& collection, const File& file) {
-    return name_generated("__next_", collection, file);
+std::string name_numberer(const Collection& collection, const MemberRules& member,
+                          const File& file) {
+    return name_for_member("__next", collection, member, file);
 }
 
-std::string name_number_check(const Collection& collection, const File& file) {
-    return name_generated("__claim_", collection, file);
+std::string name_number_check(const Collection& collection, const MemberRules& member,
+                              const File& file) {
+    return name_for_member("__claim", collection, member, file);
+}
+
+bool gets_number(const Collection& collection, const MemberRules& member) {
+    return member.number_pattern ||
+           (member.office_pattern && std::ranges::count(collection.declared.value().members,
+                                                        member.name, &MemberRules::successor) == 0);
 }
 
 void write_number_functions(Collection& collection, const File& file, SourceWriter& out) {
-    const auto* member = find_number(collection);
-    if (member == nullptr) return;
-    NumberWriter{collection, *member, file, out}.run();
-    collection.numberer = name_numberer(collection, file);
+    if (!collection.declared) return;
+    for (const auto& member : collection.declared->members) {
+        if (is_number(member)) NumberWriter{collection, member, file, out}.run();
+        if (member.number_pattern) collection.numberer = name_numberer(collection, member, file);
+    }
 }
 
 void write_skip_actions(const std::vector<Function>& functions, const File& file,
@@ -301,8 +386,11 @@ void write_skip_actions(const std::vector<Function>& functions, const File& file
 }
 
 void write_digit_parser(const File& file, SourceWriter& out) {
-    if (std::ranges::all_of(file.collections, [](const auto& one) { return one.numberer.empty(); }))
-        return;
+    const auto has_number = [](const Collection& one) {
+        return !one.is_foreign && one.declared &&
+               std::ranges::any_of(one.declared->members, is_number);
+    };
+    if (std::ranges::none_of(file.collections, has_number)) return;
     out.open_function("function __parse_digits(digits: string): int", name_index(file), true);
     out.add_lines(kDigitParserBody);
     out.close();

@@ -254,6 +254,10 @@ class CollectionParser {
         MemberRules rules{name.position, name.text, is_key};
         if (is_key && member.type_expr.name == "number")
             rules.number_pattern = parse_number_type(cursor_, collection_, member.type_expr);
+        // Without one of these two, `number` is the name of a declared type.
+        else if (member.type_expr.name == "number" &&
+                 (cursor_.peek().kind == Token::Kind::text || cursor_.peek_is("unique")))
+            rules.office_pattern = parse_office_number_type(cursor_, member.type_expr);
         parse_rules(name, rules);
         if (cursor_.accept("=")) {
             rules.formula = Condition{parse_tokens(cursor_, "a formula", true), ""};
@@ -441,8 +445,11 @@ void parse_form(Cursor& cursor, File& file) {
     cursor.expect("=", kHint);
     form.collection = cursor.expect_name("a collection");
     cursor.expect("ask", kHint);
-    form.columns = parse_view_columns(cursor);
+    do form.columns.push_back(parse_path(cursor));
+    while (cursor.accept(","));
     if (cursor.accept("introduction")) form.introduction = cursor.expect_string("the introduction");
+    if (cursor.accept("office")) form.office = cursor.expect_string("the name of the office");
+    if (cursor.accept("declaration")) form.declaration = cursor.expect_string("the declaration");
     cursor.expect(";", kHint);
     file.forms.push_back(std::move(form));
 }

@@ -51,11 +51,9 @@ std::vector<StoredMember> list_stored_members(const Collection& collection,
     std::vector<StoredMember> members;
     for (const auto& member : types.members_of(collection.type_expr)) {
         const auto* rules = find_rules(collection, member.name);
-        const bool is_renamed = rules != nullptr && !rules->former_names.empty();
-        members.push_back(
-            {member.position, *find_field(collection.type, member.name), '.' + member.name,
-             collection.name + '.' + (is_renamed ? rules->former_names.back() : member.name),
-             rules != nullptr && rules->is_unique});
+        members.push_back({member.position, *find_field(collection.type, member.name),
+                           '.' + member.name, name_counted(collection, member.name),
+                           rules != nullptr && rules->is_unique});
     }
     return members;
 }
@@ -241,9 +239,9 @@ class StorageWriter {
         if (collection_.declared) {
             if (const auto key = write_key(collection_, "record."); !key.empty())
                 require_valid("key == " + key, "", "would have another key in its members");
-            if (find_number(collection_) != nullptr)  // before the note is removed
+            if (const auto* number = find_number(collection_))  // before the note is removed
                 out_.add(fmt::format("if (!existed) {{ {}(key); }}",
-                                     name_number_check(collection_, file_)));
+                                     name_number_check(collection_, *number, file_)));
             out_.add(fmt::format("if (existed) {{ record.revision = old.revision + 1; }} "
                                  "else {{ record.revision = {}; }}",
                                  write_first_revision()));
@@ -315,8 +313,7 @@ class StorageWriter {
         walk(
             record, member, [](const Type&) { return true; },
             [&](auto& value, auto&, auto&) {
-                visit(
-                    fmt::format(R"("{}=" + json([{}_owner, {}]))", member.counted, record, value));
+                visit(write_unique_text(member.counted, record + "_owner", value));
             });
     }
 
@@ -356,7 +353,20 @@ class StorageWriter {
             require("__count(" + text + ", 1) == 1",
                     write_refusal(kValueUsed, {{name_}, {"", "key"}, {member.path}}));
         });
+        count_office_number(member);
         out_.close();
+    }
+
+    void count_office_number(const StoredMember& member) {
+        const auto* rules = find_rules(collection_, member.field.name);
+        if (rules == nullptr || !rules->office_pattern) return;
+        walk(
+            "record", member, [](const Type&) { return true; },
+            [&](auto& value, auto&, const Type& type) {
+                out_.add(fmt::format("{}({}, record_owner);",
+                                     name_number_check(collection_, *rules, file_),
+                                     type.is(Type::Kind::text) ? value : "text(" + value + ')'));
+            });
     }
 
     /// As in SQL, a check holds if it needs a member that is absent.
@@ -457,6 +467,17 @@ std::string name_generated(const std::string& prefix, const Collection& collecti
     return prefix + (collection.name.size() <= 50
                          ? collection.name
                          : std::to_string(&collection - file.collections.data()));
+}
+
+std::string name_counted(const Collection& collection, const std::string& member) {
+    const auto* rules = find_rules(collection, member);
+    const bool is_renamed = rules != nullptr && !rules->former_names.empty();
+    return collection.name + '.' + (is_renamed ? rules->former_names.back() : member);
+}
+
+std::string write_unique_text(const std::string& counted, const std::string& owner,
+                              const std::string& value) {
+    return fmt::format(R"("{}=" + json([{}, {}]))", counted, owner, value);
 }
 
 std::string write_note_key(const Collection& collection, const std::string& key) {

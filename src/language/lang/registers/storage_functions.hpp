@@ -28,6 +28,12 @@ std::string name_index(const File& file);
 /// Returns the name of a generated function of the collection.  `__` gives that of its type.
 std::string name_generated(const std::string& prefix, const Collection& collection,
                            const File& file);
+/// Returns COLLECTION.MEMBER, with the oldest name of the member.  The index counts under this
+/// name.
+std::string name_counted(const Collection& collection, const std::string& member);
+/// Returns the expression for the text whose hash is in the index while a unique value is in use.
+std::string write_unique_text(const std::string& counted, const std::string& owner,
+                              const std::string& value);
 /// Returns the expression for the key of a note.  `key` is that for the record's.
 std::string write_note_key(const Collection& collection, const std::string& key);
 /// Declares `existed` and `old` in a function that has `key` and `record`.

@@ -45,13 +45,8 @@ std::vector<FormulaColumn> list_formula_columns(const Table& table) {
     return columns;
 }
 
-lang::FormulaTables list_formula_tables(const std::vector<Table>& tables) {
-    lang::FormulaTables listed;
-    if (std::ranges::all_of(tables, [](const Table& one) { return one.derived.empty(); }))
-        return listed;
-    for (const auto& table : tables)
-        if (table.is_declared) listed[table.name] = list_formula_columns(table);
-    return listed;
+bool has_derived_columns(const std::vector<Table>& tables) {
+    return std::ranges::any_of(tables, [](const Table& one) { return !one.derived.empty(); });
 }
 
 class DerivedPlanner {
@@ -136,6 +131,13 @@ class DerivedPlanner {
 
 }  // namespace
 
+lang::FormulaTables list_formula_tables(const std::vector<Table>& tables) {
+    lang::FormulaTables listed;
+    for (const auto& table : tables)
+        if (table.is_declared) listed[table.name] = list_formula_columns(table);
+    return listed;
+}
+
 TermType to_term_type(const ColumnType& type) {
     if (type.is(kIntegerType)) return {TermType::Kind::number};
     if (type.is(kDecimalType)) return {TermType::Kind::number, type.decimals};
@@ -148,7 +150,9 @@ TermType to_term_type(const ColumnType& type) {
 DerivedColumns::DerivedColumns() : plan_{std::make_shared<const DerivedPlan>()} {}
 
 DerivedColumns::DerivedColumns(const std::vector<Table>& tables, lang::UtcOffset offset)
-    : DerivedColumns{list_formula_tables(tables), offset} {}
+    : DerivedColumns{has_derived_columns(tables) ? list_formula_tables(tables)
+                                                 : lang::FormulaTables{},
+                     offset} {}
 
 DerivedColumns::DerivedColumns(lang::FormulaTables tables, lang::UtcOffset offset)
     : plan_{std::make_shared<const DerivedPlan>(DerivedPlanner{std::move(tables)}.run(offset))} {}

@@ -24,6 +24,8 @@ struct DerivedPlan {
     lang::UtcOffset offset;
 };
 
+/// Returns the columns of the declared tables, with formulas that are not checked yet.
+lang::FormulaTables list_formula_tables(const std::vector<Table>& tables);
 /// Returns the type that values of this type have in a formula.
 lang::TermType to_term_type(const ColumnType& type);
 

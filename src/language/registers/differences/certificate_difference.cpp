@@ -33,10 +33,22 @@ void describe_certificate_change(const std::string& collection,
         result.say({"certificate.while", "The certificate of {} has another `while`, which also "
                                          "applies to those that are issued."},
                    collection);
-    if (before->until != after.until)
+    if (before->until != after.until && !after.is_until_stated)
         result.say({"certificate.until", "The certificate of {} has another `until`. Those that "
                                          "are issued keep their last day."},
                    collection);
+}
+
+void describe_stated_day(const Table& table, const std::optional<Certificate>& before,
+                         ContractDifference& result) {
+    const auto& after = table.certificate.value();
+    if (!after.is_until_stated ||
+        (before && table.lineage.current_name(before->until) == after.until))
+        return;
+    result.say({"certificate.stated",
+                "A certificate of {} ends on the day in {}, which becomes public when it is "
+                "issued. One that was issued without a last day is out of date after that day."},
+               table.name, after.until);
 }
 
 void describe_shown_rows_change(const std::string& collection,
@@ -77,6 +89,7 @@ void describe_certificate_changes(const Register& before, const Register& after,
         if (!table.certificate) continue;
         const auto& old = before.table(table.name).certificate;
         describe_certificate_change(table.name, old, *table.certificate, result);
+        describe_stated_day(table, old, result);
         describe_shown_rows_change(table.name, old ? old->rows : std::nullopt,
                                    table.certificate->rows, result);
     }

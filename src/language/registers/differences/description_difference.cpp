@@ -272,6 +272,12 @@ void describe_formulas(const Table& before, const Table& after, ContractDifferen
 
 void describe_numbers(const Table& before, const Table& after, ContractDifference& result) {
     const auto& collection = after.name;
+    for (const auto& column : after.columns)
+        if (const auto& pattern = column.number_pattern;
+            pattern && pattern != before.column(column.name).number_pattern)
+            result.say({"number.office", "New records get a number in {}, of the form {}."},
+                       name_member(collection, column.name),
+                       base::quote_json(pattern->empty() ? "{0}" : *pattern));
     if (!before.number_pattern || after.number_pattern == before.number_pattern) return;
     const auto pattern = after.number_pattern.value_or("");
     if (!after.number_pattern)

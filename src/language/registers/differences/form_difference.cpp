@@ -14,10 +14,8 @@ namespace {
 /// Other sentences tell about a renamed or converted column.
 std::vector<Form> list_renamed_forms(const Register& before, const Register& after) {
     auto forms = before.forms;
-    for (auto& form : forms) {
-        const auto& lineage = after.table(form.collection).lineage;
-        for (auto& column : form.columns) column = lineage.find_column(column);
-    }
+    for (auto& form : forms)
+        for (auto& column : form.columns) column = after.find_present_path(form.collection, column);
     return forms;
 }
 
@@ -34,6 +32,12 @@ void announce_form(const Form* old, const Form& form, ContractDifference& result
     else if (old->collection != form.collection || old->columns != form.columns)
         result.say({"form.changed", "The form {} now asks for {} of {}."}, name, columns,
                    form.collection);
+    if (form.office != (old == nullptr ? "" : old->office))
+        result.say({"form.office", "The office that the form {} names is {}."}, name,
+                   base::quote_json(form.office));
+    if (form.declaration != (old == nullptr ? "" : old->declaration))
+        result.say({"form.declaration", "The declaration that the form {} requires is {}."}, name,
+                   base::quote_json(form.declaration));
     if (form.introduction == (old == nullptr ? "" : old->introduction)) return;
     if (form.introduction.empty())
         result.say({"form.no_introduction", "The form {} no longer has an introduction."}, name);

@@ -26,7 +26,9 @@ class OfferVersion {
         for (auto form : version.parsed->forms) {
             if (offer != OfferName{form.collection, form.name, true}) continue;
             for (auto& column : form.columns) {
-                facts_.add_column(form.collection, column);
+                const auto end = version.parsed->follow_path(form.collection, column);
+                facts_.add_column(form.collection, column.substr(0, column.find('.')));
+                facts_.add_column(end.collection, end.name);
                 column = names_.rename(form.collection, column);
             }
             form_ = std::move(form);

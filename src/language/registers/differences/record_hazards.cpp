@@ -135,6 +135,9 @@ class HazardSearch {
                          "organisations cannot read it. Keep that, or use a new collection.");
         if (old != nullptr && member.is_unique && !old->is_unique)
             report_missing_index(name, "unique");
+        else if (old != nullptr && new_.column(name).number_pattern &&
+                 !old_.column(old->names.front()).number_pattern)
+            report_missing_index(name, "number");
         if (member.fallback && new_.column(name).default_value != *member.fallback &&
             (old == nullptr || !old->fallback || *old->fallback != *member.fallback))
             report(

@@ -127,15 +127,12 @@ std::optional<PublishedView> parse_published_view(const Json& item, const Regist
     return view;
 }
 
-bool is_valid_form(const Form& form, const Register& parsed) {
-    const auto& table = parsed.table(form.collection);
-    return !lang::find_form_mistake(form.name, form.columns.size(), form.introduction) &&
-           std::ranges::count(parsed.views, form.name, &View::name) == 0 &&
-           std::ranges::count(parsed.forms, form.name, &Form::name) == 0 &&
-           std::ranges::all_of(form.columns, [&](const std::string& column) {
-               return std::ranges::count(form.columns, column) == 1 &&
-                      table.column(column).is_askable;
-           });
+bool is_valid_form(const Json& item, const Json& contract, const Register& parsed) {
+    const auto name = loose::text_or_empty(item, "name");
+    return !lang::find_form_mistake(item) &&
+           !lang::find_column_mistake(item, loose::member_or_null(contract, "collections")) &&
+           std::ranges::count(parsed.views, name, &View::name) == 0 &&
+           std::ranges::count(parsed.forms, name, &Form::name) == 0;
 }
 
 }  // namespace
@@ -147,11 +144,12 @@ void add_offers(const Json& contract, Register& parsed) {
         if (auto view = parse_published_view(item, parsed);
             view && std::ranges::count(views, view->name, &PublishedView::name) == 0)
             views.push_back(std::move(*view));
-    for (const Json& item : loose::items_or_none(loose::member_or_null(description, "forms"))) {
-        Form form{loose::text_or_empty(item, "collection"), loose::text_or_empty(item, "name"),
-                  loose::list_texts(item, "columns"), loose::text_or_empty(item, "introduction")};
-        if (is_valid_form(form, parsed)) parsed.forms.push_back(std::move(form));
-    }
+    for (const Json& item : loose::items_or_none(loose::member_or_null(description, "forms")))
+        if (is_valid_form(item, contract, parsed))
+            parsed.forms.push_back(
+                {loose::text_or_empty(item, "collection"), loose::text_or_empty(item, "name"),
+                 loose::list_texts(item, "columns"), loose::text_or_empty(item, "introduction"),
+                 loose::text_or_empty(item, "office"), loose::text_or_empty(item, "declaration")});
 }
 
 }  // namespace registers

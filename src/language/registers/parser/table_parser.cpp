@@ -142,6 +142,7 @@ Certificate parse_certificate(const Json& entry) {
                             parse_conditions(loose::member_or_null(entry, "where")),
                             loose::text_or_empty(entry, "until"),
                             loose::list_texts(entry, "roles")};
+    certificate.is_until_stated = loose::member_or_null(entry, "stated") == Json{true};
     if (const Json* rows = entry.find("rows"))
         certificate.rows = {loose::text_or_empty(*rows, "collection"),
                             loose::text_or_empty(*rows, "by"),
@@ -170,6 +171,8 @@ class ColumnRules {
         column.is_unique = lists("unique", path);
         column.is_askable = !lang::find_asking_obstacle(entry_, path);
         column.formula = loose::text_or_empty(loose::member_or_null(entry_, "computed"), path);
+        if (const auto* pattern = loose::part_or_null(entry_, {"numbers", path}).string())
+            column.number_pattern = *pattern;
         column.origin = find_origin(column);
         column.comment = loose::text_or_empty(loose::member_or_null(entry_, "hints"), path);
         column.default_value = loose::part_or_null(entry_, {"create_defaults", path});
@@ -205,7 +208,9 @@ class ColumnRules {
     [[nodiscard]] Origin find_origin(const Column& column) const {
         const auto& path = column.path;
         if (!column.formula.empty()) return Origin::computed;
-        if (column.is_key && table_.number_pattern) return Origin::numbered;
+        if (column.is_key ? table_.number_pattern.has_value()
+                          : column.number_pattern && table_.lineage.find_replaced(path).empty())
+            return Origin::numbered;
         if (std::ranges::count(table_.sign_offs, path, &SignOff::name) > 0) return Origin::sign_off;
         if ((table_.is_declared && path == lang::kRevisionMember) ||
             (table_.is_owned && path == lang::kOwnerMember))

@@ -18,11 +18,14 @@ class EntryLimits {
 
     /// Counts an entry, or returns false if the address has sent too many.
     bool take(const std::string& address, std::int64_t now_ms);
+    /// Does the same for files, whose quota is 100 MB a day.  `weight` is from inbox::weigh_files.
+    bool take_files(const std::string& address, std::int64_t weight, std::int64_t now_ms);
 
   private:
     const std::int64_t per_hour_;
     std::mutex mutex_;
     std::map<std::string, base::Bucket> buckets_;
+    std::map<std::string, base::Bucket> file_buckets_;
 };
 
 }  // namespace published

@@ -39,26 +39,40 @@ Questionnaire Questionnaire::make(const registers::Register& contract, const reg
                                   const FormWords& words) {
     const std::string language{words.common->code};
     Questionnaire result{form.labels.choose(language, form.name),
-                         form.introductions.choose(language, form.introduction)};
+                         form.introductions.choose(language, form.introduction), form.office,
+                         form.declaration};
     const auto zone_name =
         contract.time_zone.empty() ? "UTC" + contract.utc_offset.write() : contract.time_zone;
     const auto zone = text::find_time_zone(zone_name);
     for (const auto& name : form.columns) {
-        const auto& column = contract.table(form.collection).column(name);
+        const auto end = contract.follow_path(form.collection, name);
+        const auto& table = contract.table(end.collection);
+        const auto& column = table.column(end.name);
         const auto plain = column.plain_schema();
         Field field{.name = name,
-                    .label = column.labels.choose(language, registers::write_in_words(name)),
+                    .label = column.labels.choose(language, registers::write_in_words(end.name)),
                     .control = choose_control(column.type, plain),
                     .is_required = column.is_required() && !column.has_default(),
                     .choices = list_choices(column, *words.common),
                     .type = column.type,
                     .zone_name = zone_name,
                     .zone = zone};
+        if (name != end.name) field.group = table.name_record(language);
+        if (const auto limits = contract::read_file_limits(column.schema)) {
+            field.control = Control::file;
+            field.type.is_private = limits->is_private;
+            field.file_limits = *limits;
+            field.file_limits.bytes_max = std::min(limits->bytes_max, inbox::kFileBytesMax);
+        }
         // With a malformed schema, the field accepts no answer.
         if (auto parsed = contract::Schema::parse(plain)) field.schema = std::move(*parsed);
         result.fields.push_back(std::move(field));
     }
     return result;
+}
+
+bool Questionnaire::takes_files() const {
+    return std::ranges::count(fields, Control::file, &Field::control) > 0;
 }
 
 Json Questionnaire::describe() const {
@@ -67,13 +81,18 @@ Json Questionnaire::describe() const {
         Json::Array choices(field.choices.size());
         std::ranges::transform(field.choices, choices.begin(), &Field::Choice::label);
         items.push_back(Json::object({{"choices", std::move(choices)},
+                                      {"file", field.control == Control::file},
+                                      {"group", field.group},
                                       {"label", field.label},
                                       {"name", field.name},
                                       {"private", field.type.is_private},
                                       {"required", field.is_required}}));
     }
-    return Json::object(
-        {{"fields", std::move(items)}, {"introduction", introduction}, {"title", title}});
+    return Json::object({{"declaration", declaration},
+                         {"fields", std::move(items)},
+                         {"introduction", introduction},
+                         {"office", office},
+                         {"title", title}});
 }
 
 }  // namespace published

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "published/forms/form_page.hpp"
 
-#include <fmt/core.h>
+#include <fmt/format.h>
 
 #include "base/json.hpp"
+#include "lang/rights/forms.hpp"
 #include "published/page.hpp"
 #include "text/normal_form.hpp"
 
@@ -42,6 +43,37 @@ std::string write_control(const Field& field, const std::string& answer,
     return fmt::format("<select {}>{}</select>", attributes, options);
 }
 
+/// A receipt has the name of the file in its place.
+std::string write_file_control(const Field& field, const FormState& state,
+                               const std::string& attributes, bool is_received) {
+    if (!is_received)
+        return fmt::format(R"(<input {} type="file" accept="{}">)", attributes,
+                           fmt::join(lang::kFormFileTypes, ","));
+    const auto chosen = state.file_names.find(field.name);
+    return write_control(field, chosen == state.file_names.end() ? "" : chosen->second, attributes);
+}
+
+/// Returns the message, and adds what points to it.
+std::string write_mistake(const std::string& field, const FormState& state,
+                          std::string& attributes) {
+    if (!state.mistakes.contains(field)) return {};
+    const auto name = escape_html(field);
+    attributes += fmt::format(R"( aria-invalid="true" aria-describedby="mistake-{}")", name);
+    return fmt::format(R"(<p class="mistake" id="mistake-{}">{}</p>)", name,
+                       escape_html(state.mistakes.at(field)));
+}
+
+std::string write_declaration(const Questionnaire& form, const FormState& state, bool is_received) {
+    if (form.declaration.empty()) return {};
+    auto attributes = fmt::format(
+        R"(id="field-{0}" name="{0}" value="{1}" aria-required="true"{2}{3})", kDeclarationField,
+        kTicked, state.sent.has_declared ? " checked" : "", is_received ? " disabled" : "");
+    const auto mistake = write_mistake(std::string{kDeclarationField}, state, attributes);
+    return fmt::format(R"(<div>{}<label class="tick" dir="auto"><input type="checkbox" {}>{})"
+                       "</label></div>\n",
+                       mistake, attributes, escape_html(form.declaration));
+}
+
 std::string write_field(const Field& field, const FormState& state, bool is_received) {
     const auto name = escape_html(field.name);
     auto label = escape_html(field.label);
@@ -49,18 +81,17 @@ std::string write_field(const Field& field, const FormState& state, bool is_rece
     if (is_received) attributes += " disabled";
     if (field.control == Control::time)
         label += fmt::format(" <span>({})</span>", escape_html(field.zone_name));
+    if (field.control == Control::file)
+        label += fmt::format(" <span>({})</span>", field.describe_file_limits());
     if (field.is_required)
         attributes += R"( aria-required="true")";
     else
         label += fmt::format(" <span>({})</span>", state.words->optional);
-    std::string mistake;
-    if (state.mistakes.contains(field.name)) {
-        attributes += fmt::format(R"( aria-invalid="true" aria-describedby="mistake-{}")", name);
-        mistake = fmt::format(R"(<p class="mistake" id="mistake-{}">{}</p>)", name,
-                              escape_html(state.mistakes.at(field.name)));
-    }
+    const auto mistake = write_mistake(field.name, state, attributes);
     return fmt::format("<div><label for=\"field-{}\">{}</label>{}{}</div>\n", name, label, mistake,
-                       write_control(field, state.sent.find_answer(field.name), attributes));
+                       field.control == Control::file
+                           ? write_file_control(field, state, attributes, is_received)
+                           : write_control(field, state.sent.find_answer(field.name), attributes));
 }
 
 std::string write_refusal(const Questionnaire& form, const FormState& state) {
@@ -70,6 +101,11 @@ std::string write_refusal(const Questionnaire& form, const FormState& state) {
         if (state.mistakes.contains(field.name))
             links += fmt::format(R"(<a href="#field-{}">{}</a> )", escape_html(field.name),
                                  escape_html(field.label));
+    if (state.mistakes.contains(std::string{kDeclarationField}))
+        links += fmt::format(R"(<a href="#field-{}">{}</a>)", kDeclarationField,
+                             state.words->declaration);
+    if (!state.file_names.empty())
+        links += fmt::format("<p>{}</p>", state.words->choose_files_again);
     return fmt::format(
         R"(<div class="sheet" id="result" role="alert" tabindex="-1"><h2>{}</h2><p>{}</p>{}</div>)",
         state.words->not_sent, state.refusal, links);
@@ -88,19 +124,33 @@ std::string write_form_heading(const Questionnaire& form, const FormState& state
 /// A receipt and a refusal both follow this, and so appear where the sender has pressed the button.
 /// A page in a frame cannot scroll the site around it, so its top may be far above the screen.
 std::string write_questions(const Questionnaire& form, const FormState& state, bool is_received) {
-    auto html = fmt::format(R"({}<p dir="auto">{}</p>)", write_form_heading(form, state),
-                            escape_html(form.introduction));
-    for (const auto& field : form.fields) html += write_field(field, state, is_received);
-    return html;
+    const auto& office = form.office.empty() ? state.office : form.office;
+    auto html = office.empty()
+                    ? ""
+                    : fmt::format(R"(<p class="office" dir="auto">{}</p>)", escape_html(office));
+    html += fmt::format(R"({}<p dir="auto">{}</p>)", write_form_heading(form, state),
+                        escape_html(form.introduction));
+    std::string group;
+    for (const auto& field : form.fields) {
+        if (field.group != group && !group.empty()) html += "</fieldset>";
+        if (field.group != group && !field.group.empty())
+            html += fmt::format(R"(<fieldset><legend dir="auto">{}</legend>)",
+                                escape_html(field.group));
+        group = field.group;
+        html += write_field(field, state, is_received);
+    }
+    if (!group.empty()) html += "</fieldset>";
+    return html + write_declaration(form, state, is_received);
 }
 
 }  // namespace
 
 std::string write_form_page(const Questionnaire& form, const FormState& state) {
     const auto& words = *state.words;
-    auto html = fmt::format(R"(<form class="entry" method="post" action="?lang={}#result">{}{})",
-                            words.common->code, write_questions(form, state, false),
-                            write_refusal(form, state));
+    auto html = fmt::format(R"(<form class="entry" method="post" action="?lang={}#result"{}>{}{})",
+                            words.common->code,
+                            form.takes_files() ? R"( enctype="multipart/form-data")" : "",
+                            write_questions(form, state, false), write_refusal(form, state));
     html += fmt::format(
         R"(<input type="hidden" name="{}" value="{}"><p>{}</p><button>{}</button></form>)",
         kTicketField, escape_html(state.sent.ticket), state.retention, words.send);

@@ -16,8 +16,10 @@ struct FormState {
     const FormWords* words = &kEnglishForm;
     std::string retention = {};  // a sentence, or empty
     Submission sent = {};
-    std::string_view refusal = {};                     // says why the entry was not saved
-    std::map<std::string, std::string> mistakes = {};  // by the name of the field
+    std::string_view refusal = {};                       // says why the entry was not saved
+    std::map<std::string, std::string> mistakes = {};    // by the name of the field
+    std::string office = {};                             // for a form that names none
+    std::map<std::string, std::string> file_names = {};  // of the chosen files, by their field
 };
 
 std::string write_form_page(const Questionnaire& form, const FormState& state);

@@ -9,8 +9,7 @@ namespace published {
 /// The fixed texts of a form in one language.
 struct FormWords {
     const Words* common = nullptr;
-    bool has_decimal_comma = false;
-    std::string_view optional, send, retention, received, keep_number, not_sent;
+    std::string_view optional, send, retention, received, keep_number, not_sent, declaration;
     // These say why an entry was not saved.
     std::string_view has_mistakes, outdated, absent, unavailable;
     std::string_view full, too_many, too_large, empty, unreadable;
@@ -18,11 +17,13 @@ struct FormWords {
     std::string_view missing, bad_characters, too_short, too_long, too_many_bytes, bad_choice;
     std::string_view bad_integer, bad_decimal, minimum, maximum, bad_date, bad_time;
     std::string_view skipped_time, early_year, bad_email;
+    std::string_view missing_file, bad_file, large_file, not_declared;
+    // These are about the files of a refused entry.
+    std::string_view choose_files_again, too_many_files, large_files, busy_with_files;
 };
 
 inline constexpr FormWords kEnglishForm{
     .common = &kEnglish,
-    .has_decimal_comma = false,
     .optional = "optional",
     .send = "Send",
     .retention = "Your entry waits for the staff for at most {} days, and is then deleted. If they "
@@ -30,6 +31,7 @@ inline constexpr FormWords kEnglishForm{
     .received = "Your entry was received.",
     .keep_number = "Keep this number, and give it if you ask about your entry.",
     .not_sent = "No new entry was saved.",
+    .declaration = "Declaration",
     .has_mistakes = "Correct these answers, and send the form again.",
     .outdated = "The page was out of date. If you have no number for this entry yet, check your "
                 "answers and send the form again.",
@@ -57,11 +59,20 @@ inline constexpr FormWords kEnglishForm{
     .skipped_time = "This time does not exist, because the clocks are put forward on that day.",
     .early_year = "This year is before 1000. Enter all its four digits, such as 1985.",
     .bad_email = "Enter one e-mail address, such as ada@example.org.",
+    .missing_file = "Choose a file.",
+    .bad_file = "This file is not of a type that is named here. Choose another one.",
+    .large_file = "This file is too large. Choose a smaller one.",
+    .not_declared = "Tick this box to send the form.",
+    .choose_files_again = "Choose your files again, because the browser does not keep them.",
+    .too_many_files = "The office takes no further files at present. Try again tomorrow, or send "
+                      "the form without files.",
+    .large_files = "A file is larger than 10 MB. Go back, and choose a smaller one.",
+    .busy_with_files = "Too many files are arriving just now. Go back, and send the form again in "
+                       "a minute.",
 };
 
 inline constexpr FormWords kGermanForm{
     .common = &kGerman,
-    .has_decimal_comma = true,
     .optional = "freiwillig",
     .send = "Absenden",
     .retention = "Ihre Einsendung wartet höchstens {} Tage auf die Bearbeitung und wird dann "
@@ -69,6 +80,7 @@ inline constexpr FormWords kGermanForm{
     .received = "Ihre Einsendung ist eingegangen.",
     .keep_number = "Bewahren Sie diese Nummer auf und nennen Sie sie bei Rückfragen.",
     .not_sent = "Es wurde keine neue Einsendung gespeichert.",
+    .declaration = "Erklärung",
     .has_mistakes = "Korrigieren Sie diese Angaben und senden Sie das Formular noch einmal ab.",
     .outdated = "Die Seite war veraltet. Wenn Sie für diese Einsendung noch keine Nummer haben, "
                 "prüfen Sie Ihre Angaben und senden Sie das Formular noch einmal ab.",
@@ -100,6 +112,17 @@ inline constexpr FormWords kGermanForm{
     .skipped_time = "Diese Uhrzeit gibt es nicht, weil die Uhren an dem Tag vorgestellt werden.",
     .early_year = "Dieses Jahr liegt vor 1000. Geben Sie alle vier Ziffern ein, etwa 1985.",
     .bad_email = "Geben Sie eine E-Mail-Adresse ein, etwa ada@example.org.",
+    .missing_file = "Wählen Sie eine Datei aus.",
+    .bad_file = "Diese Datei hat keinen der hier genannten Typen. Wählen Sie eine andere.",
+    .large_file = "Diese Datei ist zu groß. Wählen Sie eine kleinere.",
+    .not_declared = "Setzen Sie hier ein Häkchen, um das Formular abzusenden.",
+    .choose_files_again = "Wählen Sie Ihre Dateien erneut aus, denn der Browser behält sie nicht.",
+    .too_many_files = "Zurzeit werden keine weiteren Dateien angenommen. Versuchen Sie es morgen "
+                      "noch einmal oder senden Sie das Formular ohne Dateien ab.",
+    .large_files =
+        "Eine Datei ist größer als 10 MB. Gehen Sie zurück und wählen Sie eine kleinere.",
+    .busy_with_files = "Gerade kommen zu viele Dateien an. Gehen Sie zurück und senden Sie das "
+                       "Formular in einer Minute noch einmal ab.",
 };
 
 inline const FormWords& choose_form_words(std::string_view language) {

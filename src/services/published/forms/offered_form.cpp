@@ -11,6 +11,26 @@ namespace published {
 
 using base::Json;
 
+namespace {
+
+std::optional<std::string> find_column_obstacle(const registers::Table& table,
+                                                const std::string& column,
+                                                const ledger::Wallet& own) {
+    if (table.is_owned && !own.staff)
+        return "The records of " + table.name +
+               " belong to organisations, and this node belongs to none, so nobody could see the "
+               "entries. Each organisation can switch the form on for its own node.";
+    if (!table.column(column).has_private_part() ||
+        (table.is_for_owner() ? ledger::may_read_own(own, table.name)
+                              : ledger::may_read(own, table.name)))
+        return std::nullopt;
+    return "This node may not read the private values of " + table.name +
+           ", so nobody could see the entries. Give its wallet the role reads_" + table.name +
+           ", or switch the form on for a node that has it.";
+}
+
+}  // namespace
+
 OfferedForm::OfferedForm(const registers::SharedRegister& owner, const registers::Form& declared)
     : Offer{owner, {declared.collection, declared.name}},
       form{declared},
@@ -24,23 +44,23 @@ OfferedForm::OfferedForm(const registers::SharedRegister& owner, const registers
 std::optional<std::string> OfferedForm::find_obstacle(const engine::View& node) const {
     const auto own = api::find_node_wallet(node);
     if (!own || own->revoked) return "A node takes no entries while it has no registered wallet.";
-    if (table.is_owned && !own->staff)
-        return "The records of " + form.collection +
-               " belong to organisations, and this node belongs to none, so nobody could see the "
-               "entries. Each organisation can switch the form on for its own node.";
     if (table.is_closed() || contract->find_action(table.name, registers::Verb::create) == nullptr)
         return "Nobody could accept an entry, because " + form.collection +
                " is being retired, or no role has the right to add records to it.";
-    const auto is_private = [this](const auto& column) {
-        return table.column(column).has_private_part();
-    };
-    if (std::ranges::none_of(form.columns, is_private) ||
-        (table.is_for_owner() ? ledger::may_read_own(*own, form.collection)
-                              : ledger::may_read(*own, form.collection)))
-        return std::nullopt;
-    return "This node may not read the private values of " + form.collection +
-           ", so nobody could see the entries. Give its wallet the role reads_" + form.collection +
-           ", or switch the form on for a node that has it.";
+    for (const auto& path : form.columns)
+        for (const auto& step :
+             {registers::TableColumn{form.collection, path.substr(0, path.find('.'))},
+              contract->follow_path(form.collection, path)})
+            if (auto obstacle =
+                    find_column_obstacle(contract->table(step.collection), step.name, *own))
+                return obstacle;
+    return std::nullopt;
+}
+
+std::string OfferedForm::find_linked_collection() const {
+    for (const auto& path : form.columns)
+        if (path.contains('.')) return contract->follow_path(form.collection, path).collection;
+    return {};
 }
 
 Json OfferedForm::describe(const engine::View& node) const {

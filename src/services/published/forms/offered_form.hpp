@@ -27,6 +27,8 @@ struct OfferedForm : Offer {
     }
     /// Says why nobody on this node could accept an entry.  The sentence is not for strangers.
     [[nodiscard]] std::optional<std::string> find_obstacle(const engine::View& node) const;
+    /// Returns the table of the linked record that it fills, or an empty text.
+    [[nodiscard]] std::string find_linked_collection() const;
     /// Returns a PublishedView of openapi/schemas.json.
     [[nodiscard]] base::Json describe(const engine::View& node) const;
 };

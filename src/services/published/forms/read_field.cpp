@@ -19,7 +19,7 @@ namespace {
 
 registers::Locale make_form_locale(const Field& field, const FormWords& words) {
     using enum registers::Locale::Spelling;
-    return {.spelling = words.has_decimal_comma ? decimal_comma : decimal_point,
+    return {.spelling = words.common->decimal_mark == ',' ? decimal_comma : decimal_point,
             .zone = field.zone};
 }
 
@@ -60,6 +60,7 @@ std::string advise(const Field& field, const std::string& answer, registers::Mis
         case Control::decimal: return advise_number(field, words);
         case Control::date: return std::string{words.bad_date};
         case Control::time: return std::string{words.bad_time};
+        case Control::file: break;  // read_file.cpp has its advice
     }
     std::unreachable();
 }

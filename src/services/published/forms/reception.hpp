@@ -3,6 +3,7 @@
 // does not use the read model.
 #pragma once
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 
@@ -12,6 +13,7 @@
 #include "published/forms/entry_limits.hpp"
 #include "published/forms/offered_form.hpp"
 #include "published/forms/receipts.hpp"
+#include "published/forms/upload_slots.hpp"
 
 namespace published {
 
@@ -27,7 +29,12 @@ class Reception {
     [[nodiscard]] api::Response show(const OfferedForm& offered, const api::Request& request,
                                      const engine::View& node) const;
     /// Answers with a FormPreview of openapi/schemas.json.
-    static api::Response preview(const OfferedForm& offered, const api::Request& request);
+    static api::Response preview(const OfferedForm& offered, const api::Request& request,
+                                 const engine::View& node);
+    /// Decides whether the node reads a large body, and returns its slot.  `offered` is as below.
+    std::expected<std::shared_ptr<void>, api::Response> admit_upload(
+        const std::shared_ptr<const OfferedForm>& offered, const api::Request& request,
+        std::uint64_t bytes);
     /// `offered` is null unless a form is switched on at this address.  Calls `respond`, possibly
     /// later and on the thread of the inbox.
     void receive(const std::shared_ptr<const OfferedForm>& offered, const api::Request& request,
@@ -36,6 +43,7 @@ class Reception {
   private:
     inbox::Inbox* inbox_;
     EntryLimits limits_;
+    std::shared_ptr<UploadSlots> uploads_ = std::make_shared<UploadSlots>();
     std::shared_ptr<Receipts> receipts_ = std::make_shared<Receipts>();
 };
 

@@ -8,6 +8,7 @@
 
 #include <cerrno>
 #include <filesystem>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,12 @@ namespace {
 
 std::string locate_original(const std::string& home, const std::string& name) {
     return name == kMachineConfigCopy ? store::kServiceConfigFile : home + '/' + name;
+}
+
+/// The files that come with the entries of forms never change, and can be more than a process may
+/// keep open.
+bool is_sent_file(std::string_view name) {
+    return name.starts_with("inbox.") && name.ends_with(".file");
 }
 
 std::vector<store::HomeEntry> list_whole_files(const WholeFiles& files) {
@@ -75,6 +82,7 @@ bool WholeFiles::is_readable(const std::string& name) const {
 void WholeFiles::copy(const Filter& is_wanted, Output& output, BackupManifest& manifest) const {
     std::map<std::string, os::File> opened;
     std::map<std::string, std::string> texts;
+    std::vector<std::string> unchanging;
     auto lock = os::lock_directory(home, os::LockMode::shared);
     for (const auto& entry : list_whole_files(*this)) {
         if (!is_wanted(entry)) continue;
@@ -82,6 +90,10 @@ void WholeFiles::copy(const Filter& is_wanted, Output& output, BackupManifest& m
         if (!is_backup_name(name)) {
             logging::write_note("warning: The backup lacks " + name +
                                 ", because of its unusual name.");
+            continue;
+        }
+        if (is_sent_file(name)) {
+            unchanging.push_back(name);
             continue;
         }
         auto file = open_home_file(home, name);
@@ -94,6 +106,9 @@ void WholeFiles::copy(const Filter& is_wanted, Output& output, BackupManifest& m
     lock.close();
     for (const auto& [name, text] : texts) manifest.files.push_back(output.write_text(name, text));
     for (const auto& [name, file] : opened) manifest.files.push_back(output.copy(name, file));
+    for (const auto& name : unchanging)
+        if (const auto file = open_home_file(home, name); file.is_open())
+            manifest.files.push_back(output.copy(name, file));
 }
 
 }  // namespace backup

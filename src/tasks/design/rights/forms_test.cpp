@@ -75,8 +75,8 @@ TEST_F(DeclaredForm, changes_only_the_description) {
         labels.by_language["de"] = text;
         return labels;
     };
-    const registers::Form form{"stalls", "Büro",           {"form", "introduction"},
-                               "Hi",     german("Antrag"), german("Hallo")};
+    const registers::Form form{"stalls", "Büro", {"form", "introduction"}, "Hi",
+                               "",       "",     german("Antrag"),         german("Hallo")};
     EXPECT_THAT(draft.parsed->forms, ElementsAre(form));
     std::vector<std::string> askable;
     for (const auto& column : draft.parsed->table("stalls").columns)
