@@ -269,6 +269,8 @@ export interface components {
             cells: string[];
             date_order?: string;
             decimal_mark?: string;
+            /** @description Also find the pattern of the cells, and report those that occur twice. */
+            series?: boolean;
         };
         DesignCheckedCells: {
             questions: components["schemas"]["ImportQuestion"][];
@@ -280,6 +282,59 @@ export interface components {
                 fault: boolean;
                 remark: components["schemas"]["ImportRemark"];
             }[];
+            series?: components["schemas"]["DesignSeries"];
+        };
+        /** @description More than half of the cells have this pattern. */
+        DesignSeries: {
+            /** @description As for a running number. It is empty for integers. */
+            pattern: string;
+            next: string;
+            /** @description How many cells do not have the pattern. */
+            others: number;
+        };
+        DesignValuesRequest: {
+            /** @description The table whose records are the input. */
+            collection: string;
+            language?: string;
+            /** @description By default, the day of the contract. */
+            today?: string;
+            keys?: string[];
+            formulas: components["schemas"]["DesignGivenFormula"][];
+        };
+        /** @description It has either `text` or `source`. */
+        DesignGivenFormula: {
+            /** @description As in a spreadsheet, with labels. An empty one gives no value. */
+            text?: string;
+            /** @description As an earlier answer had it. The node follows renamed and converted columns. */
+            source?: string;
+            collection: string;
+            /** @description The column of `collection` that it fills. */
+            column: string;
+        };
+        DesignValues: {
+            formulas: components["schemas"]["DesignCheckedFormula"][];
+            /** @description Those that exist. There are none if a formula is refused. */
+            records: components["schemas"]["DesignRecordValues"][];
+        };
+        /** @description It has either `refusal` or the other three. */
+        DesignCheckedFormula: {
+            source?: string;
+            text?: string;
+            private?: boolean;
+            refusal?: components["schemas"]["ImportRemark"];
+        };
+        DesignRecordValues: {
+            key: string;
+            /** @description The revision from which the values are computed. */
+            revision: number;
+            values: components["schemas"]["DesignValue"][];
+        };
+        /** @description It has one member. */
+        DesignValue: {
+            /** @description Null is no value. */
+            value?: unknown;
+            /** @description Why there is no result, as for a derived column. */
+            cause?: string;
         };
         DesignChoices: {
             /** @description The contract gets its name from it. */
@@ -415,7 +470,7 @@ export interface components {
              * @description `correct` makes only the corrections that each edit includes. HTTP.md describes the others.
              * @enum {string}
              */
-            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone" | "set_group" | "upgrade_template";
+            verb: "rename" | "add" | "remove" | "correct" | "add_choice" | "compute" | "convert" | "add_check" | "remove_check" | "add_sign_off" | "set_certificate" | "add_view" | "publish_view" | "add_form" | "change_form" | "remove_form" | "remove_view" | "add_collection" | "rename_choice" | "retire_choice" | "set_length" | "give_right" | "take_right" | "set_step" | "remove_step" | "set_first_state" | "require" | "make_optional" | "colour_choice" | "close_collection" | "close_contract" | "remove_collection" | "set_time_zone" | "set_group" | "rename_collection" | "upgrade_template";
             collection: string;
             /** @description The one that changes. */
             member?: string;
@@ -424,7 +479,7 @@ export interface components {
             /** @description The label in this language changes too. */
             language?: string;
             /** @enum {string} */
-            type?: "string" | "text" | "int" | "decimal" | "date" | "bool" | "choice" | "ref" | "file" | "time" | "organisation" | "wallet" | "email";
+            type?: "string" | "text" | "int" | "decimal" | "date" | "bool" | "choice" | "ref" | "file" | "time" | "organisation" | "wallet" | "email" | "number";
             decimals?: number;
             choices?: string[];
             /** @description The collection of a `ref`. */
@@ -466,6 +521,12 @@ export interface components {
             introduction?: string;
             /** @description The columns of a view that anybody may read. */
             published?: string[];
+            /** @description Of the type `number`, such as `INV-{0000}`. Without one, the numbers are integers. */
+            pattern?: string;
+            /** @description The name that a form shows. */
+            office?: string;
+            /** @description What the sender of a form must tick. */
+            declaration?: string;
         };
         DesignError: {
             line: number;
@@ -494,6 +555,7 @@ export interface components {
             compiled?: components["schemas"]["DesignCompiled"];
             cells?: components["schemas"]["DesignCheckedCells"];
             refusal?: components["schemas"]["ImportRemark"];
+            values?: components["schemas"]["DesignValues"];
         };
         DesignProposal: {
             contract: string;
@@ -1301,6 +1363,7 @@ export interface components {
             /** @description The keys of the records on all later pages, in their order. */
             following?: string[];
             undecided?: components["schemas"]["Undecided"];
+            undecided_erased?: components["schemas"]["UndecidedErased"];
             /** @description The query names a member that no record has. */
             warning?: string;
             as_of?: components["schemas"]["AsOf"];
@@ -1465,8 +1528,10 @@ export interface components {
             /** @enum {string} */
             missing: "withheld" | "erased" | "not_delivered" | "not_converted" | "outdated" | "invalid" | "division_by_zero" | "too_large" | "too_many";
         };
-        /** @description How many records are left out only because a derived column in a filter has no result for them. */
+        /** @description How many records are left out only because a filter lacks a value of them. */
         Undecided: number;
+        /** @description How many of the undecided records lack only erased values. */
+        UndecidedErased: number;
         RecordChange: {
             collection: string;
             key: string;
@@ -1604,6 +1669,7 @@ export interface components {
             entries: components["schemas"]["InboxEntry"][];
             /** @description Those of all matches. */
             numbers: string[];
+            closed?: components["schemas"]["ClosedEntry"];
         };
         InboxEntry: {
             number: string;
@@ -1623,6 +1689,43 @@ export interface components {
             withheld?: boolean;
             /** @description The payload of the caller's transaction must end with this whitespace. Lists lack it. */
             mark?: string;
+            linked?: components["schemas"]["InboxLinkedValues"];
+            files?: components["schemas"]["InboxFile"][];
+            /** @description The text that the sender has ticked. */
+            declaration?: string;
+        };
+        /** @description The answers for the record to which the new one refers. */
+        InboxLinkedValues: {
+            reference: string;
+            collection: string;
+            values: Record<string, unknown>;
+            unplaced: Record<string, unknown>;
+        };
+        InboxFile: {
+            /** @description It can be a path, or a column that was removed. */
+            column: string;
+            index: number;
+            name: string;
+            type: string;
+            size: number;
+        };
+        /** Format: binary */
+        InboxFileBytes: string;
+        /** @description The search was the number of this entry, which no longer waits. */
+        ClosedEntry: {
+            number: string;
+            collection: string;
+            form: string;
+            /** @enum {string} */
+            outcome: "accepted" | "rejected" | "expired";
+            received: number;
+            decided: number;
+            /** @description What the accepting transaction has written, that of `collection` first. */
+            records: components["schemas"]["ClosedEntryRecord"][];
+        };
+        ClosedEntryRecord: {
+            collection: string;
+            key: string;
         };
         InboxNumbers: {
             numbers: string[];
@@ -1785,6 +1888,7 @@ export interface components {
             /** @description The keys of the records on all later pages, in their order. */
             following?: string[];
             undecided?: components["schemas"]["Undecided"];
+            undecided_erased?: components["schemas"]["UndecidedErased"];
             /** @description The query names a member that no record has. */
             warning?: string;
             as_of?: components["schemas"]["AsOf"];
@@ -2032,6 +2136,8 @@ export interface components {
             until: string;
             roles: string[];
             rows?: components["schemas"]["RegisterCertificateRows"];
+            /** @description `until` is private or derived, so the issuer states its day. */
+            stated?: boolean;
         };
         /** @description The linked rows that a certificate shows. */
         RegisterCertificateRows: {
@@ -2110,6 +2216,8 @@ export interface components {
             choices: components["schemas"]["RegisterChoice"][];
             parts: components["schemas"]["RegisterColumn"][];
             prominence: components["schemas"]["RegisterProminence"];
+            /** @description Only a number of the office has it. It is empty for integers. */
+            number_pattern?: string;
         };
         /** @description It compares the column `member` with `value`, `variable` or `other`. With `some` and `none`, it searches `collection`. */
         RegisterCondition: {
@@ -2138,6 +2246,8 @@ export interface components {
             introduction: string;
             /** @description The introduction in the language of the request. */
             comment: string;
+            office: string;
+            declaration: string;
         };
         /** @description The contracts that one workbook has made. */
         RegisterGroup: {
@@ -2869,6 +2979,7 @@ export interface components {
             /** @description It counts all pages. */
             total: number;
             undecided?: components["schemas"]["Undecided"];
+            undecided_erased?: components["schemas"]["UndecidedErased"];
             /** @description The query names a member that no record has. */
             warning?: string;
         };
@@ -2884,6 +2995,7 @@ export interface components {
             /** @description The time zone of months and years, unless the `time_zone` of the query or of the contract applies. */
             utc_offset?: components["schemas"]["UtcOffset"];
             undecided?: components["schemas"]["Undecided"];
+            undecided_erased?: components["schemas"]["UndecidedErased"];
             /** @description The query names a member that no record has. */
             warning?: string;
         };
@@ -3061,6 +3173,7 @@ export interface components {
             total?: number;
             outdated?: number;
             undecided?: number;
+            undecided_erased?: number;
             warning?: string;
         };
         ActionOutcome: {
@@ -3088,7 +3201,7 @@ export interface components {
             /** @description A preview has the texts of the page. */
             cells?: string[][];
         };
-        /** @description COLUMN=TEXT for each answer, percent-encoded and joined by `&`. */
+        /** @description COLUMN=TEXT for each answer, percent-encoded and joined by `&`. A form with files takes `multipart/form-data` instead. */
         FormAnswers: string;
         FormField: {
             name: string;
@@ -3097,6 +3210,9 @@ export interface components {
             private: boolean;
             /** @description The labels of its choices. */
             choices: string[];
+            file: boolean;
+            /** @description What the linked record that it fills is called, or empty. */
+            group: string;
         };
         FormPreview: {
             title: string;
@@ -3105,6 +3221,8 @@ export interface components {
             /** @description It tells the sender how long an entry is kept. */
             retention: string;
             version: number;
+            office: string;
+            declaration: string;
         };
         PublishedPreview: components["schemas"]["PublishedPage"] | components["schemas"]["FormPreview"];
         PublishedSwitch: {
@@ -3183,6 +3301,13 @@ export type Cursor = components['schemas']['Cursor'];
 export type DeclinedRequests = components['schemas']['DeclinedRequests'];
 export type DesignCells = components['schemas']['DesignCells'];
 export type DesignCheckedCells = components['schemas']['DesignCheckedCells'];
+export type DesignSeries = components['schemas']['DesignSeries'];
+export type DesignValuesRequest = components['schemas']['DesignValuesRequest'];
+export type DesignGivenFormula = components['schemas']['DesignGivenFormula'];
+export type DesignValues = components['schemas']['DesignValues'];
+export type DesignCheckedFormula = components['schemas']['DesignCheckedFormula'];
+export type DesignRecordValues = components['schemas']['DesignRecordValues'];
+export type DesignValue = components['schemas']['DesignValue'];
 export type DesignChoices = components['schemas']['DesignChoices'];
 export type DesignColumn = components['schemas']['DesignColumn'];
 export type DesignColumnChoices = components['schemas']['DesignColumnChoices'];
@@ -3304,6 +3429,7 @@ export type MissingCells = components['schemas']['MissingCells'];
 export type CellStates = components['schemas']['CellStates'];
 export type DerivedCell = components['schemas']['DerivedCell'];
 export type Undecided = components['schemas']['Undecided'];
+export type UndecidedErased = components['schemas']['UndecidedErased'];
 export type RecordChange = components['schemas']['RecordChange'];
 export type FinalChange = components['schemas']['FinalChange'];
 export type ChangePage = components['schemas']['ChangePage'];
@@ -3321,6 +3447,11 @@ export type InboxForm = components['schemas']['InboxForm'];
 export type InboxSearch = components['schemas']['InboxSearch'];
 export type InboxPage = components['schemas']['InboxPage'];
 export type InboxEntry = components['schemas']['InboxEntry'];
+export type InboxLinkedValues = components['schemas']['InboxLinkedValues'];
+export type InboxFile = components['schemas']['InboxFile'];
+export type InboxFileBytes = components['schemas']['InboxFileBytes'];
+export type ClosedEntry = components['schemas']['ClosedEntry'];
+export type ClosedEntryRecord = components['schemas']['ClosedEntryRecord'];
 export type InboxNumbers = components['schemas']['InboxNumbers'];
 export type InboxRejection = components['schemas']['InboxRejection'];
 export type OwnViews = components['schemas']['OwnViews'];

@@ -41,7 +41,8 @@ struct TableRequest {
         statement,
         proposal,
         compile,
-        cells
+        cells,
+        values
     };
     Kind kind = Kind::check_import;
     std::optional<std::string> action = {};  // of an import

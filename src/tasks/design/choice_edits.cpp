@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
+#include <map>
 #include <optional>
 
 #include "base/json.hpp"
 #include "design/file_survey.hpp"
+#include "design/formulas/scope.hpp"
 #include "design/member_uses.hpp"
 #include "design/names.hpp"
 #include "design/rights/right_edits.hpp"
@@ -160,6 +162,43 @@ void apply_change(EditedCollection& edited, const SetGroup& change) {
     if (!name.empty())
         add_label_statement(text, registers::kGroupLanguage,
                             fmt::format("{}: {};", table, base::quote_json(name)));
+}
+
+void apply_change(EditedCollection& edited, const RenameTable& change) {
+    auto& text = edited.text();
+    const auto& table = edited.collection().name;
+    const auto label = require_label(change.label);
+    const auto scope = FormulaScope::of_source(edited.file(), change.language);
+    for (const auto& other : edited.file().collections)
+        if (other.name != table && scope.label_of(other.name) == label)
+            refuse("table_taken", "Another table is called " + label + ". Choose another name.");
+    std::map<std::string, std::string> wanted{{table, label}};
+    if (const auto singular = make_label(change.singular_label); !singular.empty())
+        wanted.emplace(edited.declared().singular, singular);
+    auto missing = wanted;  // these have no label for all languages yet
+    const auto range = edited.range();
+    for (auto index = range.first + 2; index < text.find_partner(range.last); ++index)
+        if (text.is(index, "label") && text.at(index + 1).kind == lang::Token::Kind::text) {
+            text.replace(index + 1, base::quote_json(label));
+            missing.erase(table);
+        }
+    for (const auto block : text.list_declarations()) {
+        if (!text.is(block.first, "labels")) continue;
+        const bool is_for_all = text.is(block.first + 1, "{");
+        if (!is_for_all && text.at(block.first + 1).text != change.language) continue;
+        for (const auto entry : text.list_items(block))
+            for (const auto& [name, new_label] : wanted) {
+                if (!text.is(entry.first, name) || !text.is(entry.first + 1, ":")) continue;
+                text.replace(entry.first + 2, base::quote_json(new_label));
+                if (is_for_all) missing.erase(name);
+            }
+    }
+    std::vector<std::string> statements;
+    statements.reserve(missing.size());
+    for (const auto& [name, new_label] : missing)
+        statements.push_back(fmt::format("{}: {};", name, base::quote_json(new_label)));
+    if (!statements.empty())
+        add_label_statement(text, "", fmt::format("{}", fmt::join(statements, " ")));
 }
 
 void apply_change(EditedCollection& edited, const RetireChoice& change) {

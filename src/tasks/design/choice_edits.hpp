@@ -17,6 +17,7 @@ void apply_change(EditedCollection& edited, const ColourChoice& change);
 void apply_change(EditedCollection& edited, const RetireChoice& change);
 /// A group is a label, as a colour is.
 void apply_change(EditedCollection& edited, const SetGroup& change);
+void apply_change(EditedCollection& edited, const RenameTable& change);
 /// With steps, a new record has the default, or else the first choice.  This sets that one.
 void apply_change(EditedCollection& edited, const SetFirstState& change);
 void require_stored_choice(const EditedCollection& edited, const std::string& member,

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "base/loose_json.hpp"
@@ -34,11 +35,12 @@ bool is_convertible(const Member& old, const NewType& next) {
     const auto is_one_of = [](Kind kind, std::initializer_list<Kind> kinds) {
         return std::ranges::count(kinds, kind) > 0;
     };
-    if (old.is_private && !next.is_private && !is_one_of(next.kind, {Kind::choice, Kind::ref}))
-        return false;
+    if (next.kind == Kind::number)
+        return is_one_of(old.kind, {Kind::string, Kind::text, Kind::integer});
     if (has_same_type(old, next) && next.characters) return true;
     if (has_same_type(old, next))
-        return old.is_private != next.is_private && !is_one_of(old.kind, {Kind::ref, Kind::file});
+        return old.is_private != next.is_private && old.kind != Kind::ref &&
+               (old.kind != Kind::file || old.is_private);
     if (is_one_of(old.kind, {Kind::integer, Kind::decimal}))
         return next.kind == Kind::decimal && next.decimals > old.decimals;
     return is_one_of(old.kind, {Kind::string, Kind::text, Kind::choice}) &&
@@ -48,18 +50,25 @@ bool is_convertible(const Member& old, const NewType& next) {
 
 void require_changeable(EditedCollection& edited, const Member& old, const NewType& next) {
     const auto& declared = edited.declared();
-    if (find_formula(edited.text(), edited.find_member(old.name)).first != 0 ||
-        edited.find_rules(old.name).is_key || edited.find_rules(old.name).is_initial)
-        refuse("fixed_type", "The type of a key, a computed or an `initial` member cannot change.");
+    const auto item = edited.find_member(old.name);
+    const auto is_fixed = [](const lang::MemberRules& rules) {
+        return rules.is_key || rules.is_initial || rules.office_pattern;
+    };
+    if (find_formula(edited.text(), item).first != 0 || is_fixed(edited.find_rules(old.name)))
+        refuse("fixed_type", "The type of a key, a number of the office, a computed or an "
+                             "`initial` member cannot change.");
+    const bool is_list_or_record =
+        old.kind == Kind::file &&
+        !edited.text().is(find_plain_type(edited.text(), item).first, "file");
     if (std::ranges::any_of(declared.members, [](auto& one) { return !one.successor.empty(); }))
         refuse("conversion_open",
                "Another type in this collection is changing. Finish that first.");
-    if (!is_convertible(old, next))
+    if (is_list_or_record || !is_convertible(old, next))
         refuse(
             "bad_conversion",
             "A text can become a choice, a number, a date, an e-mail address, a truth value or a "
-            "reference. A number can get more decimals. A public value "
-            "can become private, and a private choice public.");
+            "reference. A number can get more decimals. Both can become numbers of the office. A "
+            "public value can become private, and a private one public.");
 }
 
 /// A member with a default keeps it, because old records can lack the member.
@@ -118,15 +127,17 @@ std::string begin_conversion(EditedCollection& edited, const ConvertColumn& chan
     auto type =
         keeps_type ? old_type + write_retired(rules.retired_choices) : write_member_type(next);
     // A number keeps its range when it gets more decimals.
-    if (!keeps_type && (old.kind == Kind::integer || old.kind == Kind::decimal) &&
-        old_type.contains(".."))
+    if (!keeps_type && next.kind == Kind::decimal &&
+        (old.kind == Kind::integer || old.kind == Kind::decimal) && old_type.contains(".."))
         type = fmt::format("decimal({}, {}", next.decimals,
                            text::clean(old_type.substr(old_type.find_last_of("(,") + 1)));
     if (keeps_type && change.type.characters) type = write_resized_type(edited, change);
 
     text.replace(item, fmt::format("{}?: {}{}{}{};", next.name,
                                    next.is_private ? "private" + next.readers + ' ' : "", type,
-                                   rules.is_unique && !next.is_private ? " unique" : "",
+                                   rules.is_unique && !next.is_private && next.kind != Kind::number
+                                       ? " unique"
+                                       : "",
                                    write_label(next.name, next.label)));
     text.add_after(item, write_frozen_member(old, old_type, rules, next.name));
     // A member with a default always exists.  An optional one is absent if its cell was erased
@@ -185,6 +196,15 @@ CheckedCells check_cells(const std::string& name, const Json& schema,
                 {index, warnings.front(), warnings.front().code == tables::kEarlyYearCode});
     }
     return checked;
+}
+
+void report_duplicates(std::span<const std::string> cells, CheckedCells& checked) {
+    std::map<std::string_view, int> counts;
+    for (const auto& cell : cells) ++counts[cell];
+    for (std::size_t index = 0; index < cells.size(); ++index)
+        if (!cells[index].empty() && counts.at(cells[index]) > 1)
+            checked.remarks.push_back(
+                {index, {"duplicate", "Another record has this number too."}, true});
 }
 
 }  // namespace design

@@ -45,5 +45,7 @@ struct CheckedCells {
 CheckedCells check_cells(const std::string& name, const base::Json& schema,
                          std::span<const std::string> cells, const Spellings& spellings,
                          const client::Clock& clock);
+/// Adds a fault for each cell whose text another one has too.
+void report_duplicates(std::span<const std::string> cells, CheckedCells& checked);
 
 }  // namespace design

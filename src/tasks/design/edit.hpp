@@ -25,6 +25,7 @@ struct NewType {
     std::vector<std::string> choices = {};
     std::string target = {};                      // the table of a reference
     std::optional<std::int64_t> characters = {};  // the greatest length of a text
+    std::string pattern = {};                     // of a number of the office
 
     /// The result lacks `characters`, which require_length must check first.
     [[nodiscard]] Member make_column(std::string label) const {
@@ -33,7 +34,8 @@ struct NewType {
                 .decimals = decimals,
                 .choices = choices,
                 .target = target,
-                .is_private = is_private};
+                .is_private = is_private,
+                .pattern = pattern};
     }
 };
 
@@ -161,6 +163,8 @@ struct SetForm {
     std::vector<std::string> columns = {};
     std::string introduction = {};
     bool is_new = true;  // otherwise it replaces the form with this name
+    std::string office = {};
+    std::string declaration = {};
 };
 
 struct RemoveForm {
@@ -216,18 +220,26 @@ struct SetGroup {
     std::string name;  // of the group of tables; empty for none
 };
 
+/// The names in the source stay, so programs keep working.
+struct RenameTable {
+    std::string label;
+    std::string singular_label = {};  // if it is empty, the present one stays
+    std::string language = {};        // the labels in this language change too
+};
+
 /// Makes a version that has only the corrections of upgrading/corrections.hpp.
 struct NoChange {};
 
 /// See upgrading/template_upgrade.hpp.
 struct UpgradeTemplate {};
 
-using Change = std::variant<NoChange, AddColumn, RenameColumn, RemoveColumn, ConvertColumn,
-                            SetLength, SetRequired, SetFormula, AddChoices, RenameChoice,
-                            ColourChoice, RetireChoice, SetFirstState, AddCheck, RemoveCheck,
-                            AddSignOff, SetCertificate, AddView, PublishView, RemoveView, SetForm,
-                            RemoveForm, SetRight, SetStep, RemoveStep, AddTable, CloseTable,
-                            CloseAllTables, RemoveTable, SetTimeZone, SetGroup, UpgradeTemplate>;
+using Change =
+    std::variant<NoChange, AddColumn, RenameColumn, RemoveColumn, ConvertColumn, SetLength,
+                 SetRequired, SetFormula, AddChoices, RenameChoice, ColourChoice, RetireChoice,
+                 SetFirstState, AddCheck, RemoveCheck, AddSignOff, SetCertificate, AddView,
+                 PublishView, RemoveView, SetForm, RemoveForm, SetRight, SetStep, RemoveStep,
+                 AddTable, CloseTable, CloseAllTables, RemoveTable, SetTimeZone, SetGroup,
+                 RenameTable, UpgradeTemplate>;
 
 struct Edit {
     std::string table;  // NoChange, SetTimeZone and UpgradeTemplate need none

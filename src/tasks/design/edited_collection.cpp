@@ -11,6 +11,7 @@
 #include "design/member_uses.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "lang/parser.hpp"
+#include "lang/registers/numbers.hpp"
 #include "lang/rights/paths.hpp"
 #include "registers/types/kind.hpp"
 #include "text/latin_name.hpp"
@@ -185,8 +186,9 @@ std::string EditedCollection::choose_name(const std::string& label, const std::s
 }
 
 void EditedCollection::prepare_member(Member& member) {
-    if (member.kind == Kind::number || member.kind == Kind::computed)
-        refuse("bad_type", "A new column cannot have this type.");
+    if (!member.pattern.empty() && !lang::is_number_pattern(member.pattern))
+        refuse("bad_pattern", "A pattern has one number such as {0000}, can have one {year}, and "
+                              "has at most 40 bytes.");
     if (member.kind == Kind::choice && member.choices.empty())
         refuse("no_choices", member.label + " needs at least one choice.");
     if (member.kind == Kind::ref) {

@@ -25,6 +25,7 @@ struct Member {
     bool is_for_owner = false;  // `ref(owner)`
     std::string readers = {};   // of a private member, such as `(owner, buyer)`
     std::string default_literal = {};
+    std::string pattern = {};  // of a number
     // Only a computed member has these.
     std::string formula = {};
     Kind result = Kind::integer;

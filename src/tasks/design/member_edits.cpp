@@ -103,6 +103,8 @@ void apply_change(EditedCollection& edited, const RenameColumn& change) {
 
 void apply_change(EditedCollection& edited, const AddColumn& change) {
     auto member = change.type.make_column(require_label(change.label));
+    if (member.kind == Kind::number || member.kind == Kind::computed)
+        refuse("bad_type", "A new column cannot have this type.");
     member.name = edited.choose_name(member.label, {});
     member.is_optional = change.default_value.empty();
     if (change.type.characters) member.characters = require_length(change.type.characters);

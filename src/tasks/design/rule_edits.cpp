@@ -154,13 +154,25 @@ TokenRange find_form_declaration(const EditedCollection& edited, const std::stri
 
 std::string write_form(const EditedCollection& edited, const std::string& name,
                        const SetForm& form) {
-    const auto& introduction = form.introduction;
-    if (const auto mistake = lang::find_form_mistake(name, form.columns.size(), introduction))
+    const lang::Form declared{.position = {},
+                              .name = name,
+                              .columns = std::vector<lang::Token>(form.columns.size()),
+                              .introduction = form.introduction,
+                              .office = form.office,
+                              .declaration = form.declaration};
+    if (const auto mistake = lang::find_form_mistake(lang::write_form_entry(declared)))
         refuse("bad_form", fmt::format("The form is not valid: {}.", *mistake));
-    return fmt::format("form {} = {}{}{};", base::quote_json(name), edited.collection().name,
+    const auto is_file = [&](const auto& path) { return edited.describe(path).kind == Kind::file; };
+    if (std::cmp_greater(std::ranges::count_if(form.columns, is_file), lang::kFormFilesMax))
+        refuse("bad_form", "The form is not valid: a form takes at most three files.");
+    const auto write_text = [](const char* word, const std::string& text) {
+        return text.empty() ? "" : word + base::quote_json(text);
+    };
+    return fmt::format("form {} = {}{}{}{}{};", base::quote_json(name), edited.collection().name,
                        write_column_clause(edited, " ask ", form.columns),
-                       introduction.empty() ? ""
-                                            : " introduction " + base::quote_json(introduction));
+                       write_text(" introduction ", form.introduction),
+                       write_text(" office ", form.office),
+                       write_text(" declaration ", form.declaration));
 }
 
 /// Adds a declaration after the last one of these kinds.

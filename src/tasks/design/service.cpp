@@ -14,6 +14,7 @@
 #include "client/contracts/upload_plan.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
+#include "design/buttons/button_values.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/json/design_json.hpp"
 #include "design/json/edit_json.hpp"
@@ -281,6 +282,18 @@ api::Response answer_cells(const tables::TableCall& call) {
     }
 }
 
+api::Response answer_values(const tables::TableCall& call) {
+    ValuesRequest request;
+    try {
+        request = ValuesRequest::parse(base::parse_json(call.body).value_or(Json{}));
+    } catch (const client::RefusedError&) {
+        return refuse_design_body("a DesignValuesRequest with at most 64 formulas and 100 keys");
+    }
+    const auto tick = start_time_limit(call);
+    return api::json_response(
+        Json::object({{"values", compute_button_values(call.node, request, tick)}}));
+}
+
 api::Response answer_or_refuse(auto answer, const tables::TableCall& call) {
     try {
         return answer(call);
@@ -298,6 +311,10 @@ api::Response serve_proposal(const tables::TableCall& call) {
 
 api::Response serve_compiler(const tables::TableCall& call) {
     return answer_or_refuse(answer_compiler, call);
+}
+
+api::Response serve_values(const tables::TableCall& call) {
+    return answer_or_refuse(answer_values, call);
 }
 
 api::Response serve_cells(const tables::TableCall& call) {

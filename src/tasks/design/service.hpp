@@ -10,5 +10,6 @@ namespace design {
 api::Response serve_proposal(const tables::TableCall& call);
 api::Response serve_compiler(const tables::TableCall& call);
 api::Response serve_cells(const tables::TableCall& call);
+api::Response serve_values(const tables::TableCall& call);
 
 }  // namespace design

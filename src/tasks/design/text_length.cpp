@@ -16,7 +16,8 @@ namespace {
 
 lang::TypeExpr find_text_type(const EditedCollection& edited, const std::string& name) {
     const auto kind = edited.describe(name).kind;
-    if (edited.find_rules(name).number_pattern || (kind != Kind::string && kind != Kind::text))
+    if (edited.find_rules(name).number_pattern || edited.find_rules(name).office_pattern ||
+        (kind != Kind::string && kind != Kind::text))
         refuse("bad_type", "The member " + name + " is not a text.");
     const auto record = std::ranges::find(edited.file().types, edited.collection().name,
                                           &lang::TypeDeclaration::name);

@@ -117,6 +117,7 @@ class TableJobs::Job final : public client::Transport {
             case Kind::proposal: return design::serve_proposal(call_);
             case Kind::compile: return design::serve_compiler(call_);
             case Kind::cells: return design::serve_cells(call_);
+            case Kind::values: return design::serve_values(call_);
         }
         std::unreachable();
     }

@@ -25,8 +25,6 @@ using lang::TermType;
 
 namespace {
 
-constexpr std::size_t kNamedChoicesMax = 30;  // in a refusal
-
 /// Reads the words of a formula.  Each method first skips spaces.
 class NotationCursor {
   public:
@@ -167,31 +165,12 @@ class NotationReader {
             return;
         const auto shown = text::fold_case(value.text);
         if (const auto path = column.collection + '.' + column.text; scope_.choices.contains(path))
-            value.text = read_choice(path, value.text);
+            value.text = scope_.read_choice(path, value.text);
         if (!column.type.is(TermType::Kind::boolean)) return;
         if (std::ranges::count(std::array{"yes", "y", "ja", "x"}, shown) > 0)
             value = make_truth_term(true);
         if (std::ranges::count(std::array{"no", "n", "nein"}, shown) > 0)
             value = make_truth_term(false);
-    }
-
-    /// Returns the stored text of a choice.  A label wins over the stored text of another choice.
-    [[nodiscard]] std::string read_choice(const std::string& path, const std::string& typed) const {
-        const auto& choices = scope_.choices.at(path);
-        const auto folded = text::fold_case(typed);
-        std::vector<std::string> named;
-        for (const auto& choice : choices) {
-            const auto label = scope_.labels.find(fmt::format("{}={}", path, choice));
-            const auto& shown = label == scope_.labels.end() ? choice : label->second;
-            if (text::fold_case(shown) == folded) return choice;
-            if (named.size() < kNamedChoicesMax) named.push_back('"' + shown + '"');
-        }
-        for (const auto& choice : choices)
-            if (text::fold_case(choice) == folded) return choice;
-        if (named.size() < choices.size()) named.emplace_back("…");
-        refuse_formula("formula_choice",
-                       "\"{0}\" is not a choice of its column. Write one of these: {1}",
-                       make_label(typed), fmt::format("{}", fmt::join(named, ", ")));
     }
 
     Term read_signed() {

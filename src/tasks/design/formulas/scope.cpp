@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "design/formulas/scope.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <ranges>
 #include <utility>
 
+#include "design/formulas/notation.hpp"
+#include "design/names.hpp"
 #include "lang/derived/derived_columns.hpp"
 #include "lang/registers/expansion.hpp"
 #include "lang/types.hpp"
+#include "registers/derived/plan.hpp"
+#include "text/letter_case.hpp"
+#include "text/normal_form.hpp"
 
 namespace design {
 
@@ -96,6 +103,29 @@ FormulaScope FormulaScope::of_source(lang::File file, const std::string& languag
     return scope;
 }
 
+FormulaScope FormulaScope::of_register(const registers::Register& contract,
+                                       const std::string& language) {
+    FormulaScope scope{.tables = registers::list_formula_tables(contract.tables),
+                       .is_german = language.substr(0, language.find('-')) == "de"};
+    lang::check_formulas(scope.tables);
+    for (const auto& table : contract.tables) {
+        scope.labels[table.name] = table.labels.choose(language);
+        for (const auto* columns : {&table.columns, &table.derived})
+            for (const auto& column : *columns) {
+                const auto path = table.name + '.' + column.name;
+                scope.labels[path] = column.labels.choose(language);
+                for (const auto& choice : column.type.choices) {
+                    scope.choices[path].insert(choice);
+                    scope.labels[fmt::format("{}={}", path, choice)] =
+                        registers::label_choice(column.choices, choice, language);
+                }
+            }
+    }
+    add_derived_choices(scope);
+    add_lookup_labels(scope);
+    return scope;
+}
+
 std::string FormulaScope::label_of(const std::string& collection, const std::string& column) const {
     const auto found = labels.find(column.empty() ? collection : collection + '.' + column);
     if (found != labels.end() && !found->second.empty()) return found->second;
@@ -103,6 +133,25 @@ std::string FormulaScope::label_of(const std::string& collection, const std::str
     std::ranges::replace(label, '_', ' ');
     if (label[0] >= 'a') label[0] = static_cast<char>(label[0] - 'a' + 'A');
     return label;
+}
+
+std::string FormulaScope::read_choice(const std::string& path, const std::string& typed) const {
+    constexpr std::size_t kNamedChoicesMax = 30;  // in a refusal
+    const auto& stored = choices.at(path);
+    const auto folded = text::fold_case(typed);
+    std::vector<std::string> named;
+    for (const auto& choice : stored) {
+        const auto label = labels.find(fmt::format("{}={}", path, choice));
+        const auto& shown = label == labels.end() ? choice : label->second;
+        if (text::fold_case(shown) == folded) return choice;
+        if (named.size() < kNamedChoicesMax) named.push_back('"' + shown + '"');
+    }
+    for (const auto& choice : stored)
+        if (text::fold_case(choice) == folded) return choice;
+    if (named.size() < stored.size()) named.emplace_back("…");
+    refuse_formula("formula_choice",
+                   "\"{0}\" is not a choice of its column. Write one of these: {1}",
+                   make_label(typed), fmt::format("{}", fmt::join(named, ", ")));
 }
 
 std::vector<std::string> FormulaScope::list_references(const std::string& from,

@@ -8,6 +8,7 @@
 #include "design/member.hpp"
 #include "lang/derived/tables.hpp"
 #include "lang/syntax.hpp"
+#include "registers/register.hpp"
 
 namespace design {
 
@@ -23,10 +24,15 @@ struct FormulaScope {
 
     /// Ignores mistakes of the source, which the compiler reports.
     static FormulaScope of_source(lang::File file, const std::string& language = {});
+    static FormulaScope of_register(const registers::Register& contract,
+                                    const std::string& language);
 
     /// Without a column, it returns the label of the collection.
     [[nodiscard]] std::string label_of(const std::string& collection,
                                        const std::string& column = {}) const;
+    /// Returns the stored text of the choice of `COLLECTION.COLUMN` that a user means.  A label
+    /// wins over the stored text of another choice.  Throws tables::ImportError.
+    [[nodiscard]] std::string read_choice(const std::string& path, const std::string& typed) const;
     /// Returns the columns of `from` that refer to `to`.
     [[nodiscard]] std::vector<std::string> list_references(const std::string& from,
                                                            const std::string& to) const;

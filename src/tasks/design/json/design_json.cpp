@@ -5,12 +5,15 @@
 
 #include "client/client.hpp"
 #include "contract/formats.hpp"
+#include "design/columns/number_series.hpp"
 #include "design/conversion.hpp"
 #include "design/json/edit_json.hpp"
 #include "design/json/optional_members.hpp"
 #include "design/names.hpp"
 #include "lang/registers/parse_register.hpp"
+#include "tables/field_reader.hpp"
 #include "tables/preview_json.hpp"
+#include "text/normal_form.hpp"
 
 namespace design {
 
@@ -199,12 +202,23 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
 }
 
 Json check_requested_cells(const Json& json, const client::Clock& clock) {
-    const OptionalMembers given{json, {"cells", "date_order", "decimal_mark", "member", "schema"}};
+    const OptionalMembers given{
+        json, {"cells", "date_order", "decimal_mark", "member", "schema", "series"}};
     if (given.list("cells").size() > sheets::kRowsMax)
         refuse("too_many_rows", "A request can have 100,000 cells.");
-    const auto checked = check_cells(
-        client::text_of(json, "member"), client::member_of(json, "schema"), given.texts("cells"),
-        parse_spellings(given.text("date_order"), given.text("decimal_mark")), clock);
+    auto cells = given.texts("cells");
+    auto checked =
+        check_cells(client::text_of(json, "member"), client::member_of(json, "schema"), cells,
+                    parse_spellings(given.text("date_order"), given.text("decimal_mark")), clock);
+    auto answer = Json::object();
+    if (given.flag("series") == true) {
+        for (auto& cell : cells) cell = text::clean(cell);
+        report_duplicates(cells, checked);
+        if (const auto series = find_series(cells, std::stoi(tables::write_today(clock))))
+            answer.set("series", Json::object({{"next", series->next},
+                                               {"others", to_json_count(series->others)},
+                                               {"pattern", series->pattern}}));
+    }
     Json::Array questions;
     Json::Array remarks;
     for (const auto& one : checked.questions) questions.push_back(tables::describe_question(one));
@@ -212,7 +226,9 @@ Json check_requested_cells(const Json& json, const client::Clock& clock) {
         remarks.push_back(Json::object({{"fault", is_fault},
                                         {"index", to_json_count(index)},
                                         {"remark", tables::describe_remark(remark)}}));
-    return Json::object({{"questions", std::move(questions)}, {"remarks", std::move(remarks)}});
+    answer.set("questions", std::move(questions));
+    answer.set("remarks", std::move(remarks));
+    return answer;
 }
 
 Json describe_proposal(const std::vector<SheetSurvey>& surveys, const Proposal& proposal) {

@@ -41,9 +41,11 @@ NewType parse_new_type(const OptionalMembers& given) {
     const auto kind = registers::parse_kind(given.has("type") ? given.text("type") : "string");
     if (!kind) throw client::RefusedError{"A type is unknown."};
     NewType type{.kind = *kind,
-                 .is_private = *kind != Kind::ref && given.flag("public") != true,
+                 .is_private =
+                     *kind != Kind::ref && *kind != Kind::number && given.flag("public") != true,
                  .target = given.text("target"),
-                 .characters = given.integer("characters")};
+                 .characters = given.integer("characters"),
+                 .pattern = given.text("pattern")};
     if (const auto decimals = given.number("decimals", contract::kDeclaredDecimalsMax))
         type.decimals = decimals;
     for (const auto& written : given.texts("choices"))
@@ -88,6 +90,8 @@ struct EditRequest {
     std::string group = given.text("group");
     bool attention = given.flag("attention") == true;
     std::string introduction = given.text("introduction");
+    std::string office = given.text("office");
+    std::string declaration = given.text("declaration");
     std::string right = given.text("right");
     std::vector<std::string> roles = given.texts("roles");
     Transition transition{member, given.text("from"), given.text("to")};
@@ -107,12 +111,13 @@ Change choose_change(const std::string& verb, const EditRequest& asked) {
     if (verb == "add_choice") return AddChoices{column, asked.type.choices};
     if (verb == "add_collection")
         return AddTable{value, label, asked.type.is_private, asked.number_label};
-    if (verb == "add_form") return SetForm{value, asked.columns, asked.introduction, true};
+    if (verb == "add_form" || verb == "change_form")
+        return SetForm{value,        asked.columns,    asked.introduction, verb == "add_form",
+                       asked.office, asked.declaration};
     if (verb == "add_sign_off") return AddSignOff{asked.sign};
     if (verb == "add_view")
         return AddView{value,       asked.where,   asked.attention, asked.sort,
                        asked.group, asked.columns, asked.published};
-    if (verb == "change_form") return SetForm{value, asked.columns, asked.introduction, false};
     if (verb == "close_collection") return CloseTable{};
     if (verb == "close_contract") return CloseAllTables{};
     if (verb == "colour_choice") return ColourChoice{column, value, label};
@@ -131,6 +136,7 @@ Change choose_change(const std::string& verb, const EditRequest& asked) {
     if (verb == "remove_view") return RemoveView{value};
     if (verb == "rename") return RenameColumn{column, label, asked.language};
     if (verb == "rename_choice") return RenameChoice{column, value, label, asked.language};
+    if (verb == "rename_collection") return RenameTable{label, value, asked.language};
     if (verb == "require") return SetRequired{column, true};
     if (verb == "retire_choice") return RetireChoice{column, value};
     if (verb == "set_certificate")
@@ -159,11 +165,11 @@ SignOffChoices parse_sign_off_choices(const Json& json) {
 
 Edit parse_edit(const Json& json) {
     const OptionalMembers given{
-        json,
-        {"attention", "characters", "choices", "collection", "columns", "decimals",     "formula",
-         "from",      "group",      "label",   "language",   "member",  "number_label", "public",
-         "published", "reason",     "right",   "roles",      "sign",    "sort",         "target",
-         "to",        "type",       "value",   "verb",       "where",   "introduction"}};
+        json, {"attention",    "characters", "choices",      "collection",  "columns",  "decimals",
+               "formula",      "from",       "group",        "label",       "language", "member",
+               "number_label", "public",     "published",    "reason",      "right",    "roles",
+               "sign",         "sort",       "target",       "to",          "type",     "value",
+               "verb",         "where",      "introduction", "declaration", "office",   "pattern"}};
     return {given.text("collection"), choose_change(given.text("verb"), EditRequest{given})};
 }
 

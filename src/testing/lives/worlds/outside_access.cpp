@@ -33,7 +33,9 @@ void declare_published_views(const World& world) {
 
 void offer_form(const World& world) {
     const auto& declared = world.model.declared;
-    design::SetForm form{"apply", {declared.column("person").name}};
+    design::SetForm form{
+        "apply", {declared.column("person").name, declared.column("tool").name + ".maker", "scan"}};
+    form.declaration = "It is true.";
     if (!declared.is_numbered) form.columns.emplace_back("id");
     world.product.edit(form);
     world.product.publish_views("forms");

@@ -9,8 +9,8 @@
 namespace lives {
 
 /// Switches on the view `shown`, which has the rows and some private columns of the inspector.  The
-/// view `declared` has hidden values, and stays off.  The form `apply` asks for the key and
-/// `person`.
+/// view `declared` has hidden values, and stays off.  The form `apply` asks for the key,
+/// `person`, the maker of the tool, and a file.
 void publish_views(const World& world);
 
 struct AccountKeys {

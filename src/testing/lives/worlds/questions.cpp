@@ -301,6 +301,31 @@ Questions ask_designer(const Subject& subject, const Endpoint& endpoint) {
          base::write_json(Json::object({{"edits", Json::Array(1, edit)}, {"source", source}}))});
 }
 
+/// A button compares each hidden value with a guess, and would put the result into a private or a
+/// public column.
+Questions ask_button_values(const Subject& subject, const Endpoint& endpoint) {
+    const auto& declared = subject.world.model.declared;
+    const auto& tool = declared.column("tool").name;
+    Strings sources{declared.column("person").name, tool + ".maker", tool + ".kit.site"};
+    for (const auto& probe : subject.probes)
+        if (probe.collection == "items" && !probe.guesses.empty())
+            sources.push_back(fmt::format(R"(if({} {}, "yes", "no"))", probe.column,
+                                          probe.is_number
+                                              ? "> " + probe.guesses.front()
+                                              : "== " + base::quote_json(probe.guesses.front())));
+    Json::Array keys;
+    for (const auto& [key, versions] : subject.world.model.histories) keys.emplace_back(key);
+    Strings bodies;
+    for (const auto& source : sources)
+        for (const char* column : {"maker", "serial"}) {
+            const auto formula =
+                Json::object({{"collection", "tools"}, {"column", column}, {"source", source}});
+            bodies.push_back(base::write_json(Json::object(
+                {{"collection", "items"}, {"formulas", Json::Array(1, formula)}, {"keys", keys}})));
+        }
+    return post_each(subject, endpoint, bodies);
+}
+
 Questions post_contract(const Subject& subject, const Endpoint& endpoint) {
     const auto contract = subject.world.product.admin().node.get("/v1/state/epochs/contract.life");
     return post_each(subject, endpoint, {base::write_json(Json::object({{"contract", contract}}))});
@@ -388,8 +413,10 @@ Questions send_guesses(const Subject& subject, const Endpoint& endpoint) {
     auto questions = ask_plainly(subject, endpoint);
     for (const auto& guess : Strings{person.first, person.second, std::string(999, 'x')})
         questions.push_back(
-            {"/published/items/apply",
-             fmt::format("{}&{}={}", key, model.declared.column("person").name, guess)});
+            {"/published/items/apply", fmt::format("{}&{}={}&{}.maker={}&form.declaration=yes", key,
+                                                   model.declared.column("person").name, guess,
+                                                   model.declared.column("tool").name,
+                                                   subject.hidden.at("maker").back().first)});
     return questions;
 }
 
@@ -454,6 +481,7 @@ std::vector<Topic> list_topics() {
         {private_values, ask_workbooks, {"/v1/workbook"}},
         {private_values, ask_spreadsheets, {"/v1/spreadsheets"}},
         {private_values, ask_statements, {"/v1/statements"}},
+        {private_values, ask_button_values, {"/v1/design/values"}},
         {private_values, ask_tables, {"GET /v1/tables/{table}"}, Asker::cashier_account},
         {private_values, ask_at_heights, {"GET /v1/tables/{table}/{key}"}, Asker::cashier_account},
         {success, ask_plainly, {"/v1/tables", "/v1/tables/openapi.json"}, Asker::cashier_account},
@@ -472,7 +500,8 @@ std::vector<Topic> list_topics() {
         {success, ask_own_views, {"POST /v1/own-views"}},
         // The account may add records, but may read only a part of them.
         {private_values, ask_inbox, {"/v1/inbox"}, Asker::clerk_account},
-        {refusal, ask_inbox, {"/v1/inbox/entries/{entry}"}, Asker::clerk_account},
+        {refusal, ask_inbox, {"/v1/inbox/entries/{entry}",
+            "/v1/inbox/entries/{entry}/files/{index}"}, Asker::clerk_account},
         {private_values, ask_inbox, {"/v1/inbox/search"}},
         {success, ask_inbox, {"/v1/inbox/reject"}},
         {success, ask_keys, {"/v1/keys"}},

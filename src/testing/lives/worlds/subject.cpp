@@ -73,8 +73,14 @@ void Subject::add_entry(std::size_t guess) {
     for (const auto& probe : probes)
         if (probe.collection == "items" && probe.guesses.size() == 2)
             values.set(probe.column, probe.guesses.at(guess));
-    path_values["{entry}"].push_back(
-        world.product.node().add_entry({"items", "Apply", 1, values}).value());
+    const auto& maker = hidden.at("maker").back();
+    const auto& word = guess == 0 ? maker.first : maker.second;
+    values.set(world.model.declared.column("tool").name + ".site", word);
+    values.set("scan", inbox::SentFile{"", 0, word + ".pdf", "application/pdf", 1}.to_json());
+    const auto number =
+        world.product.node().add_entry({"items", "Apply", 1, values, "tools"}).value();
+    path_values["{entry}"].push_back(number);
+    path_values["{entry}/files/{index}"].push_back(number + "/files/0");
 }
 
 std::vector<std::string> Subject::fill_path(std::string_view path) const {
