@@ -53,6 +53,7 @@ PARAMETERS = {
     "organisation": NAMES, "script": ["main.js"], "transaction": transactions, "wallet": [alpha.clerk.id],
     "request": ["0000-0000-0000-0000"], "table": ["instruments"], "view": ["all"], "name": ["delete_instrument"],
     "account": [alpha.clerk.id], "key_id": ["0"], "entry": ["0000-0000-0000"], "picture": ["0" * 64],
+    "index": ["0"],
     "file": ["registration_blocks.txt", "blocks-000000.txt", "blocks-000000.torrent", "blocks.txt"]}
 
 

@@ -17,8 +17,8 @@ class Preview:
 
 
 def request_design(node: Node, token: str, body: Document, file: bytes | None = None) -> Document:
-    """Asks for a proposal for the file, or else checks cells or compiles.  Returns the last line, or the problem."""
-    plain = "cells" if "cells" in body else "compile"
+    """Asks for a proposal for the file, or else for cells, values or a draft.  Returns the last line or a problem."""
+    plain = "cells" if "cells" in body else "values" if "formulas" in body else "compile"
     name, kind, rest = (plain, "json", b"") if file is None else ("proposal", "octet-stream", b"\n" + file)
     answer = fetch(f"{node.api}/v1/design/{name}", json.dumps(body).encode() + rest,
                    {"Authorization": f"Bearer {token}", "Content-Type": f"application/{kind}"})[1]

@@ -75,6 +75,7 @@ post("/v1/backup/receipt", {"bytes": len(backup), "end": to_base64url(backup[-16
 proposal = request_design(node, node.api_key(), {"title": "tools"}, b"id,maker\nT1,Kern\n")["proposal"]
 assert request_design(node, node.api_key(), {"source": proposal["source"]})["compiled"]["draft"]["functions"]
 assert request_design(node, node.api_key(), {"member": "m", "schema": {"type": "integer"}, "cells": ["x"]})["cells"]
+assert request_design(node, node.api_key(), {"collection": "students", "formulas": []})["refusal"]
 fetch_torrent(node.api + "/v1/torrents/blocks.torrent")
 node.get("/v1/proofs?record=students/S001&record=students/S002&at=1")
 node.get("/v1/state/wallets")
@@ -114,14 +115,15 @@ assert not post("/v1/inbox/reject", {"numbers": ["x"]}, reader)["rejected"]
 EXAMPLES = {"block": 1, "code": "seq_used", "collection": "students", "file": "blocks.txt", "function": "add_course",
             "script": "main.js", "action": "add_course", "document": "OPERATIONS.md", "request": "x",
             "table": "pings", "name": "add_course", "view": "None", "account": alice.id, "key_id": "x", "entry": "x",
-            "picture": "x",
+            "picture": "x", "index": 0,
             "key": "S001", "transaction": transaction, "wallet": alice.id, "contract": "ping", "organisation": "alpha"}
 # records_lost.py requests disclosures.  The stream of events does not end, and listeners.py checks it.
 EVENTS = ("GET", "/v1/events")
 # daily_mail.py has the mail server that a subscription needs.
 UNTESTED = {("GET", "/v1/disclosures/{transaction}"), EVENTS,
             *(("POST", f"/v1/mail/{step}") for step in ("subscribe", "confirm", "unsubscribe"))}
-UNTESTED.add(("GET", "/v1/inbox/entries/{entry}"))  # inbox_restore_test.py has entries
+# inbox_restore_test.py has entries.
+UNTESTED |= {("GET", "/v1/inbox/entries/{entry}"), ("GET", "/v1/inbox/entries/{entry}/files/{index}")}
 UNTESTED.add(("GET", "/published/{table}/{view}/{picture}"))  # faculty_template_test.py has a gallery
 # The tests in sign_on/ have the provider that these need.
 UNTESTED |= {(method, path) for method, path in description.operations if path.startswith("/v1/sign-on")}

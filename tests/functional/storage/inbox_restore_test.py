@@ -6,8 +6,8 @@ import tempfile
 
 import pytest
 
-from harness import Node, read_files, wait_for
-from inbox import SOURCE, SWITCH, accept, ask, list_numbers, send
+from harness import Node, fetch, read_files, wait_for
+from inbox import FORM, FOUNDER, SOURCE, SWITCH, accept, ask, list_numbers, send
 from mail_server import HOST, MailServer
 from releases.register import wait_until_readable
 from restic_keys import set_quick_place
@@ -24,8 +24,8 @@ def restart(node, *options):
     wait_until_readable(node.start("--alone", *options))
 
 
-def read_inbox_files(node):
-    return {file.name: file.read_bytes() for file in node.home.glob("inbox.*.txt")}
+def read_inbox_files(node, pattern="inbox.*"):
+    return {file.name: file.read_bytes() for file in node.home.glob(pattern)}
 
 
 def restore_when_sent(node, place, restored):
@@ -43,6 +43,14 @@ def restore_when_sent(node, place, restored):
     wait_for("the inbox at the destination", has_same_inbox, 60)
 
 
+def send_with_file(node, text, content):
+    parts = [b'name="text"\r\n\r\n' + text.encode(), b'name="scan"; filename="a.pdf"\r\n\r\n' + content]
+    body = b"".join(b"--B\r\nContent-Disposition: form-data; " + part + b"\r\n" for part in parts) + b"--B--\r\n"
+    status, page = fetch(node.api + FORM, body, {"Content-Type": "multipart/form-data; boundary=B"})
+    assert status == 200, page
+    return re.search(r'id="number">([^<]+)', page.decode())[1]
+
+
 def check_daily_mail(node, mail):
     ask(node, "/v1/mail/subscribe", {"address": "bo@example.org", "language": "en"})
     ask(node, "/v1/mail/confirm", {"code": mail.take_code("bo@example.org")})
@@ -53,13 +61,16 @@ def check_daily_mail(node, mail):
 def test_an_entry_lasts_until_it_has_one_record(usual_register, place):
     node, restored, mail = usual_register, Node("restored"), MailServer(tls=None)
     (node.home / "mail.txt").unlink()  # it says that the mail of this day was sent
-    pathlib.Path("desk.jot").write_text(SOURCE)
+    pathlib.Path("desk.jot").write_text(SOURCE.replace("create by", "scan?: file; create by")
+                                        .replace("ask text", "ask text, scan"))
     node.cli("contract", "register", "desk.jot")
     ask(node, "/v1/published", SWITCH)
     set_quick_place(node, place, "recovery_code")
     node.cli("backups", "run")
 
-    accepted, rejected, waiting = (send(node, f"Zabriskie{n}") for n in range(3))
+    scan = b"%PDF-" + b"Zabriskie" * 300_000
+    accepted = send(node, "Zabriskie0")
+    rejected, waiting = (send_with_file(node, f"Zabriskie{n}", scan) for n in (1, 2))
     restart(node, *mail.options(url=mail.url.replace(HOST, "127.0.0.1")))
     assert list_numbers(node) == {accepted, rejected, waiting}
     assert not [path for path, content in read_files(node.home).items() if b"Zabriskie" in content]
@@ -67,7 +78,7 @@ def test_an_entry_lasts_until_it_has_one_record(usual_register, place):
     check_daily_mail(node, mail)
 
     ask(node, "/v1/inbox/reject", {"numbers": [rejected]})
-    older_files, entry = read_inbox_files(node), ask(node, f"/v1/inbox/entries/{accepted}")
+    older_files, entry = read_inbox_files(node, "inbox.*.txt"), ask(node, f"/v1/inbox/entries/{accepted}")
     restart(node, "--no-mine")
     assert accept(node, entry) == "pending"
     assert "being accepted" in accept(node, entry)
@@ -87,3 +98,7 @@ def test_an_entry_lasts_until_it_has_one_record(usual_register, place):
     assert re.search("no longer in the inbox|being accepted|cannot tell yet", accept(restored, entry))
     wait_for("the deletion", lambda: list_numbers(restored) == {waiting})
     assert restored.get("/v1/records/hints")["total"] == 1
+    assert list(read_inbox_files(restored, "inbox.*.file")) == [f"inbox.{waiting}.0.file"]
+    assert fetch(f"{restored.api}/v1/inbox/entries/{waiting}/files/0", None,
+                 {"Authorization": f"Bearer {FOUNDER.log_in(restored)}"}) == (200, scan)
+    assert ask(restored, "/v1/inbox/search", {"search": rejected})["closed"]["outcome"] == "rejected"
