@@ -63,9 +63,10 @@ TEST(NetworkTemplate, the_registers_have_views_and_german_labels_and_no_warnings
 }
 
 TEST(NetworkTemplate, gives_an_admin_only_the_roles_that_it_lacks) {
-    EXPECT_EQ(list_template_names(),
-              "university, faculty, calibration, custody, documents, incidents, membership, "
-              "notary, none");
+    EXPECT_EQ(
+        list_template_names(),
+        "university, faculty, buttons, calibration, custody, documents, incidents, membership, "
+        "notary, none");
     EXPECT_THAT(NetworkTemplate{"university"}.admin_roles(),
                 ElementsAre("reads_certificates", "reads_grades", "reads_students"));
     EXPECT_THAT(NetworkTemplate{"membership"}.admin_roles(),

@@ -55,7 +55,7 @@ TEST(Certificates, name_the_mistake_in_their_body) {
              {"show parts.name;", "a certificate cannot show this member"},
              {"show maker.name.first;", "a certificate cannot show this member"},
              {"show id; show id;", "`id` is shown twice"},
-             {"show id; until note;", "`until` needs a public member of the type date"},
+             {"show id; until note;", "`until` needs a member of the type date"},
              {"show id; until last; until last;", "`until` is declared twice"},
              {"show id; issue clerk;", "write `issue by clerk;`"},
              {"show id; while code == 1;", "`while` cannot test a private member"},

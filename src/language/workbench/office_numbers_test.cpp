@@ -20,7 +20,8 @@ test "a number is given once" {
     expect fees[4].invoice == "INV-1161";
     update_fee({ no: 4 }, 1) by "ann";
     expect fees[4].invoice == "INV-1161";
-    create_fee({ invoice: "INV-1161" }) by "ann" fails "fees[\"5\"].invoice is already used by another record";
+    create_fee({ invoice: "INV-1161" }) by "ann"
+        fails "fees[\"5\"].invoice is already used by another record";
     delete_fee(4) by "ann";
     create_fee({}) by "ann";
     expect fees[5].invoice == "INV-1162";

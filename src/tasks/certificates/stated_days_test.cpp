@@ -44,10 +44,11 @@ struct StatedDays : testing::TestWithParam<std::pair<const char*, int>> {
     }
     std::string issue(const std::string& expires = "") {
         const auto id = fmt::format("urn:uuid:{:036}", issued++);
-        clerk.submit(fmt::format(
-            R"([{{"action":"certify_permit","id":"{}","record":"1","link":"{:022}.{}","shows":"{}"{}}}])",
-            id, issued, std::string(43, 'A'), ShownContent{base::Json::object({{"id", 1}})}.hash(),
-            expires.empty() ? "" : R"(,"expires":")" + expires + '"'));
+        clerk.submit(fmt::format(R"([{{"action":"certify_permit","id":"{}","record":"1",)"
+                                 R"("link":"{:022}.{}","shows":"{}"{}}}])",
+                                 id, issued, std::string(43, 'A'),
+                                 ShownContent{base::Json::object({{"id", 1}})}.hash(),
+                                 expires.empty() ? "" : R"(,"expires":")" + expires + '"'));
         return id;
     }
     /// Returns `+` for each certificate that is not out of date, and `-` for each other one.

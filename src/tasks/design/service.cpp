@@ -14,7 +14,7 @@
 #include "client/contracts/upload_plan.hpp"
 #include "client/lists/collections.hpp"
 #include "client/node.hpp"
-#include "design/buttons/button_values.hpp"
+#include "design/formulas/buttons/button_values.hpp"
 #include "design/formulas/formula_edits.hpp"
 #include "design/json/design_json.hpp"
 #include "design/json/edit_json.hpp"

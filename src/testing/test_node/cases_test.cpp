@@ -43,7 +43,8 @@ collection licences {
 }
 )";
 constexpr const char* kCaseForm = R"(form "Apply" = licences
-    ask holder.name, holder.photo, plate, papers office "<Town hall>" declaration "It is <true>.";)";
+    ask holder.name, holder.photo, plate, papers
+    office "<Town hall>" declaration "It is <true>.";)";
 
 std::string write_text_part(const std::string& name, const std::string& text) {
     return fmt::format("--B\r\nContent-Disposition: form-data; name=\"{}\"\r\n\r\n{}\r\n", name,
@@ -115,7 +116,7 @@ TEST(CaseForms, name_the_column_for_which_they_cannot_ask) {
              {"holder", "refers to another record"},
              {"table", "no PDF"},
              {"papers, a, b, holder.photo", "three files"},
-             {"plate, plate", "already"},
+             {"plate, plate", "twice"},
              {"plate office \"" + std::string(201, 'x') + '"', "200 characters"}}) {
         const auto compiled =
             lang::compile(fmt::format(R"({}form "F" = licences ask {};)", kCaseTables, columns));
@@ -128,8 +129,9 @@ TEST_F(Cases, show_the_office_the_linked_record_and_the_declaration) {
     EXPECT_THAT(send("GET").body,
                 AllOf(HasSubstr("&lt;Town hall&gt;"), HasSubstr(">Holder</legend>"),
                       HasSubstr(R"(for="field-holder.name">Name <)"),
-                      HasSubstr("multipart/form-data"), HasSubstr("(JPEG, PNG, ≤ 1 KB)"),
-                      HasSubstr("(PDF, JPEG, PNG, ≤ 10 MB)"), HasSubstr("It is &lt;true&gt;.")));
+                      HasSubstr("multipart/form-data"), HasSubstr("(JPEG, PNG, ≤ 1 KB, optional)"),
+                      HasSubstr("(PDF, JPEG, PNG, ≤ 10 MB, optional)"),
+                      HasSubstr("It is &lt;true&gt;.")));
     const auto page = post(write_text_part("plate", "AB-1") + write_file_part("papers", kCasePdf));
     EXPECT_EQ(page.status, 422);
     EXPECT_THAT(page.body, AllOf(HasSubstr("Tick this box"), HasSubstr("Choose your files again"),

@@ -188,10 +188,11 @@ class NumberWriter {
     }
 
     void read_range() {
-        out_.add(member_.is_key ? fmt::format(R"(let range = sha256("{}+" + {} + year);)",
-                                              collection_.name, head_)
-                                : fmt::format(R"(let range = sha256("{}+" + holder + "-" + year);)",
-                                              name_counted(collection_, member_.name)));
+        out_.add(
+            member_.is_key
+                ? fmt::format(R"(let range = sha256("{}+" + {} + year);)", collection_.name, head_)
+                : fmt::format(R"(let range = sha256("{}+" + range_owner + "-" + year);)",
+                              name_counted(collection_, member_.name)));
         out_.add("let first = 0;");
         out_.add("let last = 0;");
         out_.open(fmt::format("if (exists({}[range]))", index_));
@@ -215,7 +216,7 @@ class NumberWriter {
         if (member_.is_key)
             return fmt::format("exists({}[key]) || {}", collection_.name, write_deletion_test());
         return fmt::format("exists({}[sha256({})])", index_,
-                           write_unique_text(name_counted(collection_, member_.name), "holder",
+                           write_unique_text(name_counted(collection_, member_.name), "range_owner",
                                              is_text ? "key" : "last"));
     }
 
@@ -223,7 +224,8 @@ class NumberWriter {
         const bool is_text = find_field(collection_.type, member_.name)->type.is(Type::Kind::text);
         open(name_numberer(collection_, member_, file_) + (is_text ? "(): string" : "(): int"));
         if (!member_.is_key)
-            out_.add(collection_.is_owned ? "let holder = organisation;" : R"(let holder = "";)");
+            out_.add(collection_.is_owned ? "let range_owner = organisation;"
+                                          : R"(let range_owner = "";)");
         read_present_range();
         out_.add(R"(let key = "";)");
         // An earlier pattern can have made the same key from another number.
@@ -292,7 +294,7 @@ class NumberWriter {
     }
 
     void write_office_check() {
-        open(name_number_check(collection_, member_, file_) + "(key: string, holder: string)");
+        open(name_number_check(collection_, member_, file_) + "(key: string, range_owner: string)");
         count_digits();
         out_.add("if (digits <= 0) { return; }");
         const auto has_pattern = read_number();

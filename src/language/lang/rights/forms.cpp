@@ -133,7 +133,7 @@ std::optional<ColumnMistake> find_column_mistake(const Json& form, const Json& c
         const auto refuse = [place = asked.size()](std::string_view why) {
             return ColumnMistake{place, std::string{why}};
         };
-        if (!asked.insert(path).second) return refuse("it does so already");
+        if (!asked.insert(path).second) return refuse("it would ask twice");
         const Json* entry = &own;
         if (dot != std::string::npos) {
             if (!reference.empty() && reference != path.substr(0, dot))

@@ -32,18 +32,21 @@ void announce_form(const Form* old, const Form& form, ContractDifference& result
     else if (old->collection != form.collection || old->columns != form.columns)
         result.say({"form.changed", "The form {} now asks for {} of {}."}, name, columns,
                    form.collection);
-    if (form.office != (old == nullptr ? "" : old->office))
-        result.say({"form.office", "The office that the form {} names is {}."}, name,
-                   base::quote_json(form.office));
-    if (form.declaration != (old == nullptr ? "" : old->declaration))
-        result.say({"form.declaration", "The declaration that the form {} requires is {}."}, name,
-                   base::quote_json(form.declaration));
-    if (form.introduction == (old == nullptr ? "" : old->introduction)) return;
-    if (form.introduction.empty())
-        result.say({"form.no_introduction", "The form {} no longer has an introduction."}, name);
-    else
-        result.say({"form.introduction", "The introduction of the form {} is {}."}, name,
-                   base::quote_json(form.introduction));
+    const auto announce_text = [&](std::string Form::* text, Wording if_new, Wording if_removed) {
+        if (form.*text == (old == nullptr ? "" : old->*text)) return;
+        if ((form.*text).empty())
+            result.say(if_removed, name);
+        else
+            result.say(if_new, name, base::quote_json(form.*text));
+    };
+    announce_text(&Form::office, {"form.office", "The office that the form {} names is {}."},
+                  {"form.no_office", "The form {} now names the organisation of its node."});
+    announce_text(&Form::declaration,
+                  {"form.declaration", "The declaration that the form {} requires is {}."},
+                  {"form.no_declaration", "The form {} no longer requires a declaration."});
+    announce_text(&Form::introduction,
+                  {"form.introduction", "The introduction of the form {} is {}."},
+                  {"form.no_introduction", "The form {} no longer has an introduction."});
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "published/forms/form_page.hpp"
 
+#include <vector>
+
 #include <fmt/format.h>
 
 #include "base/json.hpp"
@@ -79,14 +81,14 @@ std::string write_field(const Field& field, const FormState& state, bool is_rece
     auto label = escape_html(field.label);
     auto attributes = fmt::format(R"(id="field-{0}" name="{0}")", name);
     if (is_received) attributes += " disabled";
-    if (field.control == Control::time)
-        label += fmt::format(" <span>({})</span>", escape_html(field.zone_name));
-    if (field.control == Control::file)
-        label += fmt::format(" <span>({})</span>", field.describe_file_limits());
+    std::vector<std::string> hints;
+    if (field.control == Control::time) hints.push_back(escape_html(field.zone_name));
+    if (field.control == Control::file) hints.push_back(field.describe_file_limits());
     if (field.is_required)
         attributes += R"( aria-required="true")";
     else
-        label += fmt::format(" <span>({})</span>", state.words->optional);
+        hints.emplace_back(state.words->optional);
+    if (!hints.empty()) label += fmt::format(" <span>({})</span>", fmt::join(hints, ", "));
     const auto mistake = write_mistake(field.name, state, attributes);
     return fmt::format("<div><label for=\"field-{}\">{}</label>{}{}</div>\n", name, label, mistake,
                        field.control == Control::file

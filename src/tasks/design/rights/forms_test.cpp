@@ -81,7 +81,7 @@ TEST_F(DeclaredForm, changes_only_the_description) {
     std::vector<std::string> askable;
     for (const auto& column : draft.parsed->table("stalls").columns)
         if (column.is_askable) askable.push_back(column.name);
-    EXPECT_THAT(askable, ElementsAre("form", "ask", "introduction"));
+    EXPECT_THAT(askable, ElementsAre("form", "ask", "introduction", "scan"));
 }
 
 TEST_F(DeclaredForm, is_added_changed_and_removed_with_sentences_for_the_approvers) {

@@ -99,10 +99,10 @@ struct SecondYear : testing::Test {
 
 TEST_F(SecondYear, gives_a_new_record_the_next_number_of_a_converted_column) {
     make_invoices_numbers();
-    clerk.import_table("fees", "licence,amount\n2,9.00\n");
+    clerk.submit(R"([{"action":"create_fee","record":{"licence":"2"}}])");
     EXPECT_EQ(client::text_of(read("fees/4"), "invoice_2"), "INV-1161");
-    EXPECT_EQ(clerk.import_table("fees", "licence,Invoice\n2,INV-1001\n").at(0).status,
-              tables::RowStatus::faulty);
+    EXPECT_THAT(clerk.import_table("fees", "no,licence,Invoice\n5,2,INV-1001\n").at(0).note,
+                HasSubstr("already used"));
     const auto fees = client::request_table(clerk.node, "fees");
     const auto& column = fees->column("invoice_2");
     EXPECT_TRUE(column.is_unique && !column.type.is_private && !column.is_askable);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/buttons/button_formulas.hpp"
+#include "design/formulas/buttons/button_formulas.hpp"
 
 #include <utility>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/buttons/button_values.hpp"
+#include "design/formulas/buttons/button_values.hpp"
 
 #include <set>
 #include <utility>
@@ -10,8 +10,8 @@
 #include "client/lists/collections.hpp"
 #include "contract/contract.hpp"
 #include "contract/formats.hpp"
-#include "design/buttons/listed_inputs.hpp"
 #include "design/file_survey.hpp"
+#include "design/formulas/buttons/listed_inputs.hpp"
 #include "design/json/optional_members.hpp"
 #include "tables/preview_json.hpp"
 

@@ -8,7 +8,7 @@
 
 #include "base/json.hpp"
 #include "client/node.hpp"
-#include "design/buttons/button_formulas.hpp"
+#include "design/formulas/buttons/button_formulas.hpp"
 
 namespace design {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "design/buttons/listed_inputs.hpp"
+#include "design/formulas/buttons/listed_inputs.hpp"
 
 #include <utility>
 
