@@ -24,7 +24,9 @@ def enter_grade(address, grade):
     page.go(address + "/grades")
     page.fill("Grade of", grade)
     page.click("Save")
-    page.see("Saved, no second copy yet", "tbody")
+    page.see("Saved", ".toast")
+    page.see("All changes are saved", ".me")
+    assert "second copy" not in page.text(), "only Home says it"
 
 
 # An admin sees that values have no copy, even without a change of their own.
@@ -41,6 +43,7 @@ page.see("An admin corrects this with `jotchain contract upgrade`.")
 enter_grade("#courses/MATH", "A")
 page.go("#home")
 page.see("3 private values have " + RISK)
+page.see("Saved, no second copy yet", ".me")
 page.go("#students/2026%2F17")
 page.see("Course MATH A")
 assert "Cancel enrolment" not in page.text() and "Change ID" not in page.text()

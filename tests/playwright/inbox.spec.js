@@ -43,7 +43,7 @@ async function checkMisspeltEntry(page, node) {
   await openEntry(page, number);
   await expect(page.locator("main .names li")).toHaveText([/H007 .* matches Name and Born/]);
   expect(addresses.join()).not.toMatch(/Quentin|1957-03/);
-  await expect(page.locator("main")).toContainText("correct that record and reject the entry");
+  await expect(page.getByRole("button", {name: "Correct: H007"})).toBeVisible();
   await expect(page.locator("main .note")).toContainText(/no longer fit.*District: Centre/);
   await expect(page.locator(".facts")).not.toContainText("Centre");
   await takePicture(page, "inbox_similar");

@@ -2,17 +2,22 @@
 // The steps with which an admin sets up a form for outsiders, and a stranger sends it.
 import {expect} from "@playwright/test";
 import {openTable, takePicture} from "./grid.js";
+import {fillFields} from "./inbox_steps.js";
 
 const press = (within, name) => within.getByRole("button", {name, exact: true}).click();
 
-/** `columns` are labels as the dialog has them, such as "Name (private)".  It ends at the preview. */
-export async function declareForm(admin, table, {title, introduction = "", columns}) {
+/**
+ * `columns` are labels as the dialog has them, such as "Name (private)".  `fields` has the values of
+ * other fields by their labels.  It ends at the preview.
+ */
+export async function declareForm(admin, table, {title, introduction = "", fields, columns}) {
   const dialog = admin.getByRole("dialog");
   await openTable(admin, table);
   await press(admin.locator("main"), "More");
   await press(admin.locator(":popover-open"), "Form for outsiders");
   await dialog.getByLabel("Title of the form").fill(title);
   await dialog.getByLabel("Introduction").fill(introduction);
+  await fillFields(dialog, fields ?? {});
   for (const column of columns) await dialog.getByLabel(column, {exact: true}).check();
   await expect(dialog).toContainText("anybody, without signing in, can send");
   await expect(dialog).toContainText("To make a field required");

@@ -173,7 +173,10 @@ test.describe("an office from setup", () => {
       await chooseInHeading(office, "Trade", "Edit the choices");
       await dialog.getByLabel("New choices").fill(TRADE);
       await expect(dialog).toContainText("switches the published view");
-      await finishDialog(office, "Apply the change");
+      await click(dialog, "Apply the change");
+      await expect(dialog.getByRole("button", {name: "Keep it on"})).toBeVisible();
+      await takePicture(office, "sharing_keep_on");
+      await finishDialog(office, "Close");
       await expect(main).toContainText("is no longer published");
       await takePicture(office, "sharing_prompt");
       expect(await readStatus()).toBe(404);

@@ -5,12 +5,15 @@ import {useEffect, useState} from "preact/hooks";
 import {neededApprovals} from "../members/common";
 import {listFormulas} from "../registers/columns";
 import {describeCollection, findContract} from "../state/descriptions";
+import {useQuery} from "../state/query";
 import {t} from "../texts";
 import {Sheet, closeDialog} from "../widgets/sheet";
 import type {Ticks} from "./access";
 import {Approval, useOpenChange} from "./approval";
 import type {TypedColumn} from "./columns";
 import {Applied, type Sent, useNextVersion} from "./next_version";
+import {KeepOn, findKeepable} from "./offers/keep_on";
+import type {PublishedView} from "./offers/published";
 import type {Edit} from "./requests";
 import {Objections, describeRefusal, isAboutLimit, listObstacles} from "./submit";
 
@@ -24,7 +27,7 @@ type Props = {
   edits: Edit[];
   /** Who gets new roles, unless the user chooses otherwise. */
   ticks?: Ticks;
-  /** It replaces closing the dialog, once the network has the version. */
+  /** It replaces the last steps of the dialog, once the network has the version. */
   onDone?: () => void;
   children: Children;
 };
@@ -33,7 +36,7 @@ export function ChangeSheet({
   basis: {title, collection, source},
   edits,
   ticks,
-  onDone = closeDialog,
+  onDone,
   children,
 }: Props): JSX.Element {
   const description = describeCollection(collection);
@@ -43,16 +46,19 @@ export function ChangeSheet({
   const [sent, setSent] = useState<Sent>();
   const [excess, setExcess] = useState<unknown>();
   const {compiled, error, isLoading, summary, send} = useNextVersion(source, edits, ticks);
+  const keepable = useQuery([], () => findKeepable(compiled), [compiled?.draft?.contract.source]);
+  const [ending, setEnding] = useState<PublishedView[]>([]);
   const [formulas] = useState(listFormulas(collection).join());
   const isApplied = sent?.sourceId === contract.source_id;
   const recalculates = edits[0]?.verb === "compute" && listFormulas(collection).join() !== formulas;
-  const isDone = isApplied && sent.roles.read.length === 0 && !recalculates;
-  useEffect(() => (isDone ? onDone() : undefined), [isDone]);
+  const isDone = isApplied && sent.roles.read.length + ending.length === 0 && !recalculates;
+  useEffect(() => (isDone ? (onDone ?? closeDialog)() : undefined), [isDone]);
   useEffect(() => setExcess(undefined), [compiled]);
   async function submit(): Promise<boolean> {
     setSending(true);
     setExcess(undefined);
     try {
+      if (!onDone) setEnding(await findKeepable(compiled));
       setSent(await send());
     } catch (cause) {
       if (!isAboutLimit(cause)) throw new Error(describeRefusal(cause), {cause});
@@ -73,6 +79,7 @@ export function ChangeSheet({
             <Approval id={waiting} advice={sent ? undefined : t.column.otherWaits} />
           )}
         </div>
+        {isApplied && ending.length > 0 && <KeepOn before={ending} onDone={() => setEnding([])} />}
       </Sheet>
     );
   const changesColumn = edits[0]?.member && edits[0].verb !== "set_certificate";
@@ -96,6 +103,7 @@ export function ChangeSheet({
           errors={[error, excess]}
           advice={compiled?.errors && changesColumn ? t.column.isUsed : t.designer.cannotChange}
         />
+        {!onDone && !!keepable.data?.length && <p>{t.publishing.mayKeepOn}</p>}
         <p class="under" role="status">
           {progress || (others > 0 && t.members.othersApprove(others))}
         </p>

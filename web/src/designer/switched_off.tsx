@@ -9,8 +9,17 @@ import {NodeText} from "../texts/node_text";
 import {Note} from "../ui/basics";
 import {type Compiled, type Edit, compile, requestSource, useAnswer} from "./requests";
 
-export const switchesOff = ({code}: CodedText): boolean =>
-  ["view.switched_off", "form.switched_off", "wording.loses_column"].includes(code);
+const endsOffer = ({code}: CodedText): boolean =>
+  ["view.switched_off", "form.switched_off"].includes(code);
+
+export const switchesOff = (sentence: CodedText): boolean =>
+  endsOffer(sentence) || sentence.code === "wording.loses_column";
+
+/** Returns the names of the views and forms that the version switches off. */
+export const listEndedOffers = (version?: Compiled): string[] =>
+  (version?.draft?.coded_sentences ?? [])
+    .filter(endsOffer)
+    .map(({values: [name]}) => JSON.parse(String(name)));
 
 export const SwitchedOff = ({versions}: {versions: Compiled[]}): JSX.Element => (
   <>

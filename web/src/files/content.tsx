@@ -60,8 +60,10 @@ export function useContent(file: StoredFile, isWanted: boolean): Content {
 
 type Props = {file: StoredFile; bytes: Uint8Array};
 
-export function Picture({file, bytes, fallback}: Props & {fallback?: VNode}): VNode | null {
-  const {name, type} = fileDetails(file)!;
+type PictureProps = {name: string; type: string; bytes: Uint8Array; fallback?: VNode};
+
+/** Requires: `type` is that of a picture. */
+export function PictureOfBytes({name, type, bytes, fallback}: PictureProps): VNode | null {
   const [url, setUrl] = useState<string>();
   useEffect(() => {
     const reader = new FileReader();
@@ -72,6 +74,10 @@ export function Picture({file, bytes, fallback}: Props & {fallback?: VNode}): VN
   if (url === "") return fallback ?? null;
   return url ? <img src={url} alt={name} onError={() => setUrl("")} /> : null;
 }
+
+export const Picture = ({file, ...props}: Props & {fallback?: VNode}): VNode => (
+  <PictureOfBytes {...fileDetails(file)!} {...props} />
+);
 
 function Pdf({file, bytes}: Props): VNode {
   const url = useMemo(

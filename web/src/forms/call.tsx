@@ -31,7 +31,7 @@ import {MemberError, warnOfFormerReaders} from "./revisions";
 import {compareWithStoredKeys, warnOfLookAlikes} from "./typed_keys";
 import {resolveNames} from "./typed_names";
 
-/** Only the receipt has a running number. */
+/** Only the receipt has a running number.  The record must be the last new one of its change. */
 export function describeCreation(
   called: LedgerFunction, collection: string, record: unknown,
 ): Description {
@@ -40,7 +40,7 @@ export function describeCreation(
   const parts = names.map((member) => memberOf(record, member));
   if (number && parts[0] === undefined) return {title: label, link: linkToList(collection),
     describeApplied: (transaction) => describeCreation(called, collection,
-      {...record as object, [names[0]]: listCreatedKeys(transaction).at(0)})};
+      {...record as object, [names[0]]: listCreatedKeys(transaction).at(-1)})};
   const key = parts.join();
   const shown = makeTitle(collection, key, record);
   const title = `${label}: ${[number && showKeyBeside(collection, key, shown), shown]

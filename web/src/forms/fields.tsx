@@ -37,7 +37,8 @@ const Marks = ({draft}: {draft: Draft}) => <>
 
 function hintOf(draft: Draft) {
   const {schema, kind, collection, limits, isHidden, scope, path} = draft;
-  const advice = kind === "string" && collection ? t.forms.search : limits;
+  const advice = kind === "string" && collection ? t.forms.search
+    : !(kind === "string" && draft.type.isFarFromLimits?.(draft.text.value)) && limits;
   const utcOffset = findContract(describeCollection(scope.name).contract)?.utc_offset ?? 0;
   const isToday = findColumn(scope.name, draft.place)?.clock_default === "today";
   const ifEmpty = !isToday ? t.register.hasDefault

@@ -24,10 +24,17 @@ export async function isLeftOut(
   return !listed.includes(key);
 }
 
-/** Says so if the change adds records that the list of the user will not have. */
-export async function warnOfLeftOut(collection: string, change: Change): Promise<void> {
+/**
+ * Says so if the change adds records that the list of the user will not have.  `earlier` counts the
+ * records of other tables that it adds first.
+ */
+export async function warnOfLeftOut(
+  collection: string,
+  change: Change,
+  earlier = 0,
+): Promise<void> {
   if (!readsSomeRows(collection) || !(await change.waitUntilSaved())) return;
-  const created = listCreatedKeys(change.transaction!);
+  const created = listCreatedKeys(change.transaction!).slice(earlier);
   if (created.length === 0) return;
   const listed = new Set(
     await client.keys(collection, readerOptions(collection)).catch(() => created),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds records, members, pages and functions for the search.
 import {sleep} from "jotchain/time";
+import {findReceipt} from "../inbox/receipts";
 import {describeLinks, searchRecords} from "../registers/linked_search";
 import {findTitles, showKey} from "../registers/titles";
 import {listCollections, listSearched, listViews} from "../state/collections";
@@ -55,8 +56,9 @@ export async function findEverything(q: string, signal: AbortSignal): Promise<Re
   const searched = q ? listSearched() : [];
   const requests = searched.map(async ({name, to, label, icon}) =>
     ({title: label, icon, ...await findRecords(name, linkTo(...to), q, signal)}));
-  const groups = await Promise.all(requests);
+  const [receipt, ...groups] = await Promise.all([findReceipt(q, signal), ...requests]);
   // Enter opens the first result, which must be the holder, and not one of her fees.
-  return [...groups.filter(({isDirect}) => isDirect), ...findOthers(q),
+  return [{title: t.navigation.inbox, icon: "import", results: receipt},
+    ...groups.filter(({isDirect}) => isDirect), ...findOthers(q),
     ...groups.filter(({isDirect}) => !isDirect)].filter(({results}) => results.length);
 }

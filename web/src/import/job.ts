@@ -7,7 +7,7 @@ import {Sender, hasCode, poll} from "../bulk/sender";
 import {readSeqUnlessPending} from "../bulk/transactions";
 import {REASON, Reason, findReason} from "../forms/reason";
 import {staySignedIn} from "../state/activity";
-import {type Change, sendInTurn, track} from "../state/changes";
+import {sendInTurn, track} from "../state/changes";
 import {describeMessage} from "../state/errors";
 import {functions} from "../state/network";
 import {t} from "../texts";
@@ -59,7 +59,6 @@ export class Job {
   readonly checkedRows = signal(0);
   /** The number of the user's edits and choices that the node has not checked yet. */
   readonly openEdits = signal(0);
-  readonly lastChange = signal<Change | undefined>(undefined);
   readonly allowed = new Set<Risk>();
   readonly title: string;
 
@@ -261,6 +260,6 @@ export class Job {
   }
 
   #showChange(accepted: Accepted) {
-    this.lastChange.value = track(accepted, {title: this.title});
+    track(accepted, {title: this.title});
   }
 }

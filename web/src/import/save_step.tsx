@@ -28,8 +28,7 @@ function Sending({job}: {job: Job}) {
 function Saved({job}: {job: Job}) {
   const saved = job.rows.value.filter(isChange).length;
   if (saved === 0) return <Note kind="warn" title={t.common.nothingChanged}/>;
-  const isAlone = job.lastChange.value?.state.value === "alone";
-  const state = isAlone ? "alone" : job.phase.value === "final" ? "final" : "saved";
+  const state = job.phase.value === "final" ? "final" : "saved";
   return <Note kind="good" title={t.import.saved(formatNumber(saved))}
     buttons={<Badge state={state}/>}/>;
 }

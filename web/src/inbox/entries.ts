@@ -3,7 +3,6 @@
 import type {InboxEntry, InboxPage} from "jotchain/api";
 import {hasStatus} from "jotchain/errors";
 import {apiPath} from "jotchain/transport";
-import {isRetiredChoice} from "../registers/columns";
 import {type Member, listMembers} from "../registers/members";
 import {scopeOfCollection, zoneOf} from "../registers/scope";
 import {listParts} from "../records/member_value";
@@ -14,6 +13,9 @@ import {formatInstantIn} from "../texts/locale_spelling";
 export type Entry = InboxEntry;
 /** `numbers` has those of all pages. */
 export type Matches = InboxPage;
+export type EntryFile = NonNullable<Entry["files"]>[number];
+/** What the node keeps of an entry that no longer waits. */
+export type ClosedEntry = NonNullable<Matches["closed"]>;
 export const PAGE_SIZE = 50;
 
 /** The times of an entry are in the zone of its register, as its answers are. */
@@ -22,7 +24,10 @@ export function showReceived({collection, received}: Entry): string {
   return formatInstantIn(t.locale, `${minute}:00Z`, zoneOf(collection));
 }
 
-export const showDay = (entry: Entry, event: "received" | "expires"): string =>
+export const showDay = <Event extends "received" | "expires" | "decided">(
+  entry: {collection: string} & Record<NoInfer<Event>, number>,
+  event: Event,
+): string =>
   new Date(entry[event] * 1000).toLocaleDateString(t.locale, {
     dateStyle: "long",
     timeZone: zoneOf(entry.collection),
@@ -37,18 +42,6 @@ export const readEntry = (number: string, signal?: AbortSignal): Promise<Entry |
   client
     .request(apiPath("inbox", "entries", number), {signal})
     .catch((error: unknown) => (hasStatus(error, 404) ? null : Promise.reject(error)));
-
-/** Moves each answer whose choice was retired to `unplaced`. */
-export function withOfferedChoices(entry: Entry): Entry {
-  const [values, unplaced] = [{...entry.values}, {...entry.unplaced}];
-  for (const {name} of listFilled(entry)) {
-    const choice = String(values[name]);
-    if (!isRetiredChoice(entry.collection, name, choice)) continue;
-    unplaced[name] = choice;
-    delete values[name];
-  }
-  return {...entry, values, unplaced};
-}
 
 /** Returns the columns that have one of the values, in the order of the table. */
 export const listFilled = ({collection, values}: Pick<Entry, "collection" | "values">): Member[] =>

@@ -1,42 +1,77 @@
 // SPDX-License-Identifier: Apache-2.0
 // One entry as it was sent, with all that a clerk needs to decide about it.
 import type {VNode} from "preact";
-import {nameGenerated} from "../records/actions";
 import {MemberValue} from "../records/member_value";
-import {collections, findFunction, mayCall} from "../state/network";
+import {singularOf} from "../state/labels";
+import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {navigate} from "../state/router";
 import {isInTerminal} from "../state/session";
 import {t} from "../texts";
-import {labelOfView} from "../texts/format";
+import {labelOf, labelOfView, showDirections} from "../texts/format";
 import {Button, Facts, Heading, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {AcceptSheet, Unplaced} from "./accept_sheet";
-import {type Entry, listFilled, readEntry, showDay, withOfferedChoices} from "./entries";
+import {type Entry, listFilled, readEntry, showDay} from "./entries";
+import {EntryFileCard} from "./entry_files";
 import {LookAlikes} from "./look_alikes";
+import {type Part, listInOrder, splitEntry} from "./parts";
 import {RejectSheet} from "./reject_sheet";
 import {useClaimEnd} from "./claim_end";
+import {type Way, findPickedPart, listWays} from "./ways";
 
 const isRetired = (table: string): boolean => !collections.value.includes(table);
 
-function findObstacle({claimed, collection, withheld}: Entry, action: string): string {
+function findObstacle({claimed, collection, withheld}: Entry, ways: Way[]): string {
   if (claimed) return t.inbox.claimed;
   if (isRetired(collection)) return t.inbox.tableGone;
   if (withheld) return t.inbox.withheld;
-  if (!mayCall(action)) return t.inbox.cannotAdd;
+  if (ways.length === 0) return t.inbox.cannotAdd;
   return isInTerminal() ? t.inbox.notInTerminal : "";
 }
 
-function WaitingEntry({entry}: {entry: Entry}): VNode {
-  const {collection, number} = entry;
+function Answers({number, part, hasTitle}: {number: string; part: Part; hasTitle: boolean}): VNode {
+  const {collection, files, unplaced} = part;
   const isGone = isRetired(collection);
-  const values = isGone ? {...entry.values, ...entry.unplaced} : entry.values;
-  const action = nameGenerated(collection, "create") ?? "";
-  const obstacle = findObstacle(entry, action);
+  const values = isGone ? {...part.values, ...unplaced} : part.values;
+  const attached = Object.fromEntries(files.map((file) => [file.column, file]));
+  return (
+    <>
+      {!isGone && <Unplaced collection={collection} values={unplaced} />}
+      <section>
+        {hasTitle && <h2>{singularOf(collection)}</h2>}
+        <Facts
+          class="members"
+          rows={listFilled({collection, values: {...values, ...attached}}).map((member) => [
+            member.label,
+            Object.hasOwn(attached, member.name) ? (
+              <EntryFileCard number={number} file={attached[member.name]} />
+            ) : (
+              <MemberValue member={member} value={values[member.name]} isPlain />
+            ),
+          ])}
+        />
+      </section>
+    </>
+  );
+}
+
+function WaitingEntry({entry}: {entry: Entry}): VNode {
+  const {collection, declaration, number} = entry;
+  const parts = splitEntry(entry);
+  const ways = listWays(parts);
+  const obstacle = findObstacle(entry, ways);
   useClaimEnd([entry]);
-  const accept = (): void =>
-    showDialog(<AcceptSheet entry={entry} called={findFunction(action)!} />);
+  const accept = (way: Way, key = ""): void =>
+    showDialog(<AcceptSheet entry={entry} first={{way, key}} />);
+  const listButtons = (part: Part): [string, (key: string) => void][] =>
+    ways
+      .filter((way) => !obstacle && findPickedPart(parts, way) === part)
+      .map((way) => [
+        way === "use_linked" ? t.inbox.use : t.forms.correct,
+        (key) => accept(way, key),
+      ]);
   const reject = (): void =>
     showDialog(<RejectSheet numbers={[number]} onDone={() => navigate("#inbox")} />);
   return (
@@ -47,7 +82,7 @@ function WaitingEntry({entry}: {entry: Entry}): VNode {
         under={t.inbox.period(showDay(entry, "received"), showDay(entry, "expires"))}
       >
         {!obstacle && (
-          <Button class="main" icon="check" onClick={accept}>
+          <Button class="main" icon="check" onClick={() => accept(ways[0])}>
             {t.inbox.accept}…
           </Button>
         )}
@@ -58,17 +93,26 @@ function WaitingEntry({entry}: {entry: Entry}): VNode {
         )}
       </Heading>
       {obstacle && <Note kind="lock" title={obstacle} />}
-      {!isGone && <Unplaced collection={collection} values={entry.unplaced} />}
-      <section>
-        <Facts
-          class="members"
-          rows={listFilled({collection, values}).map((member) => [
-            member.label,
-            <MemberValue member={member} value={values[member.name]} isPlain />,
-          ])}
-        />
-      </section>
-      {action && !isGone && !entry.withheld && <LookAlikes entry={entry} />}
+      {listInOrder(parts).map((part, at) => (
+        <Answers key={at} number={number} part={part} hasTitle={!!parts.linked} />
+      ))}
+      {declaration && (
+        <Note kind="good" title={t.inbox.declared}>
+          <bdi>{showDirections(declaration)}</bdi>
+        </Note>
+      )}
+      {!isRetired(collection) &&
+        !entry.withheld &&
+        listInOrder(parts)
+          .filter((part) => !isRetired(part.collection))
+          .map((part, at) => (
+            <LookAlikes
+              key={`${at}/${part.collection}`}
+              part={part}
+              title={t.inbox.lookAlikes + (parts.linked ? `: ${labelOf(part.collection)}` : "")}
+              buttons={listButtons(part)}
+            />
+          ))}
     </>
   );
 }
@@ -79,7 +123,7 @@ export function EntryPage({number}: {number: string}): VNode {
     <Loaded query={query}>
       {(entry) =>
         entry ? (
-          <WaitingEntry entry={withOfferedChoices(entry)} />
+          <WaitingEntry entry={entry} />
         ) : (
           <Heading
             title={t.inbox.gone}

@@ -11,8 +11,9 @@ import {VALUES_ONLY, listRecords} from "../state/records";
 import {linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {formatList} from "../texts/format";
+import {Button} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
-import {type Entry, listFilled} from "./entries";
+import {listFilled} from "./entries";
 import {
   type Answer,
   type Candidate,
@@ -20,6 +21,7 @@ import {
   planSearches,
   rankLookAlikes,
 } from "./likeness";
+import type {Part} from "./parts";
 
 const SEARCHED_TEXT = /^(?=.*[\p{L}\p{N}]).{1,100}$/u;
 
@@ -30,22 +32,22 @@ function findKind({name, schema, scope}: Member): Answer["kind"] | undefined {
   return listTitleMembers(scope.name).some((one) => one.name === name) ? "title" : "text";
 }
 
-const listAnswers = (entry: Entry): Answer[] =>
-  listFilled(entry)
+const listAnswers = (part: Part): Answer[] =>
+  listFilled(part)
     .filter(isReadable)
     .flatMap((member) => {
       const {name, label} = member;
       const kind = findKind(member);
-      const text = String(entry.values[name]);
+      const text = String(part.values[name]);
       return kind && SEARCHED_TEXT.test(text) ? {name, label, kind, text} : [];
     });
 
 async function findLookAlikes(
-  entry: Entry,
+  part: Part,
   signal: AbortSignal,
 ): Promise<(LookAlike & {title: string})[]> {
-  const {collection} = entry;
-  const answers = listAnswers(entry);
+  const {collection} = part;
+  const answers = listAnswers(part);
   const found = new Map<string, Candidate>();
   for (const search of planSearches(answers)) {
     const options = {...VALUES_ONLY, ...search, signal};
@@ -61,31 +63,40 @@ async function findLookAlikes(
   return best.map((one, index) => ({...one, title: titles[index]}));
 }
 
-export function LookAlikes({entry}: {entry: Entry}): VNode {
-  const query = useQuery([entry.collection], (signal) => findLookAlikes(entry, signal), [
-    entry.number,
-  ]);
+type Props = {
+  part: Part;
+  title: string;
+  /** The label and the task of each button beside a record.  The task gets its key. */
+  buttons: [string, (key: string) => void][];
+};
+
+export function LookAlikes({part, title: heading, buttons}: Props): VNode {
+  const query = useQuery([part.collection], (signal) => findLookAlikes(part, signal));
   return (
     <section>
-      <h2>{t.inbox.lookAlikes}</h2>
+      <h2>{heading}</h2>
       <Loaded query={query}>
         {(all) =>
           all.length === 0 ? (
             <p class="under">{t.inbox.noLookAlikes}</p>
           ) : (
-            <>
-              <p class="under">{t.inbox.ifSame}</p>
-              <ul class="names">
-                {all.map(({row, title, labels}) => (
-                  <li key={row.key}>
-                    <a href={linkToRecord(entry.collection, row.key)}>
+            <ul class="names similar">
+              {all.map(({row, title, labels}) => (
+                <li key={row.key}>
+                  <span>
+                    <a href={linkToRecord(part.collection, row.key)}>
                       <bdi>{title}</bdi>
                     </a>{" "}
                     · {t.inbox.similarIn(formatList(labels))}
-                  </li>
-                ))}
-              </ul>
-            </>
+                  </span>
+                  {buttons.map(([label, run]) => (
+                    <Button key={label} label={`${label}: ${title}`} onClick={() => run(row.key)}>
+                      {label}…
+                    </Button>
+                  ))}
+                </li>
+              ))}
+            </ul>
           )
         }
       </Loaded>

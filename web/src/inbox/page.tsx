@@ -11,12 +11,13 @@ import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
 import "../texts/en_inbox";
 import {formatNumber, labelOf, labelOfView, showDirections} from "../texts/format";
-import {Button, Empty, Heading, Note} from "../ui/basics";
+import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
 import {type Column, Pager, SearchField, Table} from "../ui/table";
 import {Loaded} from "../widgets/loaded";
 import {showDialog} from "../widgets/sheet";
 import {useClaimEnd} from "./claim_end";
 import {
+  type ClosedEntry,
   type Entry,
   type Matches,
   PAGE_SIZE,
@@ -26,6 +27,7 @@ import {
   showReceived,
 } from "./entries";
 import {EntryPage} from "./entry_page";
+import {describeOutcome, findAccepted} from "./receipts";
 import {RejectSheet} from "./reject_sheet";
 
 const TYPING_PAUSE_SECONDS = 0.2;
@@ -34,9 +36,12 @@ const SUMMARY_CHARACTERS = 100;
 
 function summarise(entry: Entry): string {
   if (entry.withheld) return t.inbox.withheld;
-  const texts = listFilled(entry)
-    .slice(0, SUMMARY_VALUES)
-    .map((member) => showValue(member, entry.values[member.name]));
+  const texts = [entry.linked ?? [], entry]
+    .flat()
+    .flatMap((part) =>
+      listFilled(part).map((member) => showValue(member, part.values[member.name])),
+    )
+    .slice(0, SUMMARY_VALUES);
   return showDirections([...texts.join(" · ")].slice(0, SUMMARY_CHARACTERS).join(""));
 }
 
@@ -85,6 +90,28 @@ function EntryTable({entries, numbers}: Matches): VNode {
   );
 }
 
+function Outcome({closed}: {closed: ClosedEntry}): VNode {
+  const records = useQuery([], (signal) => findAccepted(closed, signal), [closed.number]);
+  return (
+    <section>
+      <h2>{`${labelOfView(closed.form)}: ${closed.number}`}</h2>
+      <p>{describeOutcome(closed)}</p>
+      <Loaded query={records}>
+        {(all) => (
+          <Facts
+            rows={all.map(({title, detail, link}) => [
+              detail,
+              <a href={link}>
+                <bdi>{title}</bdi>
+              </a>,
+            ])}
+          />
+        )}
+      </Loaded>
+    </section>
+  );
+}
+
 function EntryList({collection}: {collection: string}): VNode {
   const [{search, offset}, setPlace] = useState({search: "", offset: 0});
   const query = useQuery(
@@ -121,7 +148,9 @@ function EntryList({collection}: {collection: string}): VNode {
       </div>
       <Loaded query={query}>
         {(matches) =>
-          matches.numbers.length === 0 ? (
+          matches.closed ? (
+            <Outcome closed={matches.closed} />
+          ) : matches.numbers.length === 0 ? (
             <Empty icon="import" title={search ? t.inbox.noMatch : t.inbox.empty}>
               {t.inbox.whoSees}
             </Empty>

@@ -4,7 +4,7 @@ import type {VNode} from "preact";
 import {listInputs} from "../registers/derived";
 import type {Member} from "../registers/members";
 import {listPathSteps} from "../registers/paths";
-import {type PublishedView, usePublished} from "../sharing/published";
+import {type PublishedView, usePublished} from "../designer/offers/published";
 import {t} from "../texts";
 import {formatList, labelOfView} from "../texts/format";
 import {Note} from "../ui/basics";

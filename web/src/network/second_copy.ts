@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import {useEffect, useState} from "preact/hooks";
-import {changes} from "../state/changes";
+import {hasLoneChanges} from "../state/changes";
 import {looksAfterNode, status} from "../state/network";
 
 /** Each new value lacks a copy for a moment, which is no reason to alarm colleagues. */
@@ -19,6 +19,6 @@ export function useValuesWithoutCopy(): number {
     const timer = setTimeout(setLasted, COPY_DELAY_MS, true);
     return () => clearTimeout(timer);
   }, [count > 0]);
-  const isOwn = changes.value.some(({state}) => state.value === "alone");
+  const isOwn = hasLoneChanges();
   return looksAfterNode() && (hasLasted || isOwn || connected === 0) ? count : 0;
 }

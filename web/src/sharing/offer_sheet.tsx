@@ -13,7 +13,7 @@ import "../texts/en_sharing";
 import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {Sheet, closeDialog, showDialog} from "../widgets/sheet";
-import {linkToPreview} from "./published";
+import {linkToPreview} from "../designer/offers/published";
 
 type ColumnsProps = {
   columns: {name: string; label: string; isPrivate: boolean}[];

@@ -11,7 +11,7 @@ import {Button, Note} from "../ui/basics";
 import {isServiceAccount} from "../widgets/held_keys";
 import {needsConfirmation, useAccounts} from "./accounts";
 import {listDeclaredForms} from "./declared_forms";
-import {isUnavailable, linkToPreview, listOffers, usePublished} from "./published";
+import {isUnavailable, linkToPreview, listOffers, usePublished} from "../designer/offers/published";
 
 function UnpublishedViews(): JSX.Element {
   const words = t.publishing;

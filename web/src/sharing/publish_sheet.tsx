@@ -21,7 +21,7 @@ import {labelOf, labelOfView} from "../texts/format";
 import {cleanText} from "../texts/unicode";
 import {Note} from "../ui/basics";
 import {OfferSheet, OfferedColumns, showOfferSheet} from "./offer_sheet";
-import {isPictureColumn} from "./pictures";
+import {isPictureColumn} from "../designer/offers/pictures";
 
 /** The list as the user has arranged it. */
 type Start = Omit<ViewProposal, "name" | "group"> & {hasSearch?: boolean};

@@ -19,9 +19,9 @@ import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
 import {Menu} from "../ui/menu";
 import {Loaded} from "../widgets/loaded";
 import {CopyField} from "./copy_field";
-import {FormPreview} from "./form_preview";
+import {FormPreview} from "../designer/offers/form_preview";
 import {showFormRemoval, showFormSheet} from "./form_sheet";
-import {Preview} from "./preview";
+import {Preview} from "../designer/offers/preview";
 import {showColumnsOf, showWithdrawal} from "./publish_sheet";
 import {
   type PublishedView,
@@ -31,7 +31,7 @@ import {
   listOffers,
   switchView,
   usePublished,
-} from "./published";
+} from "../designer/offers/published";
 
 const PILLS = {on: "good", off: undefined, outdated: "warn", unavailable: "warn"};
 

@@ -2,7 +2,7 @@
 import {effect, signal} from "@preact/signals";
 import {SearchButton} from "../home/search";
 import {handlesCertificates, isOwnView, listOwnTables} from "../registers/own_tables";
-import {type ChangeState, changes} from "../state/changes";
+import {type ChangeState, changes, hasLoneChanges} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {describeAction, hasDeclaredRights} from "../state/descriptions";
 import {
@@ -63,8 +63,9 @@ function Account() {
     <Link {...pageLink("settings", "settings")}/>
     <Link to={["sign-in"]} icon="lock" label={t.common.signIn}/>
   </>;
-  const states: ChangeState[] = ["refused", "waiting", "alone", "saved"];
-  const worst = states.find((state) => changes.value.some((one) => one.state.value === state));
+  const states: ChangeState[] = ["refused", "waiting", "saved"];
+  const worst = states.find((state) => changes.value.some((one) => one.state.value === state)) ??
+    (route.value[0] === "home" && hasLoneChanges() ? "alone" : undefined);
   return <>
     <a href="#changes">
       <Badge state={worst ?? "final"}>

@@ -18,7 +18,7 @@ import {acceptsReaders} from "./readers";
 import {client, isInTerminal, walletId} from "./session";
 
 /** A clerk reads "Saved" for `final`, and "Saved, not final yet" for `saved`. */
-export type ChangeState = "waiting" | "saved" | "alone" | "final" | "refused";
+export type ChangeState = "waiting" | "saved" | "final" | "refused";
 export type Description = {
   /** What was done, for "Your changes". */
   title: string;
@@ -91,6 +91,8 @@ export class Change {
   readonly wallet = walletId.value;
   readonly time = Date.now() / 1000;
   readonly state = signal<ChangeState>("waiting");
+  /** It is saved, but only this node has its private values, and the user can make a backup. */
+  readonly isAlone = signal(false);
   /** Explains the state, for example why the change was refused. */
   readonly note = signal("");
   readonly accepted = signal<Accepted | undefined>(undefined);
@@ -176,7 +178,7 @@ export class Change {
     const timer = setTimeout(() => {
       if (!this.transaction?.final) this.note.value = t.changes.slow;
     }, SLOW_MS);
-    await waitUntil(() => !this.isOpen);
+    await waitUntil(() => !this.isOpen && !this.isAlone.value);
     clearTimeout(timer);
     stop();
   }
@@ -187,23 +189,24 @@ export class Change {
 
   #update(transaction: Transaction) {
     const {id, status, shared, failure, reason} = this.transaction = transaction;
-    const outcome = decideOutcome(transaction);
-    if (outcome === "lost" || outcome === "refused")
+    const state = decideOutcome(transaction);
+    if (state === "lost" || state === "refused")
       return this.#refuse(describeMessage(failure?.message ?? reason ?? t.states.refused));
-    if (outcome !== "waiting")
+    if (state !== "waiting")
       this.description = this.#describeApplied?.(transaction) ?? this.description;
     // No event says that a second node has received the block.
     if (status === "in_block" && !shared) setTimeout(notify, 500, [id]);
-    const isAlone = transaction.private === "only_here" && looksAfterNode();
-    const state = outcome !== "waiting" && isAlone ? "alone" : outcome;
+    this.isAlone.value =
+      state !== "waiting" && transaction.private === "only_here" && looksAfterNode();
     if (state !== this.state.value && !this.accepted.value?.proposed)
       this.note.value = state === "waiting" ? t.changes.again : "";
-    if (state !== "waiting" && state !== "final") this.isFinalAtOnce = false;
+    if (state === "saved") this.isFinalAtOnce = false;
     this.state.value = state;
   }
 
   #refuse(reason: string) {
     this.note.value = reason;
+    this.isAlone.value = false;
     this.state.value = "refused";
   }
 }
@@ -225,6 +228,8 @@ export const changes = computed(() => all.value.filter(({wallet}) => wallet === 
 const isUnsent = (change: Change) => change.isOpen && !change.accepted.value;
 export const hasUnsentChanges = computed(() => all.value.some(isUnsent));
 export const hasOpenChanges = computed(() => changes.value.some((change) => change.isOpen));
+
+export const hasLoneChanges = () => changes.value.some((change) => change.isAlone.value);
 
 export const findChange = (collection: string, key: string) => changes.value.find(({description}) =>
   description.records?.some((record) => record.collection === collection && record.key === key));

@@ -375,7 +375,7 @@ const texts: DesignerTexts = {
       no_label: "Geben Sie einen Namen an.",
       form_taken: "Ein Formular heißt schon so. Wählen Sie einen anderen Namen.",
       bad_form:
-        "Ein Formular braucht einen Titel mit Buchstaben und 1 bis 32 Spalten. Die Einleitung kann 2.000 Zeichen haben.",
+        "Ein Formular braucht einen Titel mit Buchstaben und 1 bis 32 Spalten, davon höchstens drei Dateien. Die Einleitung kann 2.000 Zeichen haben, die Stelle 200 und die Erklärung 1.000.",
       view_taken: "Eine andere Ansicht heißt schon so. Wählen Sie einen anderen Namen.",
       bad_condition: "Vervollständigen Sie jede Bedingung.",
       private_condition: "Eine Prüfung kann nur öffentliche Spalten verwenden.",

@@ -65,8 +65,34 @@ const texts: InboxTexts = {
       "Die Tabelle wurde geändert, und diese Angaben passen nicht mehr. Sie werden nur gespeichert, wenn Sie sie selbst eintragen.",
     lookAlikes: "Ähnliche Einträge",
     noLookAlikes: "Unter den Einträgen, die Sie lesen dürfen, wurde keiner gefunden.",
-    ifSame:
-      "Betrifft die Einsendung einen dieser Einträge, können Sie ihn korrigieren und die Einsendung ablehnen.",
+    use: "Verwenden",
+    declared: "Diese Erklärung wurde beim Absenden angekreuzt:",
+    fileIncomplete: "Die Datei ist nicht vollständig angekommen. Versuchen Sie es noch einmal.",
+    acceptAs: "Was wird aus der Einsendung?",
+    ways: {
+      add: (own) => `${own} neu anlegen`,
+      addBoth: (own, linked) => `${own} und ${linked} neu anlegen`,
+      use: (own, linked) => `${own} neu anlegen, ${linked} ist schon vorhanden`,
+      correct: (table) => `Nur korrigieren: ${table}`,
+    },
+    newRecord: (table) => `${table} (neu)`,
+    pickRecord: "Wählen Sie den vorhandenen Eintrag aus den Vorschlägen.",
+    tickToTake:
+      "Kreuzen Sie die Angaben an, die dieser Eintrag erhält. Die übrigen werden mit der Einsendung gelöscht.",
+    noDifferences: "Dieser Eintrag hat alle diese Angaben schon.",
+    cannotTake: "(Diese Spalte können Sie nicht ändern.)",
+    notTaken: (table) =>
+      `Die Angaben unter „${table}“ werden nicht gespeichert, sondern mit der Einsendung gelöscht.`,
+    nothingTicked:
+      "Kreuzen Sie mindestens eine Angabe an. Gibt es nichts zu korrigieren, lehnen Sie die Einsendung ab.",
+    tryAgain:
+      "Jemand anderes hat gerade einen Eintrag gespeichert. Wählen Sie noch einmal „Annehmen“.",
+    waitsSince: (received) => `Sie wartet seit dem ${received}.`,
+    outcomes: {
+      accepted: (received, day) => `Eingegangen am ${received}, angenommen am ${day}.`,
+      rejected: (received, day) => `Eingegangen am ${received}, abgelehnt am ${day}.`,
+      expired: (received, day) => `Eingegangen am ${received}, verfallen am ${day}.`,
+    },
     similarIn: (columns) => `passt zu ${columns}`,
     public: (columns) => `Wird öffentlich: ${columns}.`,
     publicEffect: "Alle Teilnehmenden können das lesen, und niemand kann es löschen.",

@@ -82,8 +82,13 @@ const texts: SharingTexts = {
     name: "Titel des Formulars",
     usualName: "Antrag",
     introduction: "Einleitung",
+    office: "Stelle, die es erhält (freiwillig)",
+    declaration: "Erklärung, die beim Absenden anzukreuzen ist (freiwillig)",
+    reference: "Auch einen verknüpften Eintrag ausfüllen",
+    noReference: "Nein",
+    file: "Eine Datei",
     columnsHint:
-      "Kreuzen Sie mindestens eine an. Nach Dateien, Verweisen, Personen und berechneten Werten kann ein Formular nicht fragen. Was sonst fehlt, wird beim Annehmen ergänzt. Für ein Pflichtfeld wählen Sie in der Tabelle im Menü seiner Spalte „Pflichtangabe“.",
+      "Kreuzen Sie mindestens eine an. Ein Formular kann nach drei Dateien fragen, aber nicht nach Personen oder berechneten Werten. Was sonst fehlt, wird beim Annehmen ergänzt. Für ein Pflichtfeld wählen Sie in der Tabelle im Menü seiner Spalte „Pflichtangabe“.",
     isDeclared: "Dieses Formular ist schon so eingerichtet.",
     change: "Formular ändern",
     remove: "Formular entfernen",
@@ -104,6 +109,11 @@ const texts: SharingTexts = {
       "Dazu öffnet ein Admin die Tabelle und wählt Mehr, dann „Veröffentlichen“ oder „Formular für Außenstehende“.",
     showAll: "Alle Ansichten und Formulare",
     needsVersion3: "Zum Veröffentlichen braucht das Netzwerk die Protokollversion 3.",
+    mayKeepOn:
+      "Danach zeigt dieser Dialog, was Außenstehende sehen werden, und Sie können es eingeschaltet lassen.",
+    hasEnded: (name) =>
+      `Die Änderung hat „${name}“ ausgeschaltet. Prüfen Sie die Vorschau, und lassen Sie es eingeschaltet, wenn sie stimmt.`,
+    keepOn: "Eingeschaltet lassen",
     notYet: "Dieser Schritt veröffentlicht noch nichts.",
     previewFirst:
       "Danach zeigt eine Vorschau, was Außenstehende sehen werden. Erst dort wird eingeschaltet.",

@@ -353,7 +353,7 @@ const texts = {
       no_label: "Give it a name.",
       form_taken: "A form has this name. Choose another name.",
       bad_form:
-        "A form needs a title with letters and 1 to 32 columns. Its introduction can have 2,000 characters.",
+        "A form needs a title with letters and 1 to 32 columns, of which three can be files. Its introduction can have 2,000 characters, its office 200, and its declaration 1,000.",
       view_taken: "Another view has this name. Choose another name.",
       bad_condition: "Complete each condition.",
       private_condition: "A check can use only public columns.",

@@ -64,8 +64,34 @@ const texts = {
       "The table has changed, and these answers no longer fit. They are saved only if you enter them yourself.",
     lookAlikes: "Similar records",
     noLookAlikes: "None was found among the records that you may read.",
-    ifSame:
-      "If the entry is about one of these records, you can correct that record and reject the entry.",
+    use: "Use",
+    declared: "The sender has ticked this declaration:",
+    fileIncomplete: "The file has not arrived completely. Try again.",
+    acceptAs: "What does the entry become?",
+    ways: {
+      add: (own: string): string => `A new ${own}`,
+      addBoth: (own: string, linked: string): string => `A new ${own} and a new ${linked}`,
+      use: (own: string, linked: string): string => `A new ${own} for a present ${linked}`,
+      correct: (table: string): string => `Only a correction of a present ${table}`,
+    },
+    newRecord: (table: string): string => `${table} (new)`,
+    pickRecord: "Choose the present record from the suggestions.",
+    tickToTake: "Tick the answers that this record gets. The others are deleted with the entry.",
+    noDifferences: "This record has all these answers already.",
+    cannotTake: "(You cannot change this column.)",
+    notTaken: (table: string): string =>
+      `The answers under “${table}” are not saved. They are deleted with the entry.`,
+    nothingTicked: "Tick at least one answer. If there is nothing to correct, reject the entry.",
+    tryAgain: "Somebody else has just saved a record. Choose Accept again.",
+    waitsSince: (received: string): string => `It has waited since ${received}.`,
+    outcomes: {
+      accepted: (received: string, day: string): string =>
+        `Received on ${received}, accepted on ${day}.`,
+      rejected: (received: string, day: string): string =>
+        `Received on ${received}, rejected on ${day}.`,
+      expired: (received: string, day: string): string =>
+        `Received on ${received}, expired on ${day}.`,
+    },
     similarIn: (columns: string): string => `matches ${columns}`,
     public: (columns: string): string => `Becomes public: ${columns}.`,
     publicEffect: "All participants can read that, and nobody can erase it.",

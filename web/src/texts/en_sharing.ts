@@ -78,8 +78,13 @@ const texts = {
     name: "Title of the form",
     usualName: "Application",
     introduction: "Introduction",
+    office: "Office that receives it (optional)",
+    declaration: "Declaration that the sender must tick (optional)",
+    reference: "Also fill a linked record",
+    noReference: "No",
+    file: "A file",
     columnsHint:
-      "Tick at least one. A form cannot ask for files, references, people or computed values. A clerk adds what else a record needs. To make a field required, choose “Required” in the menu of its column in the table.",
+      "Tick at least one. A form can ask for three files, but not for people or computed values. A clerk adds what else a record needs. To make a field required, choose “Required” in the menu of its column in the table.",
     isDeclared: "This form is set up like this already.",
     change: "Change the form",
     remove: "Remove the form",
@@ -98,6 +103,10 @@ const texts = {
     noneAdvice: "An admin opens a table and chooses More, and “Publish” or “Form for outsiders”.",
     showAll: "All views and forms",
     needsVersion3: "Publishing needs protocol version 3.",
+    mayKeepOn: "Next, this dialog shows what strangers will see, and you can keep it on.",
+    hasEnded: (name: string): string =>
+      `The change has switched “${name}” off. Look at it, and keep it on if it is right.`,
+    keepOn: "Keep it on",
     notYet: "This step publishes nothing yet.",
     previewFirst:
       "Next comes a preview of what strangers will see, with the button that switches it on.",

@@ -8,7 +8,10 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatList, showDirections} from "../texts/format";
 
-export const Badge = ({state, children}: {state: ChangeState; children?: Children}) =>
+/** Only Home, where the user can make a backup, shows `alone`. */
+type BadgeState = ChangeState | "alone";
+
+export const Badge = ({state, children}: {state: BadgeState; children?: Children}) =>
   <span class="state" data-state={state}><i aria-hidden="true"/>{children ?? t.states[state]}</span>;
 
 /** What is final has no badge.  With a leader, the badge appears only when finality is late. */

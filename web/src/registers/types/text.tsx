@@ -8,7 +8,11 @@ import {
   describeLength,
   findLengthFault,
   makeAttributes,
+  rangeOf,
 } from "./value_type";
+
+/** A field states its greatest length once its text has this share of it. */
+const NEAR_LIMIT = 0.8;
 
 const Area = (props: InputProps): VNode => <textarea {...makeAttributes(props)} rows={3} />;
 /** A single line would drop the line breaks of a stored text. */
@@ -18,10 +22,12 @@ const Line = (props: InputProps): VNode =>
 /** `mayBeLong` gives several lines to the field of a text that is not declared as `text`. */
 export function makeTextType(schema: Schema, mayBeLong: boolean): ValueType {
   const isProse = schema.format === "text";
+  const [min = 0, max = Infinity] = rangeOf(schema);
   return {
     isText: true,
     read: (text) => text,
     describeLimits: () => describeLength(schema, t.forms.characters),
+    isFarFromLimits: (text) => min <= 1 && [...text].length < Math.floor(NEAR_LIMIT * max),
     findFault: (value, label, limits) => findLengthFault(schema, value, label, limits),
     Input: isProse || mayBeLong ? Area : Line,
     ...(isProse ? {cellClass: "prose"} : {condition: "oneOf"}),

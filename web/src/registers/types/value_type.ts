@@ -28,6 +28,8 @@ export type ValueType = {
   read: (text: string) => unknown;
   /** The values that it allows, in words: "up to 32 characters". */
   describeLimits: () => string;
+  /** Whether a field with this text need not state its limits. */
+  isFarFromLimits?: (text: string) => boolean;
   /** Returns a sentence or "".  `limits` is the result of `describeLimits`. */
   findFault: (value: unknown, label: string, limits: string) => string;
   Input: ComponentType<InputProps>;

@@ -5,14 +5,14 @@ import {apiPath} from "jotchain/transport";
 import type {With} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
 import {useState} from "preact/hooks";
-import {reportFailure} from "../records/failure";
-import {useQuery} from "../state/query";
-import {client} from "../state/session";
-import {language, t} from "../texts";
-import {formatNumber} from "../texts/format";
-import {Button, Note} from "../ui/basics";
-import {type Column, Pager, Table} from "../ui/table";
-import {Loaded} from "../widgets/loaded";
+import {reportFailure} from "../../records/failure";
+import {useQuery} from "../../state/query";
+import {client} from "../../state/session";
+import {language, t} from "../../texts";
+import {formatNumber} from "../../texts/format";
+import {Button, Note} from "../../ui/basics";
+import {type Column, Pager, Table} from "../../ui/table";
+import {Loaded} from "../../widgets/loaded";
 import {isPictureColumn} from "./pictures";
 import {type PublishedView, switchView} from "./published";
 
@@ -39,20 +39,22 @@ const Cells = ({
   />
 );
 
+/** `action` replaces the label of the button that switches it on. */
+export type PreviewProps = {item: PublishedView; action?: string};
 /** `version` is the one that the preview shows. */
-type SwitchProps = {item: PublishedView; version: number; title: string; children: Children};
+type SwitchProps = PreviewProps & {version: number; title: string; children: Children};
 
-export function SwitchOn({item, version, title, children}: SwitchProps): JSX.Element {
-  const words = t.publishing;
+export function SwitchOn(props: SwitchProps): JSX.Element {
+  const {item, action = t.publishing.switchOn, version, title, children} = props;
   const run = (): Promise<unknown> =>
-    switchView({...item, version}, true).catch(reportFailure(words.switchOn));
+    switchView({...item, version}, true).catch(reportFailure(action));
   return (
     <Note
       kind="warn"
       title={title}
       buttons={
         <Button class="main" onClick={run}>
-          {words.switchOn}
+          {action}
         </Button>
       }
     >
@@ -61,7 +63,7 @@ export function SwitchOn({item, version, title, children}: SwitchProps): JSX.Ele
   );
 }
 
-export function Preview({item}: {item: PublishedView}): JSX.Element {
+export function Preview({item, action}: PreviewProps): JSX.Element {
   const {collection, view, version, state} = item;
   const [offset, setOffset] = useState(0);
   const query = {page: offset / PAGE_ROWS + 1, limit: PAGE_ROWS, lang: language.value};
@@ -79,6 +81,7 @@ export function Preview({item}: {item: PublishedView}): JSX.Element {
             {state !== "on" && (
               <SwitchOn
                 item={item}
+                action={action}
                 version={page.version}
                 title={t.publishing.willSee(page.total, formatNumber(page.total))}
               >
