@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Makes the one transaction that accepts an entry.
 import {RefusedError, hasStatus} from "jotchain/errors";
-import {listCreatedKeys} from "jotchain/outcome";
 import type {Action} from "jotchain/types";
 import {describeCreation} from "../forms/call";
 import {warnOfLeftOut} from "../forms/left_out";
@@ -69,10 +68,10 @@ const submit = (write: Write, next: (action: Action) => Promise<unknown>): Promi
  * takes a running number first, the transaction is refused, and refers to no wrong record.
  */
 async function tryLinked(write: Write, action: Action): Promise<[string, Action]> {
-  const {failure, events} = await client.dryRun(action);
+  const {failure, changes = []} = await client.dryRun(action);
   if (failure) throw new RefusedError(failure);
   if (write instanceof Correction) return [write.record.key, action];
-  const [key] = listCreatedKeys({receipt: {events}});
+  const {key} = changes.find(({collection}) => collection === write.collection)!;
   if (!isNumbered(write.collection)) return [key, action];
   const [name] = describeCollection(write.collection).key;
   const isInteger = write.call.draft.find(["record", name])?.kind === "integer";
