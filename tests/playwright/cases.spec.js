@@ -9,7 +9,6 @@ import {openTable, takePicture} from "./grid.js";
 import {fillEntry, openEntry} from "./inbox_steps.js";
 import {
   declareForm,
-  findField,
   openAsStranger,
   readEntryNumber,
   sendForm,
@@ -24,6 +23,7 @@ collection holders title "{name}", keep history {
     phone?: private string(1..100);
     photo?: private file;
     create, update by clerk;
+    erase by officer;
 }
 collection licences keep history {
     key no: number "L-{000}";
@@ -31,6 +31,7 @@ collection licences keep history {
     trade: string("Taxi", "Stall");
     papers?: private file;
     create, update by clerk with reason;
+    erase by officer;
 }
 `;
 const NAME = "Leyla <b>Quist</b>";
@@ -46,10 +47,13 @@ async function addTables(node) {
   const file = `${node.folder}/club_2.jot`;
   writeFileSync(file, readFileSync(file, "utf8").replace("version 2", "version 3") + TABLES);
   await node.cli("contract", "register", file);
-  const roles = ['give=["reads_holders","reads_licences"]', "take=[]"];
-  await node.cli("submit", "organisation.grant", "organisation=club", ...roles);
+  const roles = {give: ["reads_holders", "reads_licences"], take: []};
   const {wallet} = await node.get("/v1/status");
-  await node.cli("submit", "--final", "staff.set_roles", `wallet=${wallet}`, ...roles);
+  const grants = [
+    {action: "organisation.grant", organisation: "club", ...roles},
+    {action: "staff.set_roles", wallet, ...roles},
+  ];
+  await node.cli("submit", "--final", JSON.stringify(grants));
 }
 
 async function accept(page, number) {
@@ -67,7 +71,7 @@ async function search(page, text) {
 
 test("an application is a case", async ({office, browser, usualRegister: node}) => {
   const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
-  const read = async (table) => (await node.get(`/v1/private/${table}`)).records;
+  const read = async (table) => (await node.get(`/v1/tables/${table}`)).records;
   await addTables(node);
   await declareForm(office, "Licences", {
     title: "Apply",
@@ -88,7 +92,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
   async function apply(answers, files = {}) {
     await stranger.goto(url);
     for (const [label, file] of Object.entries(files))
-      await findField(stranger, label).setInputFiles(file);
+      await stranger.getByLabel(`${label} (PDF`).setInputFiles(file);
     await stranger.getByLabel(DECLARATION).check();
     await sendForm(stranger, {Name: NAME, Trade: "Taxi", ...answers});
     return readEntryNumber(stranger);
@@ -111,14 +115,14 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await checkAccessibility(office, "case_new");
     await accept(office, first);
     expect(await read("holders")).toMatchObject([
-      {key: "1", value: {name: NAME, photo: {secret: {name: "me.png", type: "image/png"}}}},
+      {_key: "1", name: NAME, photo: {secret: {name: "me.png", type: "image/png"}}},
     ]);
     expect(await read("licences")).toMatchObject([
-      {key: "L-001", value: {holder: "1", papers: {size: PAPERS.buffer.length}}},
+      {_key: "L-001", holder: "1", papers: {size: PAPERS.buffer.length}},
     ]);
   });
 
-  await test.step("a present holder gets a second licence, and the ticked answers", async () => {
+  await test.step("an existing holder gets a second licence, and the ticked answers", async () => {
     const number = await apply({Street: "2 Mill Lane", Phone: "555 0100", Trade: "Stall"});
     await openEntry(office, number);
     await expect(main.locator(".similar li")).toHaveText([/Quist.*matches Name/]);
@@ -129,30 +133,48 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await checkAccessibility(office, "case_present");
     await accept(office, number);
     expect(await read("holders")).toMatchObject([
-      {value: {street: "1 Quay Street", phone: "555 0100", photo: {secret: {name: "me.png"}}}},
+      {street: "1 Quay Street", phone: "555 0100", photo: {secret: {name: "me.png"}}},
     ]);
-    expect((await read("licences"))[1]).toMatchObject({value: {holder: "1", trade: "Stall"}});
+    expect((await read("licences"))[1]).toMatchObject({holder: "1", trade: "Stall"});
   });
 
   await test.step("an entry corrects a licence and its holder, and adds nothing", async () => {
     const number = await apply({Street: "3 New Road"}, {Papers: PAPERS});
     await openEntry(office, number);
     await fillEntry(office);
-    await dialog.getByLabel("Only a correction of a present licence").check();
+    await dialog.getByLabel("Only a correction of an existing licence").check();
     await dialog.getByRole("combobox").fill("L-002");
     await expect(dialog.getByLabel("Trade: Stall → Taxi")).toBeVisible();
     await click(dialog, "Accept");
     await expect(dialog).toContainText("Tick at least one answer.");
     await dialog.getByLabel("3 New Road").check();
     await dialog.getByLabel("papers.pdf").check();
-    await dialog.getByLabel("Reason").fill("She has moved");
+    await dialog.getByRole("group", {name: "Licence: L-002"}).getByLabel("Reason").fill("She has moved");
     await takePicture(office, "case_correction");
     await accept(office, number);
-    expect(await read("holders")).toMatchObject([{value: {street: "3 New Road"}}]);
+    expect(await read("holders")).toMatchObject([{street: "3 New Road"}]);
     expect(await read("licences")).toMatchObject([
-      {key: "L-001"},
-      {key: "L-002", value: {trade: "Stall", papers: {secret: {name: "papers.pdf"}}}},
+      {_key: "L-001"},
+      {_key: "L-002", trade: "Stall", papers: {secret: {name: "papers.pdf"}}},
     ]);
+  });
+
+  await test.step("no licence goes to a holder whom a colleague adds meanwhile", async () => {
+    const number = await apply({Name: "Tom Berg"});
+    await openEntry(office, number);
+    await fillEntry(office);
+    async function overtake(route) {
+      const response = await route.fetch();
+      await node.cli("submit", "--final", "create_holder", "name=Ida Fast");
+      await route.fulfill({response});
+    }
+    await office.route("**/v1/dry-run", overtake, {times: 1});
+    await click(dialog, "Accept");
+    await expect(dialog).toContainText("Choose Accept again.");
+    await takePicture(office, "case_race");
+    await accept(office, number);
+    expect((await read("holders"))[2]).toMatchObject({_key: "3", name: "Tom Berg"});
+    expect((await read("licences")).map(({holder}) => holder)).toEqual(["1", "1", "3"]);
   });
 
   await test.step("the number of a receipt finds the records, or the day", async () => {
@@ -161,7 +183,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await click(main, "Reject…");
     await click(dialog, "Reject");
     await office.getByLabel("Search the inbox").fill(number);
-    await expect(main).toContainText("rejected on March 17, 2025");
+    await expect(main).toContainText("rejected on 17 March 2025");
     await expect(main).not.toContainText("Spam");
     await office.getByLabel("Search the inbox").fill(first);
     await expect(main.locator(".facts a")).toHaveText(["L-001", NAME]);
