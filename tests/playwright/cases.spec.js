@@ -149,7 +149,10 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await expect(dialog).toContainText("Tick at least one answer.");
     await dialog.getByLabel("3 New Road").check();
     await dialog.getByLabel("papers.pdf").check();
-    await dialog.getByRole("group", {name: "Licence: L-002"}).getByLabel("Reason").fill("She has moved");
+    await dialog
+      .getByRole("group", {name: "Licence: L-002"})
+      .getByLabel("Reason")
+      .fill("She has moved");
     await takePicture(office, "case_correction");
     await accept(office, number);
     expect(await read("holders")).toMatchObject([{street: "3 New Road"}]);

@@ -36,14 +36,15 @@ function Answers({number, part, hasTitle}: {number: string; part: Part; hasTitle
   const isGone = isRetired(collection);
   const values = isGone ? {...part.values, ...unplaced} : part.values;
   const attached = Object.fromEntries(files.map((file) => [file.column, file]));
+  const filled = listFilled({collection, values: {...values, ...attached}});
   return (
     <>
       {!isGone && <Unplaced collection={collection} values={unplaced} />}
       <section>
-        {hasTitle && <h2>{singularOf(collection)}</h2>}
+        {hasTitle && filled.length > 0 && <h2>{singularOf(collection)}</h2>}
         <Facts
           class="members"
-          rows={listFilled({collection, values: {...values, ...attached}}).map((member) => [
+          rows={filled.map((member) => [
             member.label,
             Object.hasOwn(attached, member.name) ? (
               <EntryFileCard number={number} file={attached[member.name]} />

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An entry has answers for a record of its form's table, and can have some for the record to which
 // that one refers.
-import {isRetiredChoice} from "../registers/columns";
+import {findColumn, isRetiredChoice} from "../registers/columns";
 import {type Entry, type EntryFile, listFilled} from "./entries";
 
 /** The answers for one record.  The `column` of a file is one of this table, if it still exists. */
@@ -20,7 +20,20 @@ function withOfferedChoices<P extends Part>(part: P): P {
   return {...part, values, unplaced};
 }
 
-export function splitEntry({collection, values, unplaced, linked, files = []}: Entry): Parts {
+/** If the reference was removed, no column can take the linked answers. */
+function withPresentReference(entry: Entry): Entry {
+  const {collection, linked, unplaced} = entry;
+  if (!linked || findColumn(collection, linked.reference)?.target === linked.collection)
+    return entry;
+  const answers = Object.entries({...linked.values, ...linked.unplaced}).map(([name, answer]) => [
+    `${linked.reference} ${name}`,
+    answer,
+  ]);
+  return {...entry, linked: undefined, unplaced: {...unplaced, ...Object.fromEntries(answers)}};
+}
+
+export function splitEntry(entry: Entry): Parts {
+  const {collection, values, unplaced, linked, files = []} = withPresentReference(entry);
   const prefix = `${linked?.reference}.`;
   const isLinked = ({column}: EntryFile): boolean => !!linked && column.startsWith(prefix);
   const shorten = (file: EntryFile): EntryFile => ({

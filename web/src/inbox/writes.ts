@@ -6,7 +6,7 @@ import {findMisfit} from "../files/words";
 import {Call} from "../forms/call";
 import type {Draft} from "../forms/draft";
 import {listFurtherReaders} from "../forms/readers";
-import {findUpdate, makeUpdate, withoutRevision} from "../forms/revisions";
+import {findUpdate, makeUpdate, revisionOf, withoutRevision} from "../forms/revisions";
 import {isSame} from "../records/differences";
 import {type Member, listMembers} from "../registers/members";
 import {findTitles} from "../registers/titles";
@@ -77,9 +77,9 @@ export async function readPresent(
   key: string,
   signal: AbortSignal,
 ): Promise<PresentRecord | undefined> {
-  // If the record changes in between, the update has the earlier revision and is refused.
-  const stored = key && (await readRecord(collection, key, {private: false, signal}));
-  const shown = stored && (await readRecord(collection, key, {signal}));
+  // The text may be a name.  Only the first request keeps it out of its address.
+  const shown = key && (await readRecord(collection, key, {signal}));
+  const stored = shown && (await readRecord(collection, key, {private: false, signal}));
   if (!stored || !shown) return undefined;
   const [title] = await findTitles(collection, [shown], signal);
   return {key, title, stored: stored.value, shown: shown.value};
@@ -148,6 +148,7 @@ export class Correction {
     return {
       ...makeUpdate(this.call!.called, stored, edits, {shown}),
       ...this.call!.sharedArguments,
+      revision: revisionOf(shown),
     };
   }
 }
