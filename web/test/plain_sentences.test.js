@@ -47,6 +47,11 @@ test("a sentence has labels, and the text of a user stays as it is", () => {
     );
 });
 
+test("a form's column behind a reference has the labels of both tables", () => {
+  const sentence = say("form.changed", "{}: {} of {}", "Pay", "licence.status_2, fee", "payments");
+  assert.deepEqual(summarise({}, sentence), ["Pay: Licence → Status and Paid of Payments"]);
+});
+
 test("a new label does not disguise a column", () => {
   assert.deepEqual(
     summarise(

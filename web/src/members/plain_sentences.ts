@@ -65,8 +65,10 @@ const MEANINGS: Record<string, Meaning[]> = {
   "rights.first_state": ["table", "column", "value"],
   "rights.no_steps": ["table", "column"],
   "form.changed": ["", "columns", "table"],
+  "form.declaration": ["", "prose"],
   "form.introduction": ["", "prose"],
   "form.new": ["", "columns", "table"],
+  "form.office": ["", "prose"],
   sign_off: ["column", "table"],
   "subject.argument": ["column", "action"],
   "subject.each_value": ["table"],
@@ -191,7 +193,7 @@ export class PlainSentences {
         return formatList(text.split(", ").map((name) => words.table(name)));
       case "column":
       case "columns":
-        return formatList(text.split(", ").map((name) => words.column(table, name)));
+        return formatList(text.split(", ").map((name) => words.linkedColumn(table, name)));
       case "action":
         return t.plain.quote(words.action(text));
       case "expression":

@@ -44,6 +44,11 @@ export class ContractWords {
       .join(": ");
   }
 
+  /** `path` can follow references, as `holder.name` does. */
+  linkedColumn(table: string, path: string): string {
+    return this.#labelSteps(table, path.split(".")).join(" → ");
+  }
+
   choice(table: string, column: string, value: string): string {
     return findChoice(this.#findColumn(table, column), value)?.label || value;
   }

@@ -255,6 +255,8 @@ const texts: NodeSentences = {
   "form.new":
     "Das Formular $1 ist neu: Alle können ohne Anmeldung $2 für $3 einsenden. Die Leitung muss es für einen Knoten einschalten, und jede Einsendung wird angenommen oder abgelehnt.",
   "form.changed": "Das Formular $1 fragt jetzt nach $2 von $3.",
+  "form.office": "Das Formular $1 nennt als Stelle $2.",
+  "form.declaration": "Das Formular $1 verlangt die Erklärung $2.",
   "form.introduction": "Die Einleitung des Formulars $1 lautet $2.",
   "form.no_introduction": "Das Formular $1 hat keine Einleitung mehr.",
   "form.removed": "Das Formular $1 entfällt.",
