@@ -33,11 +33,6 @@ def open_list(label: str, count: int) -> None:
     page.see(f"1–{count} von {count}", ".pages")
 
 
-def see_rows(text: str) -> None:
-    """The network has one node, so a changed record has a badge."""
-    page.wait_until(text, lambda: text in page.text("tbody").replace(" Gespeichert, noch ohne Kopie", ""))
-
-
 def check_file(label: str, count: int, file: object) -> None:
     open_list(label, count)
     page.click("Import")
@@ -69,7 +64,7 @@ def correct_private_column_of_several_records() -> None:
     page.fill("Abteilung", "Halle 2")
     page.check_accessibility("week_bulk")
     confirm("Speichern")
-    see_rows("1059 Jörg Weiß Halle 2 a 1060 Eva Lind Halle 2 b 1061 Tom Berg Versand c")
+    page.see("1059 Jörg Weiß Halle 2 a 1060 Eva Lind Halle 2 b 1061 Tom Berg Versand c", "tbody")
     assert "Halle" not in str(node.records("personal"))
 
 
@@ -96,7 +91,7 @@ def import_newer_workbook() -> None:
     page.click("2 Zeilen speichern")
     page.see("2 Zeilen sind gespeichert.")
     open_list("Nachweise", 4)
-    see_rows("1059 Jörg Weiß STAP 25.01.2029 45,50 1060 Eva Lind KRAN 01.03.2029 130,00")
+    page.see("1059 Jörg Weiß STAP 25.01.2029 45,50 1060 Eva Lind KRAN 01.03.2029 130,00", "tbody")
 
 
 def export_and_import() -> None:
@@ -117,7 +112,7 @@ def export_and_import() -> None:
     page.click("1 Zeile speichern")
     page.see("1 Zeile ist gespeichert.")
     open_list("Nachweise", 4)
-    see_rows("1059 Jörg Weiß KRAN 14.06.2027 125,50")
+    page.see("1059 Jörg Weiß KRAN 14.06.2027 125,50", "tbody")
     # A column of the workbook is also called Revision.
     open_list("Personal", 3)
     check_file("Personal", 3, page.download("Für Excel exportieren"))
