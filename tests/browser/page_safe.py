@@ -109,6 +109,7 @@ for name in "home", "approvals", "changes", "settings", "functions", "functions/
 visit("#notarise", "This page does not exist")  # page_verify.py has names that look like HTML
 visit("#sign-on", "This page does not exist")  # office_sign_on.py has names that look like HTML
 visit("#documents/students", "This page does not exist")  # documents.spec.js has a wording that looks like HTML
+visit("#buttons/students", "This page does not exist")  # buttons.spec.js has a button that looks like HTML
 visit("#rights")
 visit("#reads")
 visit("#service-accounts")  # sharing.spec.js has an account and a choice that look like HTML

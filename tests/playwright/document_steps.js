@@ -1,9 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a clerk does with documents, on a page of Playwright.  Tables have their names in the source.
+import {readFileSync, writeFileSync} from "node:fs";
 import {followUnderMore} from "./grid.js";
 const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
 
 export const goTo = (page, address) => page.goto(new URL(`#${address}`, page.url()).href);
+
+/** Registers the next version of the contract of licence_register.py. */
+export async function changeSource(node, old, next) {
+  const path = `${node.folder}/licensing.jot`;
+  const source = readFileSync(path, "utf8").replace(/(?<=version )\d+/, (last) => Number(last) + 1);
+  writeFileSync(path, source.replace(old, next));
+  await node.cli("contract", "register", path);
+}
 
 /** The admin registers the contract.  One who belongs to no organisation can then write. */
 export async function setUpDocuments(page, table) {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // An office writes its own documents, and prints them.
-import {readFileSync, writeFileSync} from "node:fs";
+import {writeFileSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {
   allowWriting,
+  changeSource,
   chooseLogo,
   findDocuments,
   goTo,
@@ -43,13 +44,6 @@ const INVOICE = {
 
 const findGaps = (page) => page.locator(".incomplete li");
 const findText = (page) => page.getByRole("textbox", {name: "Text"});
-
-async function changeSource(node, old, next) {
-  const path = `${node.folder}/licensing.jot`;
-  const source = readFileSync(path, "utf8").replace(/(?<=version )\d+/, (last) => Number(last) + 1);
-  writeFileSync(path, source.replace(old, next));
-  await node.cli("contract", "register", path);
-}
 
 async function editWording(page, name) {
   await goTo(page, "documents/licences");

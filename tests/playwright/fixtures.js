@@ -52,6 +52,9 @@ export const test = base.extend({
         async restart(...options) {
           headers.Authorization = `Bearer ${await ask("restart", ...options)}`;
         },
+        async crash() {
+          headers.Authorization = `Bearer ${await ask("crash")}`;
+        },
         async restore(backup) {
           headers.Authorization = `Bearer ${await ask("restore", backup)}`;
         },

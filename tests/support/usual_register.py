@@ -6,7 +6,8 @@ releases/record_register.py has made it, and releases/register.py names its days
 the node is an admin, and has all roles of the register.
 
 As a script with the argument PROGRAM, it prints a line of JSON for a browser, and runs the node until stdin ends.
-Each line of stdin is a JSON array with "cli", "restart" or "restore", and arguments.  The answer is a JSON string."""
+Each line of stdin is a JSON array with "cli", "restart", "crash" or "restore", and arguments.  The answer is a JSON
+string.  "crash" restarts the node after SIGKILL."""
 import json
 import pathlib
 import shutil
@@ -32,10 +33,10 @@ def start_usual_register(release: str = RELEASE) -> Node:
     return wait_until_readable(node.start("--alone"))
 
 
-def restart(node: Node, collection: str, *options: str, backup: str = "") -> str:
+def restart(node: Node, collection: str, *options: str, backup: str = "", ending: int = signal.SIGTERM) -> str:
     """Returns the new API key.  The API keeps its port, so that an open page finds the node again."""
     port = int(node.api.rpartition(":")[2])
-    node.kill(signal.SIGTERM)
+    node.kill(ending)
     with socket.socket() as reservation:
         reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         reservation.bind(("127.0.0.1", port))
@@ -54,6 +55,8 @@ def serve_browser(node: Node, wallet_file: pathlib.Path, collection: str) -> Non
     for verb, *arguments in map(json.loads, sys.stdin):
         if verb == "restore":
             answer = restart(node, collection, "--only-member", backup=arguments[0])
+        elif verb == "crash":
+            answer = restart(node, collection, ending=signal.SIGKILL)
         else:
             answer = restart(node, collection, *arguments) if verb == "restart" else node.cli(*arguments)
         print(json.dumps(answer), flush=True)

@@ -10,6 +10,7 @@ import {findPathEnd} from "../registers/paths";
 import {labelChoice} from "../registers/scope";
 import {titleOfKind} from "../state/certificates";
 import {memberOf, textOf} from "../state/descriptions";
+import {mayCall} from "../state/network";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
 import {t} from "../texts";
@@ -214,4 +215,25 @@ export async function showIssueSheet(table: string, keys: string[]): Promise<voi
       )}
     </Sheet>,
   );
+}
+
+/** `unfit` records cannot be certified.  The certificates of `unsaved` ones have not reached a block. */
+export type Issuer = (
+  keys: string[],
+  monitor: Monitor,
+  signal: AbortSignal,
+) => Promise<{count: number; unfit: Refusal[]; unsaved: Refusal[]}>;
+
+/** Returns a function that issues without a dialog, or why the user cannot issue. */
+export async function prepareIssuer(table: string): Promise<Issuer | string> {
+  const [kind] = await Promise.all([requestKind(table), loadCertifiedTexts()]);
+  if (!kind) return t.certified.lacks.undeclared;
+  if (!mayCall(kind.actions.issue) || !mayReadIssued(kind)) return t.certified.mayNotIssue;
+  if (!(await readSiteAt(placeOf(kind)))) return t.certified.noSite;
+  return async (keys, monitor, signal) => {
+    const {planned, refusals} = await readPlan(kind, keys, signal);
+    signal.throwIfAborted();
+    const unsaved = await issueAll(kind, planned, monitor);
+    return {count: planned.length - unsaved.length, unfit: refusals, unsaved};
+  };
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A logo is what a user has uploaded, or any text that an action has stored.  Pages show it only as
 // a raster picture in <img>, so nothing in it can run or ask another server.
+import {readAsUrl} from "../files/pictures";
+
 const FILE_BYTES_MAX = 5_000_000;
 const CHARACTERS_MAX = 14_000; // the limit of the contracts
 const HEIGHTS = [240, 192, 160, 128, 96, 64, 32];
@@ -10,15 +12,6 @@ export const isLogo = (text: unknown): text is string =>
   typeof text === "string" &&
   text.length <= CHARACTERS_MAX &&
   /^data:image\/(png|jpeg|webp);base64,[\w+/]+=*$/.test(text);
-
-function readAsUrl(file: File): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.addEventListener("load", () => resolve(String(reader.result)));
-    reader.addEventListener("error", reject);
-    reader.readAsDataURL(file);
-  });
-}
 
 /** Draws the picture again, as large as the limit allows.  Fails if the file is no picture. */
 export async function shrinkLogo(file: File): Promise<string> {

@@ -14,8 +14,11 @@ import type {EditProps} from "./edit_forms";
 import {listTerms} from "./formula_terms";
 import {type Edit, requestFormulas} from "./requests";
 
-function Help({edit, onInsert}: {edit: Edit; onInsert: (text: string) => void}): JSX.Element {
-  const [groups] = useState(() => listTerms(edit.collection, edit.member));
+/** `member` is a column that the formula cannot use. */
+type HelpProps = {collection: string; member?: string; onInsert: (text: string) => void};
+
+export function FormulaHelp({collection, member, onInsert}: HelpProps): JSX.Element {
+  const [groups] = useState(() => listTerms(collection, member));
   return (
     <div class="field terms">
       <p class="hint">{t.formula.insert}</p>
@@ -41,15 +44,16 @@ function Help({edit, onInsert}: {edit: Edit; onInsert: (text: string) => void}):
   );
 }
 
+/** Replaces the selection of the field, as if the user had typed the text. */
+export function insertTerm(field: HTMLTextAreaElement, text: string): void {
+  field.setRangeText(text, field.selectionStart, field.selectionEnd, "end");
+  field.focus();
+  field.dispatchEvent(new Event("input"));
+}
+
 export function FormulaFields({edit, change}: EditProps): JSX.Element {
   const id = useId();
   const area = useRef<HTMLTextAreaElement>(null);
-  function insert(text: string): void {
-    const field = area.current!;
-    field.setRangeText(text, field.selectionStart, field.selectionEnd, "end");
-    field.focus();
-    change({formula: field.value});
-  }
   return (
     <>
       <div class="field">
@@ -66,7 +70,11 @@ export function FormulaFields({edit, change}: EditProps): JSX.Element {
         />
         <p class="hint">{t.formula.isPublic}</p>
       </div>
-      <Help edit={edit} onInsert={insert} />
+      <FormulaHelp
+        collection={edit.collection}
+        member={edit.member}
+        onInsert={(text) => insertTerm(area.current!, text)}
+      />
       <SelectField
         label={t.designer.decimals}
         value={String(edit.decimals ?? "")}

@@ -72,7 +72,17 @@ export type Compiled = Omit<DesignCompiled, "draft"> & {
 
 export type Spellings = Pick<DesignCells, "date_order" | "decimal_mark">;
 
-type Line = LastLine & {proposal?: Proposal; compiled?: Compiled; cells?: DesignCheckedCells};
+export type Values = {
+  formulas: {source?: string; text?: string; refusal?: import("jotchain/api").ImportRemark}[];
+  records: {key: string; revision: number; values: {value?: unknown; cause?: string}[]}[];
+};
+
+type Line = LastLine & {
+  proposal?: Proposal;
+  compiled?: Compiled;
+  cells?: DesignCheckedCells;
+  values?: Values;
+};
 
 const toBlob = (body: object): Blob => new Blob([JSON.stringify(body)], {type: "application/json"});
 
@@ -81,7 +91,7 @@ async function ask(name: string, body: Blob, signal: AbortSignal): Promise<Line>
   const response = await upload(`/v1/design/${name}`, body, signal);
   for await (const line of readLines<Line>(response, signal)) last = line;
   throwIfRefused(last);
-  return last.proposal || last.compiled || last.cells
+  return last.proposal || last.compiled || last.cells || last.values
     ? last
     : rethrow("The answer is incomplete.", signal);
 }
@@ -139,6 +149,9 @@ export async function checkCells(
 ): Promise<DesignCheckedCells> {
   return (await ask("cells", toBlob(request), signal)).cells!;
 }
+
+export const requestValues = async (request: object, signal: AbortSignal): Promise<Values> =>
+  (await ask("values", toBlob(request), signal)).values!;
 
 export const requestSource = async (contract: string, signal: AbortSignal): Promise<string> =>
   (await client.request(apiPath("contracts", contract), {signal})).source;

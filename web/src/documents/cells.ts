@@ -23,7 +23,8 @@ import {writeTime} from "./times";
 export type DocumentLanguage = {locale: string; tables: Map<string, RegisterTable>};
 /** `reason` is in the language of the user. */
 export type Gap = {kind: "gap"; reason: string; isEmpty?: boolean};
-export type Cell = {kind: "text"; text: string} | Gap;
+/** The text of a picture is its data: URL. */
+export type Cell = {kind: "text" | "picture"; text: string} | Gap;
 
 /** `cause` is one of the node's, or a key of `t.documents.causes`. */
 export function makeGap(cause: string): Gap {
@@ -66,7 +67,7 @@ function writeValue({locale, tables}: DocumentLanguage, member: Member, value: u
 export const valueIn = (row: Row<unknown>, member: Member): unknown =>
   memberOf(findHolder(member, row), member.name);
 
-function findCause(row: Row<unknown>, member: Member): string | undefined {
+export function findCause(row: Row<unknown>, member: Member): string | undefined {
   const value = valueIn(row, member);
   if (member.isDerived) return findMark(value);
   const state = textOf(memberOf(row.missing, member.name));

@@ -1,41 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
-// Lets an admin register the template `documents`.
+// Lets an admin register the template of wordings, or that of buttons.
 import type {Action} from "jotchain/types";
 import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {registerTemplate} from "../designer/templates";
 import {TerminalNote, mayAdminister} from "../members/common";
 import {limitRoles} from "../members/role_limit";
-import {WORDINGS} from "../state/documents";
 import {describeError} from "../state/errors";
 import {findOrganisation, hasRole, isContractProposed, me} from "../state/network";
-import {t} from "../texts";
 import {Button, Empty, Note} from "../ui/basics";
-import {EDITOR_ROLE} from "./store";
+import type {OfficeTemplate} from "./office_records";
 
 /** The admin gets the role.  If the admin is staff, the organisation does, and a manager gives it. */
-function listGrants(): Action[] {
+function listGrants(role: string): Action[] {
   const {id: wallet, organisation, listedRoles} = me.value!;
   const roles = findOrganisation(organisation)?.roles ?? listedRoles;
-  if (roles.includes(EDITOR_ROLE) || roles.length >= limitRoles()) return [];
-  const change = {give: [EDITOR_ROLE], take: []};
+  if (roles.includes(role) || roles.length >= limitRoles()) return [];
+  const change = {give: [role], take: []};
   return organisation
     ? [{action: "organisation.grant", organisation, ...change}]
     : [{action: "set_roles", wallet, ...change}];
 }
 
-export function FirstUse(): VNode {
-  const words = t.documents;
+export function FirstUse({template}: {template: OfficeTemplate}): VNode {
+  const words = template.words();
   const [isBusy, setBusy] = useState(false);
   const [refusal, setRefusal] = useState("");
   function setUp(): void {
     setBusy(true);
     setRefusal("");
-    registerTemplate("documents", words, listGrants())
+    registerTemplate(template.name, words, listGrants(template.role))
       .catch((error) => setRefusal(describeError(error)))
       .finally(() => setBusy(false));
   }
-  if (isContractProposed(WORDINGS)) return <Note kind="lock" title={words.needsApproval} />;
+  if (isContractProposed(template.collection))
+    return <Note kind="lock" title={words.needsApproval} />;
   if (hasRole("admin") && !mayAdminister()) return <TerminalNote />;
   const button = (
     <Button class="main" disabled={isBusy} onClick={setUp}>

@@ -8,7 +8,8 @@ import {useQuery} from "../state/query";
 import {t} from "../texts";
 import {Button} from "../ui/basics";
 import {Sheet, showDialog} from "../widgets/sheet";
-import {ownOffice, readLogo, saveLogo} from "./store";
+import {ownOffice} from "./office_records";
+import {readLogo, saveLogo} from "./store";
 
 function LogoSheet(): VNode {
   const {data: stored = ""} = useQuery([LOGOS], (signal) => readLogo(ownOffice(), signal));

@@ -56,6 +56,8 @@ function showContent(content?: Content): Children {
       return showTable(content);
     case "logo":
       return <img src={content.text} alt="" />;
+    case "picture":
+      return <img class="picture" src={content.text} alt="" />;
     case "qr":
       return <QrCode text={content.text} />;
     case "gap":

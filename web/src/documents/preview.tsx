@@ -12,8 +12,8 @@ import {Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {Loaded} from "../widgets/loaded";
 import type {Filled} from "./filling";
+import {ownOffice} from "./office_records";
 import {Paper} from "./paper";
-import {ownOffice} from "./store";
 import {useDocuments} from "./use_documents";
 import type {Wording} from "./wording";
 

@@ -6,6 +6,7 @@ import {useMemo, useState} from "preact/hooks";
 import {SelectField, Tick} from "../designer/controls";
 import {showKey} from "../registers/titles";
 import {changes} from "../state/changes";
+import {lastWordings} from "../state/documents";
 import {linkTo, linkToList, linkToRecord} from "../state/router";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
@@ -18,9 +19,6 @@ import {useDocuments} from "./use_documents";
 import {type Wording, parseWording} from "./wording";
 
 const DOCUMENTS_MAX = 2000;
-
-/** The id of the wording that the user has chosen last for each table. */
-const lastChosen = new Map<string, string>();
 
 const Incomplete = ({table, all}: {table: string; all: Filled[]}): VNode => (
   <>
@@ -89,12 +87,12 @@ type Props = {table: string; keys: string[]; wordings: SavedWording[]};
 
 export function PrintPage({table, keys, wordings}: Props): VNode {
   const words = t.documents;
-  const [id, setId] = useState(lastChosen.get(table) ?? wordings[0].id);
+  const [id, setId] = useState(lastWordings.get(table) ?? wordings[0].id);
   const chosen = wordings.find((one) => one.id === id) ?? wordings[0];
   const version = `${chosen.id} ${chosen.revision}`;
   const wording = useMemo(() => parseWording(chosen), [version]);
   function choose(next: string): void {
-    lastChosen.set(table, next);
+    lastWordings.set(table, next);
     setId(next);
   }
   return (
@@ -104,7 +102,7 @@ export function PrintPage({table, keys, wordings}: Props): VNode {
           <Button href={linkTo("documents", table)}>{words.wordings}</Button>
         </Heading>
         <SelectField
-          label={words.wording}
+          label={words.template.one}
           value={chosen.id}
           options={wordings.map((one) => [one.id, one.name])}
           onChange={choose}

@@ -12,6 +12,8 @@ import {readRecords} from "../state/records";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {type Cell, type DocumentLanguage, type Gap, makeGap, readCell, valueIn} from "./cells";
+import {takesPicture} from "./fields";
+import {readPictures} from "./pictures";
 
 export type Reading = DocumentLanguage & {signal: AbortSignal};
 /** `path` must be one of those that were read. */
@@ -39,7 +41,10 @@ export async function readCells(
     ? await readRecords(table, keys, {...PUBLIC_VALUES, outdated: true, signal})
     : undefined;
   const referenced = new Map<string, FindCell>();
+  const pictures = new Map<string, Map<string, Cell>>();
   for (const [name, member] of used) {
+    if (takesPicture(member))
+      pictures.set(name, await readPictures([...rows.values()], member, signal));
     const rests = paths
       .filter((path) => path.length > 1 && path[0].name === name)
       .map((path) => path.slice(1));
@@ -51,7 +56,7 @@ export async function readCells(
     const row = rows.get(key);
     if (!row || !member) return makeGap(row ? "removed" : "deleted");
     if (isComputed(table, member.name) && outdated?.has(key)) return makeGap("outdated");
-    const cell = readCell(reading, row, member);
+    const cell = pictures.get(member.name)?.get(key) ?? readCell(reading, row, member);
     if (cell.kind === "gap" || rest.length === 0) return cell;
     return referenced.get(member.name)!(textOf(valueIn(row, member)), rest);
   };

@@ -3,21 +3,26 @@ import type {DocumentTexts} from "./texts_en";
 
 const texts: DocumentTexts = {
   documents: {
-    purpose:
-      "Briefe, Bescheide und Rechnungen. Zum Drucken öffnen Sie einen Eintrag oder markieren Zeilen und wählen „Dokumente“.",
-    notSetUp: "Dokumente sind noch nicht eingerichtet",
-    setUpAdvice: "Ein Admin tut das einmal für das Netzwerk. Kein Register ändert sich dadurch.",
-    addContract: "Dokumente einrichten",
-    needsProtocol:
-      "Dokumente brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
-    needsApproval: "Dokumente sind eingerichtet, sobald die anderen Admins zugestimmt haben.",
-    needsRole: (role) =>
-      `Um Vorlagen zu schreiben, brauchen Sie die Rolle ${role}. Ein Admin oder Ihre Leitung vergibt sie auf dieser Seite.`,
-    editors: "Wer schreiben darf",
-    wording: "Vorlage",
+    template: {
+      purpose:
+        "Briefe, Bescheide und Rechnungen. Zum Drucken öffnen Sie einen Eintrag oder markieren Zeilen und wählen „Dokumente“.",
+      notSetUp: "Dokumente sind noch nicht eingerichtet",
+      setUpAdvice: "Ein Admin tut das einmal für das Netzwerk. Kein Register ändert sich dadurch.",
+      addContract: "Dokumente einrichten",
+      needsProtocol:
+        "Dokumente brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
+      needsApproval: "Dokumente sind eingerichtet, sobald die anderen Admins zugestimmt haben.",
+      needsRole: (role) =>
+        `Um Vorlagen zu schreiben, brauchen Sie die Rolle ${role}. Ein Admin oder Ihre Leitung vergibt sie auf dieser Seite.`,
+      editors: "Wer schreiben darf",
+      one: "Vorlage",
+      none: "Diese Tabelle hat noch keine Vorlagen",
+      add: "Neue Vorlage",
+      nameTaken: "Eine Vorlage mit diesem Namen gibt es schon. Geben Sie einen anderen ein.",
+      leave: "Diese Vorlage ist nicht gespeichert. Seite verlassen?",
+      conflict: "Jemand hat diese Vorlage inzwischen geändert.",
+    },
     wordings: "Vorlagen",
-    none: "Diese Tabelle hat noch keine Vorlagen",
-    add: "Neue Vorlage",
     edit: "Bearbeiten",
     adopt: "Für meine Organisation kopieren",
     history: "Verlauf",
@@ -46,11 +51,8 @@ const texts: DocumentTexts = {
     badLogo: "Wählen Sie eine PNG-, JPEG- oder SVG-Datei mit höchstens 5 MB.",
     removeLogo: "Logo entfernen",
     needsName: (max) => `Geben Sie einen Namen mit bis zu ${max} Zeichen ein.`,
-    nameTaken: "Eine Vorlage mit diesem Namen gibt es schon. Geben Sie einen anderen ein.",
     needsText: "Geben Sie einen Text ein.",
-    leave: "Diese Vorlage ist nicht gespeichert. Seite verlassen?",
     saveCopy: "Als Kopie speichern",
-    conflict: "Jemand hat diese Vorlage inzwischen geändert.",
     conflictAdvice:
       "Speichern Sie Ihre Fassung unter neuem Namen als Kopie, oder ersetzen Sie die andere. Sie bleibt im Verlauf.",
     replace: "Durch meine ersetzen",
@@ -76,6 +78,8 @@ const texts: DocumentTexts = {
       `Sie können bis zu ${max} Dokumente auf einmal drucken. Markieren Sie weniger Zeilen.`,
     tooManyRows: (max) =>
       `Diese Einträge haben mehr als ${max} verknüpfte Zeilen. Markieren Sie weniger.`,
+    tooManyPictures: (max) =>
+      `Die Bilder dieser Einträge haben mehr als ${max}. Markieren Sie weniger.`,
     causes: {
       empty: "leer",
       withheld: "für Sie verborgen",
@@ -84,6 +88,8 @@ const texts: DocumentTexts = {
       removed: "die Spalte wurde entfernt",
       deleted: "der Eintrag wurde gelöscht",
       no_logo: "noch kein Bild gewählt",
+      no_picture: "kein PNG-, JPEG- oder WebP-Bild",
+      large_picture: "größer als 10 MB",
       overflow: "zu lang für das Fenster eines Umschlags",
     },
   },

@@ -1,20 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 const texts = {
   documents: {
-    purpose:
-      "Letters, licences and invoices. To print them, open a record or tick rows, and choose Documents.",
-    notSetUp: "Documents are not set up yet",
-    setUpAdvice: "An admin does this once for the network. It changes no register.",
-    addContract: "Set up documents",
-    needsProtocol: "Documents need a newer protocol version. Upgrade the network first.",
-    needsApproval: "Documents are set up as soon as the other admins have approved.",
-    needsRole: (role: string): string =>
-      `To write wordings, you need the role ${role}. An admin or your manager gives it on this page.`,
-    editors: "Who may write",
-    wording: "Wording",
+    template: {
+      purpose:
+        "Letters, licences and invoices. To print them, open a record or tick rows, and choose Documents.",
+      notSetUp: "Documents are not set up yet",
+      setUpAdvice: "An admin does this once for the network. It changes no register.",
+      addContract: "Set up documents",
+      needsProtocol: "Documents need a newer protocol version. Upgrade the network first.",
+      needsApproval: "Documents are set up as soon as the other admins have approved.",
+      needsRole: (role: string): string =>
+        `To write wordings, you need the role ${role}. An admin or your manager gives it on this page.`,
+      editors: "Who may write",
+      one: "Wording",
+      none: "This table has no wordings yet",
+      add: "New wording",
+      nameTaken: "A wording with this name exists. Enter another name.",
+      leave: "This wording is not saved. Leave the page?",
+      conflict: "A colleague has changed this wording meanwhile.",
+    },
     wordings: "Wordings",
-    none: "This table has no wordings yet",
-    add: "New wording",
     edit: "Edit",
     adopt: "Copy for my organisation",
     history: "History",
@@ -42,11 +47,8 @@ const texts = {
     badLogo: "Choose a PNG, JPEG or SVG file of at most 5 MB.",
     removeLogo: "Remove the logo",
     needsName: (max: number): string => `Enter a name of up to ${max} characters.`,
-    nameTaken: "A wording with this name exists. Enter another name.",
     needsText: "Enter a text.",
-    leave: "This wording is not saved. Leave the page?",
     saveCopy: "Save as a copy",
-    conflict: "A colleague has changed this wording meanwhile.",
     conflictAdvice:
       "Save yours as a copy under another name, or replace theirs, which stays in the history.",
     replace: "Replace it with mine",
@@ -70,6 +72,8 @@ const texts = {
       `You can print up to ${max} documents at once. Tick fewer rows.`,
     tooManyRows: (max: string): string =>
       `These records have more than ${max} linked rows. Tick fewer of them.`,
+    tooManyPictures: (max: string): string =>
+      `The pictures of these records have more than ${max}. Tick fewer of them.`,
     causes: {
       empty: "empty",
       withheld: "hidden from you",
@@ -78,6 +82,8 @@ const texts = {
       removed: "the column was removed",
       deleted: "the record was deleted",
       no_logo: "no picture is chosen yet",
+      no_picture: "not a PNG, JPEG or WebP picture",
+      large_picture: "larger than 10 MB",
       overflow: "too long for the window of an envelope",
     },
   },

@@ -5,6 +5,7 @@ import {useLayoutEffect, useState} from "preact/hooks";
 import {mayImport} from "../registers/schema";
 import {commentOfAction, scopeOf} from "../registers/scope";
 import {type Change, save} from "../state/changes";
+import {isOfEditor} from "../state/editors";
 import {describeError} from "../state/errors";
 import {findFunction, functions, mayCall, me} from "../state/network";
 import {type PageProps, linkTo, linkToList} from "../state/router";
@@ -30,7 +31,8 @@ function FunctionList() {
   const [search, setSearch] = useState("");
   const matches = (one: LedgerFunction) =>
     fold(`${labelOf(one.name)} ${one.name} ${describe(one)}`).includes(fold(search.trim()));
-  const rows = functions.value.filter(matches).map((value) => ({key: value.name, value, height: 0}))
+  const rows = functions.value.filter((one) => !isOfEditor(one.name) && matches(one))
+    .map((value) => ({key: value.name, value, height: 0}))
     .sort((a, b) => compareTexts(labelOf(a.key), labelOf(b.key)));
   const lock = <><Icon name="lock"/><span class="visually-hidden">{t.forms.notAllowed}</span></>;
   return <>

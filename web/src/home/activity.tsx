@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {TransactionSummary} from "jotchain/types";
 import {describeAction, describeCollection, isDeclared} from "../state/descriptions";
+import {isOfEditor} from "../state/editors";
 import {collections} from "../state/network";
 import {useQuery} from "../state/query";
 import {linkTo, linkToRecord} from "../state/router";
@@ -36,6 +37,7 @@ function joinRuns(transactions: TransactionSummary[]) {
   const runs: TransactionSummary[] = [];
   for (const one of transactions) {
     if (/^contract\.(upload|discard)$/.test(one.action)) continue;  // its registration has a line
+    if (isOfEditor(one.action)) continue;
     const last = runs.at(-1);
     const isAlike = last?.wallet === one.wallet && last.action === one.action &&
       !isAboutOneRecord(last) && !isAboutOneRecord(one);

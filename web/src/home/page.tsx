@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import {isOwnView, listOwnTables} from "../registers/own_tables";
 import {listViews} from "../state/collections";
-import {describeAction, hasOwnButton, savedViews} from "../state/descriptions";
+import {describeAction, describeCollection, hasOwnButton, savedViews} from "../state/descriptions";
 import {collections, functions, hasRole, looksAfterNode, mayCall, me} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
@@ -42,11 +42,16 @@ const Tables = ({counts}: {counts: Counts}) => <section>
   </li>)}</ul>
 </section>;
 
+const rankTable = (name: string): number => describeCollection(name).prominence === "main" ? 0 : 1;
+
 function StartButtons() {
   const {Starts} = template.value;
-  const creating = functions.value
-    .filter(({name}) => describeAction(name)?.verb === "create" && mayCall(name) &&
-      hasOwnButton(name));
+  const creating = listOwnTables()
+    .toSorted((a, b) => rankTable(a.name) - rankTable(b.name))
+    .flatMap((table) => functions.value.filter(({name}) => {
+      const {verb, collection} = describeAction(name) ?? {};
+      return verb === "create" && collection === table.name && mayCall(name) && hasOwnButton(name);
+    }));
   return <div class="buttons starts">
     {Starts && <Starts/>}
     {creating.slice(0, STARTS_MAX).map(({name}) => <Button key={name} icon="plus"

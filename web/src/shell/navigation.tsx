@@ -5,6 +5,7 @@ import {handlesCertificates, isOwnView, listOwnTables} from "../registers/own_ta
 import {type ChangeState, changes, hasLoneChanges} from "../state/changes";
 import {hasNotary, listCertificates, listCollections, listViews} from "../state/collections";
 import {describeAction, hasDeclaredRights} from "../state/descriptions";
+import {isOfEditor} from "../state/editors";
 import {
   attention, functions, hasRole, isForMe, isManager, listUnanswered, looksAfterNode, mayCall,
   maySeeReads, me, network, organisations, readableCollections,
@@ -94,7 +95,7 @@ function listToolEntries(): Entry[] {
   const isAdmin = hasRole("admin");
   const hasOrganisations =
     organisations.value.size > 0 || (isAdmin && network.value.protocol_version > 1);
-  const callable = functions.value.filter(({name}) => mayCall(name))
+  const callable = functions.value.filter(({name}) => mayCall(name) && !isOfEditor(name))
     .map(({name}) => describeAction(name));
   return [
     inbox.value?.hasInbox() && pageLink("inbox", "import", inbox.value.countEntries()),

@@ -37,5 +37,6 @@ export const PAGES = new Map<string, Page>([
   ["notarise", {load: async () => (await import("../notary/page")).loadNotaryPage()}],
   ["certified", {load: async () => (await import("../certificates/page")).loadCertifiedPage()}],
   ["documents", {load: async () => (await import("../documents/page")).loadDocumentsPage()}],
+  ["buttons", {load: async () => (await import("../buttons/page")).loadButtonsPage()}],
   ["guide", {load: async () => (await import("../guide/page")).GuidePage}],
 ]);

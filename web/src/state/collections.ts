@@ -2,7 +2,7 @@
 import {labelOf, labelOfView} from "../texts/format";
 import {certificateKinds, isOfCertificate, titleOfKind} from "./certificates";
 import {contracts, describeCollection, isDeclared, savedViews} from "./descriptions";
-import {isOfDocuments} from "./documents";
+import {isOfEditor} from "./editors";
 import {collections, hasRole} from "./network";
 import {concealedViews} from "./rights";
 import {addressOfList} from "./router";
@@ -13,7 +13,7 @@ export function listCollections() {
   const own = template.value.collections;
   const iconOf = (name: string) => traitsOf(name).icon;
   return [...new Set([...own.keys(), ...collections.value])]
-    .filter((name) => !isOfDocuments(name) && describeCollection(name).prominence !== "programs")
+    .filter((name) => !isOfEditor(name) && describeCollection(name).prominence !== "programs")
     .filter((name) => isDeclared(name) || (own.has(name) ? iconOf(name) : !isOfCertificate(name)))
     .map((name) => ({name, label: labelOf(name), icon: iconOf(name) ?? "table",
       to: addressOfList(name), group: describeCollection(name).menu_group}));

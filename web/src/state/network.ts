@@ -11,7 +11,7 @@ import {isOfCertificate} from "./certificates";
 import {
   contracts, describeAction, hasDeclaredRights, hasDividedUpdate, isHiddenCollection,
 } from "./descriptions";
-import {isOfDocuments} from "./documents";
+import {isOfEditor} from "./editors";
 import {type Topic, keepRunning, markOffline, notify, offlineSince} from "./events";
 import "./labels";
 import {sortTables} from "./registers";
@@ -89,7 +89,7 @@ export const listUnanswered = (id?: string) =>
 export const findFunction = (name: string) => functions.value.find((one) => one.name === name);
 /** Programs call these functions as a part of other work. */
 export const isInternal = (name: string) =>
-  template.value.functions.get(name) === "internal" || isOfCertificate(name) || isOfDocuments(name);
+  template.value.functions.get(name) === "internal" || isOfCertificate(name) || isOfEditor(name);
 export const isContractProposed = (contract: string) =>
   attention.value.changes.some((change) => change.contracts?.some(({name}) => name === contract));
 

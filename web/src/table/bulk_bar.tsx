@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The actions for the ticked rows.
 import type {VNode} from "preact";
+import {TickedButtons} from "../buttons/offers";
 import type {ListAdditions} from "../records/additions";
 import {openBulkAction} from "../records/bulk";
 import {reportFailure} from "../records/failure";
@@ -138,6 +139,7 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
           {t.grid.selectAll(formatNumber(loaded.total))}
         </Button>
       )}
+      <TickedButtons ticked={ticked} onDone={(left) => (sheet.ticked.value = new Set(left))} />
       {inBar}
       <Menu label={t.grid.moreActions} icon="dots">
         {inMenu}

@@ -3,6 +3,7 @@
 import type {RegisterView} from "jotchain/api";
 import type {ComponentChildren as Children, VNode} from "preact";
 import {useLayoutEffect, useMemo, useRef} from "preact/hooks";
+import {UnfinishedRuns} from "../buttons/offers";
 import {ConversionNote} from "../designer/conversion_note";
 import {RetiringNote} from "../designer/retiring/buttons";
 import type {ListAdditions} from "../records/additions";
@@ -320,6 +321,10 @@ export function CollectionPage(given: Props): VNode {
       {members.some(isStoredPrivately) && <ReadingNote collection={collection} />}
       <ConversionNote collection={collection} />
       <RetiringNote collection={collection} />
+      <UnfinishedRuns
+        collection={collection}
+        onDone={(left) => (sheet.ticked.value = new Set(left))}
+      />
       <PublishingPrompt />
       {lostFilters.map(({member}) => (
         <Note

@@ -4,6 +4,7 @@
 import type {RegisterView} from "jotchain/api";
 import type {Row} from "jotchain/types";
 import {useLayoutEffect} from "preact/hooks";
+import {RecordButtons} from "../buttons/offers";
 import type {ListAdditions, RecordAdditions} from "../records/additions";
 import {isHiddenColumn} from "../records/filters";
 import {ReadingNote} from "../records/reading_note";
@@ -37,6 +38,10 @@ export function Records<V>(props: RecordsProps<V>) {
   const {collection, id, view, own, list = {}, record} = props as RecordsProps<unknown>;
   useLayoutEffect(() => void (lastTable.name = collection));
   const query = useQuery([collection], () => client.collections());
+  function add(row: Row<unknown>): RecordAdditions {
+    const added = record?.(row);
+    return {...added, buttons: <>{added?.buttons}<RecordButtons {...{collection, row}}/></>};
+  }
   return <Loaded query={query}>{(listed) => {
     const isKnown =
       collections.value.includes(collection) || listed.some(({name}) => name === collection);
@@ -48,7 +53,7 @@ export function Records<V>(props: RecordsProps<V>) {
       <ReadingNote collection={collection}/>
     </>;
     return id === undefined ? <CollectionPage {...{collection, members, view, own}} added={list}/>
-      : <RecordPage {...{collection, id, members, listed}} add={record}/>;
+      : <RecordPage {...{collection, id, members, listed}} add={add}/>;
   }}</Loaded>;
 }
 

@@ -84,6 +84,11 @@ export function HeadButtons({list, added, own}: HeadProps): VNode {
             {t.navigation.documents}
           </Button>
         )}
+        {hasDocuments(collection) && (
+          <Button icon="function" href={linkTo("buttons", collection)}>
+            {t.navigation.buttons}
+          </Button>
+        )}
         <hr />
         <AsOfButton collection={collection} />
         <Button icon="book" href={linkTo("change-log", collection)}>

@@ -117,6 +117,7 @@ const texts: Texts = {
     network: "Netzwerk",
     design: "Neues Register",
     documents: "Dokumente",
+    buttons: "Schaltflächen",
     notarise: "Dateien nachweisen",
     "change-log": "Änderungsprotokoll",
     reads: "Leseprotokoll",

@@ -66,6 +66,7 @@ const texts = {
     network: "Network",
     design: "New register",
     documents: "Documents",
+    buttons: "Buttons",
     notarise: "Notarise",
     "change-log": "Change log",
     reads: "Log of reads",

@@ -90,6 +90,7 @@ export const makeCommon = (one: string, many: string): CommonTexts => ({
 const texts: CertifiedTexts = {
   certified: {
     ...makeCommon("Zertifikat", "Zertifikate"),
+    mayNotIssue: "Ihnen fehlt das Recht, sie auszustellen oder ihren Inhalt zu lesen.",
     onlyStaff: "Jede Organisation hat ihre eigenen Zertifikate",
     signInAsStaff: "Melden Sie sich mit einem Wallet ihres Personals an.",
     askIssuer: "Wer Zertifikate ausstellen darf, kann sie festlegen.",

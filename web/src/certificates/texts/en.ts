@@ -81,6 +81,7 @@ export const common = {
 const texts = {
   certified: {
     ...common,
+    mayNotIssue: "You lack the right to issue them, or to read what they show.",
     onlyStaff: "Each organisation has its own certificates",
     signInAsStaff: "Sign in as one of its staff.",
     askIssuer: "Someone who may issue certificates can set it.",

@@ -2,7 +2,7 @@
 // Whether the tables become a new register, or join one that exists.
 import type {JSX} from "preact";
 import {currentContracts, isDeclared, listTableNames} from "../../state/descriptions";
-import {isOfDocuments} from "../../state/documents";
+import {isOfEditor} from "../../state/editors";
 import {nameRegister} from "../../state/registers";
 import {t} from "../../texts";
 import {labelOf} from "../../texts/format";
@@ -15,7 +15,7 @@ const listExtensible = (): string[] => [
   ...new Map(
     currentContracts.value
       .filter((contract) => listTableNames(contract).some(isDeclared))
-      .filter(({name}) => !isOfDocuments(name))
+      .filter(({name}) => !isOfEditor(name))
       .map(({name}) => [nameRegister(name), name]),
   ).values(),
 ];

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+// The node reads and computes the formulas of a button.
+import {type Values, requestValues} from "../designer/requests";
+import {describeRefusal} from "../designer/submit";
+import {FileError} from "../import/preview";
+import {labelIn, scopeOfCollection} from "../registers/scope";
+import {memberOf, textOf} from "../state/descriptions";
+import {language, t} from "../texts";
+import {labelOf, writeToday} from "../texts/format";
+import {type Steps, listAssignments} from "./steps";
+
+/** `text` is a formula as the user types it, and `source` as a button stores it. */
+type Form = "text" | "source";
+type ReadFormula = Record<Form | "fault", string>;
+
+const KEYS_MAX = 100;
+
+function request(
+  table: string,
+  steps: Steps,
+  form: Form,
+  keys: string[],
+  signal: AbortSignal,
+): Promise<Values> {
+  const formulas = listAssignments(table, steps).map((one) => ({
+    collection: one.table,
+    column: one.column,
+    [form]: one.formula,
+  }));
+  return requestValues(
+    {collection: table, language: language.value, today: writeToday(), keys, formulas},
+    signal,
+  );
+}
+
+const describeFault = ({refusal}: Values["formulas"][number]): string =>
+  !refusal
+    ? ""
+    : textOf(memberOf(t.buttons.refusals, refusal.code)) || describeRefusal(new FileError(refusal));
+
+/** Returns both forms of each formula, or its fault, in the order of `listAssignments`. */
+export async function readFormulas(
+  table: string,
+  steps: Steps,
+  form: Form,
+  signal: AbortSignal,
+): Promise<ReadFormula[]> {
+  const given = listAssignments(table, steps);
+  if (given.length === 0) return [];
+  return (await request(table, steps, form, [], signal)).formulas.map((one, at) => ({
+    text: one.text ?? given[at].formula,
+    source: one.source ?? given[at].formula,
+    fault: describeFault(one),
+  }));
+}
+
+export const labelColumn = (table: string, column: string): string =>
+  labelIn(scopeOfCollection(table), [column]);
+
+/** Returns the results for each record that exists.  Throws if a formula no longer fits. */
+export async function computeValues(
+  table: string,
+  steps: Steps,
+  keys: string[],
+  signal: AbortSignal,
+): Promise<Map<string, Values["records"][number]>> {
+  const given = listAssignments(table, steps);
+  const records: Values["records"] = [];
+  for (let at = 0; given.length > 0 && at < keys.length; at += KEYS_MAX) {
+    // oxlint-disable-next-line no-await-in-loop -- the node takes one request of a wallet at a time
+    const answer = await request(table, steps, "source", keys.slice(at, at + KEYS_MAX), signal);
+    const index = answer.formulas.findIndex(({refusal}) => refusal);
+    if (index >= 0) {
+      const label = labelColumn(given[index].table, given[index].column);
+      const place = `${labelOf(given[index].table)}: ${label}`;
+      throw new Error(t.buttons.mustBeEdited(place, describeFault(answer.formulas[index])));
+    }
+    records.push(...answer.records);
+  }
+  return new Map(records.map((one) => [one.key, one]));
+}

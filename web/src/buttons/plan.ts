@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+// Works out what a button would do to each record.  The user sees the plan, and exactly its actions
+// are sent.
+import {READERS, isRestricted} from "jotchain/schema";
+import type {Action, LedgerFunction} from "jotchain/types";
+import {checkFirst} from "../bulk/check";
+import {poll} from "../bulk/sender";
+import {readSeqUnlessPending} from "../bulk/transactions";
+import type {Values} from "../designer/requests";
+import {describeFailure} from "../forms/refusals";
+import {makeUpdate, revisionOf} from "../forms/revisions";
+import type {TitledRecord} from "../records/action_sheets";
+import {readTitledRecords} from "../records/bulk";
+import {isSame} from "../records/differences";
+import {listFirstStates} from "../registers/rights";
+import {showKey} from "../registers/titles";
+import {ACTIONS_MAX} from "../state/batch";
+import {memberOf, textOf} from "../state/descriptions";
+import {findKeys} from "../state/keys";
+import {listChangeLog} from "../state/records";
+import {client, walletId} from "../state/session";
+import {t} from "../texts";
+import "../texts/en_columns";
+import {findTypedKey, isEntered} from "./columns";
+import {computeValues, labelColumn} from "./formulas";
+import {readRun} from "./journal";
+import {findChanged} from "./progress";
+import {continueSeries} from "./series";
+import {type Assignment, listAssignments} from "./steps";
+import type {UsableButton} from "./store";
+
+/** The values by column.  An empty cell is undefined. */
+type Cells = Map<string, unknown>;
+/** `added` has the new record of each addition, without what the page sets. */
+export type Planned = TitledRecord & {edits: Cells; added: Cells[]};
+export type LeftOut = {key: string; title: string; why: string};
+/** An interrupted run has already changed the records of `done`. */
+export type Plan = {planned: Planned[]; done: string[]; leftOut: LeftOut[]};
+/** `calls` has the versions of the functions that the user sees, as `findCalls` returns them. */
+export type Job = UsableButton & {keys: string[]; calls: LedgerFunction[]};
+
+/** The node is asked whether this many of the next keys are those of deleted records. */
+const DELETED_KEYS_MAX = 1000;
+
+/** The update is there also without an edit, so that the contract refuses a repetition. */
+export function makeActions({steps, calls}: Job, planned: Planned): Action[] {
+  const {key, stored, shown, edits, added} = planned;
+  const [update, ...creates] = calls;
+  const changed = [...edits].filter(([name, value]) => !isSame(value, memberOf(shown, name)));
+  const rows = steps.add.map(({table, reference}, at) => ({
+    action: creates[at].name,
+    record: Object.fromEntries(
+      [...listFirstStates(table), ...added[at], [reference, key]].filter(
+        ([, value]) => value !== undefined,
+      ),
+    ),
+    ...(isRestricted(creates[at].params) && {[READERS]: []}),
+  }));
+  return [makeUpdate(update, stored, new Map(changed), {shown}), ...rows];
+}
+
+/** Returns why the results cannot be used instead, if one of them is missing. */
+function fillCells(
+  {table, steps}: Job,
+  record: TitledRecord,
+  results: Values["records"][number]["values"],
+): Planned | string {
+  const missing = results.findIndex(({cause}) => cause);
+  if (missing >= 0) {
+    const {marks} = t.formula;
+    const filled = listAssignments(table, steps)[missing];
+    const mark = textOf(memberOf(marks, results[missing].cause!)) || marks.invalid;
+    return `${labelColumn(filled.table, filled.column)}: ${mark}`;
+  }
+  const rest = [...results];
+  const take = (set: Assignment[]): Cells =>
+    new Map(set.map(({column}) => [column, rest.shift()!.value ?? undefined]));
+  return {...record, edits: take(steps.set), added: steps.add.map(({set}) => take(set))};
+}
+
+/** A new record must not get the key of a deleted one, whose history it would continue. */
+async function readTakenKeys(table: string, signal: AbortSignal): Promise<string[]> {
+  const present = await client.keys(table, {signal});
+  const former = (await findKeys(continueSeries(present, DELETED_KEYS_MAX), signal)).filter(
+    ({collection}) => collection === table,
+  );
+  return [...present, ...former.map(({key}) => key)];
+}
+
+/** Returns a function that gives the new records their keys, where people would type them. */
+async function prepareKeys({steps}: Job, signal: AbortSignal): Promise<(all: Planned[]) => void> {
+  const typed = steps.add.flatMap((addition, at) => {
+    const column = findTypedKey(addition);
+    return column ? {at, table: addition.table, column} : [];
+  });
+  const tables = await Promise.all(
+    [...Map.groupBy(typed, ({table}) => table)].map(async ([table, additions]) => ({
+      additions,
+      taken: await readTakenKeys(table, signal),
+    })),
+  );
+  return (all) => {
+    for (const {additions, taken} of tables) {
+      const keys = continueSeries(taken, all.length * additions.length);
+      for (const {added} of all)
+        for (const {at, column} of additions)
+          added[at].set(column.name, column.kind === "int" ? Number(keys.shift()) : keys.shift());
+    }
+  };
+}
+
+class Planner {
+  #leftOut = new Map<string, LeftOut>();
+
+  constructor(
+    private job: Job,
+    private addReason: (action: Action) => Action,
+    private signal: AbortSignal,
+  ) {}
+
+  async plan(): Promise<Plan> {
+    const {job, signal} = this;
+    await poll(signal, readSeqUnlessPending); // They can be those of an interrupted run.
+    const records = await readTitledRecords(job.table, {key: job.keys, signal});
+    const {open, done} = await this.#sortByJournal(records);
+    const [computed, giveKeys] = await Promise.all([this.#compute(open), prepareKeys(job, signal)]);
+    giveKeys(computed);
+    const planned = await this.#check(computed);
+    giveKeys(planned); // A refused record leaves no gap.
+    const existing = new Set(records.map(({key}) => key));
+    for (const key of job.keys.filter((one) => !existing.has(one)))
+      this.#leaveOut({key, title: showKey(job.table, key)}, t.forms.deletedMeanwhile);
+    return {planned, done, leftOut: job.keys.flatMap((key) => this.#leftOut.get(key) ?? [])};
+  }
+
+  /** A record that has changed in another way is left out, because a colleague may have renewed it. */
+  async #sortByJournal(records: TitledRecord[]): Promise<{open: TitledRecord[]; done: string[]}> {
+    const {id, table, steps} = this.job;
+    const run = readRun(id);
+    const isOpen = ({key, stored}: TitledRecord): boolean =>
+      !run.has(key) || run.get(key) === revisionOf(stored);
+    const later = records.filter((one) => !isOpen(one));
+    const collection = [...new Set([table, ...steps.add.map((one) => one.table)])];
+    const done = await findChanged(
+      {
+        table,
+        steps,
+        wallet: walletId.value!,
+        seen: new Map(later.map(({key}) => [key, run.get(key)!])),
+        isEntered: (column) => isEntered(table, column),
+      },
+      (after) =>
+        listChangeLog({collection, after, private: false, limit: 500, signal: this.signal}),
+    );
+    for (const one of later) if (!done.has(one.key)) this.#leaveOut(one, t.buttons.overtaken);
+    return {open: records.filter(isOpen), done: [...done]};
+  }
+
+  async #compute(records: TitledRecord[]): Promise<Planned[]> {
+    const {table, steps} = this.job;
+    const keys = records.map(({key}) => key);
+    const computed = await computeValues(table, steps, keys, this.signal);
+    return records.flatMap((record) => {
+      const results = computed.get(record.key);
+      const isCurrent =
+        results?.revision === revisionOf(record.stored) ||
+        listAssignments(table, steps).length === 0;
+      const filled = isCurrent
+        ? fillCells(this.job, record, results?.values ?? [])
+        : t.buttons.changedWhileRead;
+      return typeof filled === "string" ? this.#leaveOut(record, filled) : filled;
+    });
+  }
+
+  /** Returns the records that pass the dry run. */
+  async #check(all: Planned[]): Promise<Planned[]> {
+    const rows = all.flatMap((planned) => {
+      try {
+        return {planned, actions: makeActions(this.job, planned).map(this.addReason)};
+      } catch (error) {
+        return this.#leaveOut(planned, describeFailure(error));
+      }
+    });
+    const rowsMax = Math.floor(ACTIONS_MAX / this.job.calls.length);
+    while (rows.length > 0) {
+      this.signal.throwIfAborted();
+      // oxlint-disable-next-line no-await-in-loop -- each dry run says how many rows it has taken
+      for (const {error} of await checkFirst(rows.slice(0, rowsMax), this.job.calls)) {
+        const {planned} = rows.shift()!;
+        if (error) this.#leaveOut(planned, describeFailure(error));
+      }
+    }
+    return all.filter(({key}) => !this.#leftOut.has(key));
+  }
+
+  #leaveOut({key, title}: {key: string; title: string}, why: string): [] {
+    this.#leftOut.set(key, {key, title, why});
+    return [];
+  }
+}
+
+export const makePlan = (
+  job: Job,
+  addReason: (action: Action) => Action,
+  signal: AbortSignal,
+): Promise<Plan> => new Planner(job, addReason, signal).plan();

@@ -1,0 +1,25 @@
+// SPDX-License-Identifier: Apache-2.0
+// Who gets a button.  The contract has the last word.
+import type {LedgerFunction} from "jotchain/types";
+import {findCreate, findUpdate} from "../forms/revisions";
+import {listStepOffers} from "../records/offers";
+import {findColumn} from "../registers/columns";
+import {listOwnSteps, mayChange} from "../registers/rights";
+import type {UsableButton} from "./store";
+
+/** Returns the `update`, and the `create` of each linked record, if the user may make all changes. */
+export function findCalls({table, steps}: UsableButton): LedgerFunction[] | undefined {
+  const update = findUpdate(table);
+  // The run says that a column was removed.
+  const maySet = (column: string): boolean =>
+    (!!update && mayChange(table, column)) ||
+    listOwnSteps(table).some((step) => step.column === column) ||
+    !findColumn(table, column);
+  const calls = [
+    update ?? (steps.set.length > 0 ? listStepOffers(table).at(0)?.called : undefined),
+    ...steps.add.map((one) => findCreate(one.table)),
+  ].flatMap((called) => called ?? []);
+  return calls.length > steps.add.length && steps.set.every(({column}) => maySet(column))
+    ? calls
+    : undefined;
+}

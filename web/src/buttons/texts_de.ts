@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+import {formatNumber} from "../texts/format";
+import type {ButtonTexts} from "./texts_en";
+
+const records = (count: number): string =>
+  count === 1 ? "1 Eintrag" : `${formatNumber(count)} Einträge`;
+
+const texts: ButtonTexts = {
+  buttons: {
+    template: {
+      purpose:
+        "Eine Schaltfläche erledigt Routinearbeit, etwa eine Verlängerung. Sie erscheint bei jedem Eintrag und für markierte Zeilen.",
+      notSetUp: "Schaltflächen sind noch nicht eingerichtet",
+      setUpAdvice: "Ein Admin tut das einmal für das Netzwerk. Kein Register ändert sich dadurch.",
+      addContract: "Schaltflächen einrichten",
+      needsProtocol:
+        "Schaltflächen brauchen eine neuere Protokollversion. Stellen Sie erst das Netzwerk um.",
+      needsApproval: "Schaltflächen sind eingerichtet, sobald die anderen Admins zugestimmt haben.",
+      needsRole: (role) =>
+        `Um Schaltflächen anzulegen, brauchen Sie die Rolle ${role}. Ein Admin oder Ihre Leitung vergibt sie auf dieser Seite.`,
+      editors: "Wer anlegen darf",
+      one: "Schaltfläche",
+      none: "Diese Tabelle hat noch keine Schaltflächen",
+      add: "Neue Schaltfläche",
+      nameTaken: "Eine Schaltfläche mit diesem Namen gibt es schon. Geben Sie einen anderen ein.",
+      leave: "Diese Schaltfläche ist nicht gespeichert. Seite verlassen?",
+      conflict: "Jemand hat diese Schaltfläche inzwischen geändert.",
+    },
+    isPublic:
+      "Alle Teilnehmenden können eine Schaltfläche mit jedem Text und jeder Zahl ihrer Formeln lesen, und ihr Verlauf bleibt dauerhaft.",
+    isPublicAdvice:
+      "Tippen Sie keine persönlichen Daten. Eine private Spalte kann nur eine private Spalte füllen.",
+    name: "Name der Schaltfläche",
+    changes: "Änderungen am Eintrag",
+    setColumn: "Spalte setzen",
+    empties: "leer",
+    remove: (label) => `Entfernen: ${label}`,
+    addRecord: "Verknüpften Eintrag hinzufügen",
+    newRecord: (singular) => `Neu: ${singular}`,
+    removeRecord: "Diesen Eintrag nicht hinzufügen",
+    typedKey: (label) =>
+      `${label} zählt nach dem höchsten Wert der Tabelle weiter, wenn Sie keine Formel angeben.`,
+    certificate: "Zertifikat neu ausstellen",
+    letter: "Brief öffnen",
+    noLetter: "Keinen",
+    otherWording: "Eine Vorlage, die gelöscht ist oder einer anderen Stelle gehört",
+    formulaAdvice:
+      'Jede Formel sieht den Eintrag so, wie er vor der Änderung ist. Setzen Sie einen Text in "Anführungszeichen".',
+    correctFormulas: "Korrigieren Sie die markierten Formeln.",
+    lacks: (singular, label) => `Der neue Eintrag (${singular}) braucht eine Formel für ${label}.`,
+    faults: {
+      unreadable:
+        "Diese Schaltfläche ist ungültig. Stellen Sie im Verlauf eine frühere Fassung wieder her.",
+      tooLong:
+        "Diese Schaltfläche ist zu groß. Sie kann 64 Formeln mit zusammen etwa 7.000 Zeichen haben und 8 Einträge hinzufügen.",
+      noChange:
+        "Eine Schaltfläche muss eine Spalte setzen oder einen verknüpften Eintrag hinzufügen.",
+    },
+    refusals: {
+      private_input:
+        "Diese Spalte ist öffentlich. Ihre Formel darf keine private Spalte verwenden.",
+      formula_result: "Das Ergebnis dieser Formel passt nicht zur Spalte.",
+      no_column: "Diese Spalte wurde entfernt, oder keine Formel kann sie füllen.",
+    },
+    mustBeEdited: (place, fault) =>
+      `Diese Schaltfläche muss erst bearbeitet werden. ${place}: ${fault}`,
+    notAllowed: "Sie dürfen die Änderungen dieser Schaltfläche nicht vornehmen.",
+    phases: {
+      planning: "Die Änderungen werden berechnet und geprüft…",
+      saving: "Die Änderungen werden gespeichert…",
+      issuing: "Die Zertifikate werden ausgestellt…",
+    },
+    willChange: (count) => `Änderungen für ${records(count)}`,
+    leftOut: (count) => `Ausgelassen: ${records(count)}`,
+    alreadyDone: (count) =>
+      `Der unterbrochene Durchlauf hat ${records(count)} schon geändert und tut das nicht noch einmal.`,
+    overtaken: "Er wurde seit Beginn dieses Durchlaufs anders geändert. Sehen Sie ihn erst an.",
+    changedWhileRead: "Jemand hat ihn soeben geändert. Versuchen Sie es noch einmal.",
+    thenCertificates:
+      "Danach erhält jeder geänderte Eintrag ein neues Zertifikat, wenn seines nicht mehr gilt.",
+    thenLetters: (wording) => `Danach öffnet sich der Brief „${wording}“.`,
+    noCertificates: "Es werden keine Zertifikate ausgestellt.",
+    noWording:
+      "Kein Brief öffnet sich, weil seine Vorlage gelöscht ist oder einer anderen Stelle gehört.",
+    interrupted: "Der Durchlauf ist nicht beendet. Gespeichertes bleibt, und der Rest steht unten.",
+    changed: (count) => `Geändert: ${records(count)}.`,
+    openLetters: "Briefe öffnen",
+    unfinished: (name, count) => `„${name}“ ist für ${records(count)} nicht beendet.`,
+    unfinishedAdvice:
+      "Wenn Sie fortsetzen, wird keiner doppelt geändert. Mit dem Beenden entfällt dieser Schutz.",
+    continue: "Fortsetzen",
+    end: "Durchlauf beenden",
+  },
+};
+
+export default texts;

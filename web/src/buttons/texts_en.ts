@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+import {formatNumber} from "../texts/format";
+
+const records = (count: number): string =>
+  count === 1 ? "1 record" : `${formatNumber(count)} records`;
+
+const texts = {
+  buttons: {
+    template: {
+      purpose:
+        "A button does routine work, such as a renewal. It appears on each record, and for ticked rows.",
+      notSetUp: "Buttons are not set up yet",
+      setUpAdvice: "An admin does this once for the network. It changes no register.",
+      addContract: "Set up buttons",
+      needsProtocol: "Buttons need a newer protocol version. Upgrade the network first.",
+      needsApproval: "Buttons are set up as soon as the other admins have approved.",
+      needsRole: (role: string): string =>
+        `To define buttons, you need the role ${role}. An admin or your manager gives it on this page.`,
+      editors: "Who may define",
+      one: "Button",
+      none: "This table has no buttons yet",
+      add: "New button",
+      nameTaken: "A button with this name exists. Enter another name.",
+      leave: "This button is not saved. Leave the page?",
+      conflict: "A colleague has changed this button meanwhile.",
+    },
+    isPublic:
+      "Every participant can read a button, with each text and number in its formulas, and it cannot be erased.",
+    isPublicAdvice: "Type no personal data. A private column can fill only a private column.",
+    name: "Name of the button",
+    changes: "Changes of the record",
+    setColumn: "Set a column",
+    empties: "empty",
+    remove: (label: string): string => `Remove: ${label}`,
+    addRecord: "Add a linked record",
+    newRecord: (singular: string): string => `New: ${singular}`,
+    removeRecord: "Do not add this record",
+    typedKey: (label: string): string =>
+      `${label} continues after the highest one in the table, unless you give it a formula.`,
+    certificate: "Issue the certificate again",
+    letter: "Open a letter",
+    noLetter: "None",
+    otherWording: "A wording that is deleted, or belongs to another office",
+    formulaAdvice:
+      'Each formula sees the record as it is before the change. Put a text in "quotation marks".',
+    correctFormulas: "Correct the marked formulas.",
+    lacks: (singular: string, label: string): string =>
+      `The new record (${singular}) needs a formula for ${label}.`,
+    faults: {
+      unreadable: "This button is not valid. Restore an earlier revision from its history.",
+      tooLong:
+        "This button is too large. It can have 64 formulas with about 7,000 characters in all, and add 8 records.",
+      noChange: "A button must set a column or add a linked record.",
+    },
+    refusals: {
+      private_input: "This column is public, so its formula cannot use a private column.",
+      formula_result: "The result of this formula does not suit the column.",
+      no_column: "This column was removed, or no formula can fill it.",
+    },
+    mustBeEdited: (place: string, fault: string): string =>
+      `This button must be edited first. ${place}: ${fault}`,
+    notAllowed: "You may not make the changes of this button.",
+    phases: {
+      planning: "The changes are being calculated and checked…",
+      saving: "The changes are being saved…",
+      issuing: "The certificates are being issued…",
+    },
+    willChange: (count: number): string => `Changes of ${records(count)}`,
+    leftOut: (count: number): string => `Left out: ${records(count)}`,
+    alreadyDone: (count: number): string =>
+      `The unfinished run has already changed ${records(count)}, and does not do so again.`,
+    overtaken: "It was changed in another way since this run began. Look at it first.",
+    changedWhileRead: "Somebody has changed it just now. Try again.",
+    thenCertificates:
+      "Then each changed record gets a new certificate, unless its own is still valid.",
+    thenLetters: (wording: string): string => `Then the letter “${wording}” opens.`,
+    noCertificates: "No certificates are issued.",
+    noWording: "No letter opens, because its wording is deleted, or belongs to another office.",
+    interrupted: "The run is not finished. What is saved stays, and the rest is shown below.",
+    changed: (count: number): string => `Changed: ${records(count)}.`,
+    openLetters: "Open the letters",
+    unfinished: (name: string, count: number): string =>
+      `“${name}” is not finished for ${records(count)}.`,
+    unfinishedAdvice:
+      "If you continue, none is changed twice. Ending the run gives up that protection.",
+    continue: "Continue",
+    end: "End the run",
+  },
+};
+
+export type ButtonTexts = typeof texts;
+declare module "../texts" {
+  interface TemplateTexts extends ButtonTexts {}
+}
+export default texts;
