@@ -63,7 +63,7 @@ test("each of 500 records has one new invoice", async ({office, context, usualRe
 
   const page = await context.newPage();
   await signIn(page, node, "records/holders");
-  await expect(page.locator("main")).toContainText("“Renew” is not finished for 500 records.");
+  await expect(page.locator("main")).toContainText("“Renew” for 500 records is not finished.");
   await checkAccessibility(page, "button_unfinished");
   const readRuns = () =>
     page.evaluate(() => Object.entries(localStorage).filter(([name]) => name.startsWith("button")));

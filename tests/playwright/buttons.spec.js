@@ -49,6 +49,7 @@ const STEPS = {
     writeFileSync(`${node.folder}/other.png`, '<svg xmlns="http://www.w3.org/2000/svg"/>');
     await node.cli("submit", "update_holder", "id=H003", "photo=@photo.png");
     await node.cli("submit", "update_holder", "id=H006", "photo=@other.png");
+    await node.cli("roles", "Anna Lindqvist", "--give", "reads_licences_certificates");
     await setCertificateSite(office, "licences");
   },
 
@@ -86,7 +87,7 @@ const STEPS = {
     const field = office.getByRole("textbox", {name: "Valid until"});
     await expect(field).toHaveAccessibleDescription(/cannot use a private column/);
     await checkAccessibility(office, "button_editor");
-    await field.fill("EDATE(TODAY(), 12)");
+    await field.fill("EDATE(IF(ISBLANK([Valid until]), TODAY(), [Valid until]), 12)");
     await saveButton(office);
     await checkAccessibility(office, "button_list");
   },
@@ -140,9 +141,12 @@ const STEPS = {
     await expect(dialog).toContainText("has already changed 2 records");
     await expect(dialog.locator(".reasons")).toContainText(/L004.*changed in another way/);
     await takePicture(office, "button_again");
+    await click(dialog, "Cancel");
+    await click(office.locator("main .note"), "Continue");
+    await expect(dialog).toContainText("has already changed 2 records");
     await click(dialog, "Continue");
     await expect(dialog).toContainText("Changed: 2 records. Certificates issued: 2");
-    await expect(office.locator(".bulk")).toContainText("2 selected");
+    await expect(office.locator(".bulk")).toContainText("1 selected");
     await checkAccessibility(office, "button_result");
     await click(dialog, "Open the letters");
     await expect(findDocuments(office)).toHaveCount(2);

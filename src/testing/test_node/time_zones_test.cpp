@@ -93,7 +93,7 @@ struct RegisterInBerlin : testing::Test {
 };
 
 TEST_F(RegisterInBerlin, reads_the_time_of_a_form_with_the_offset_of_its_day) {
-    EXPECT_THAT(visit("GET", "Book"), HasSubstr("(Europe/Berlin)"));
+    EXPECT_THAT(visit("GET", "Book"), HasSubstr("(Europe/Berlin, optional)"));
     EXPECT_EQ(book("A", "2027-07-01T09:30"), "2027-07-01T07:30:00Z");
     EXPECT_EQ(book("B", "2027-01-01+09:30:15"), "2027-01-01T08:30:15Z");
     EXPECT_EQ(book("C", "2027-10-31T02:30"), "2027-10-31T00:30:00Z") << "It occurs twice.";
@@ -119,7 +119,7 @@ TEST_F(RegisterInBerlin, takes_a_year_before_1000_only_from_a_program) {
 
 TEST_F(RegisterInBerlin, has_its_fixed_offset_again_without_the_zone) {
     admin.change_register("clinic", {make_zone_edit("")});
-    EXPECT_THAT(visit("GET", "Book"), HasSubstr("(UTC+01:00)"));
+    EXPECT_THAT(visit("GET", "Book"), HasSubstr("(UTC+01:00, optional)"));
     EXPECT_EQ(book("A", "2027-07-01T09:30"), "2027-07-01T08:30:00Z");
 }
 

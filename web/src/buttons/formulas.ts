@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The node reads and computes the formulas of a button.
-import {type Values, requestValues} from "../designer/requests";
+import type {DesignCheckedFormula, DesignRecordValues, DesignValues} from "jotchain/api";
+import {requestValues} from "../designer/requests";
 import {describeRefusal} from "../designer/submit";
 import {FileError} from "../import/preview";
 import {labelIn, scopeOfCollection} from "../registers/scope";
@@ -21,7 +22,7 @@ function request(
   form: Form,
   keys: string[],
   signal: AbortSignal,
-): Promise<Values> {
+): Promise<DesignValues> {
   const formulas = listAssignments(table, steps).map((one) => ({
     collection: one.table,
     column: one.column,
@@ -33,7 +34,7 @@ function request(
   );
 }
 
-const describeFault = ({refusal}: Values["formulas"][number]): string =>
+const describeFault = ({refusal}: DesignCheckedFormula): string =>
   !refusal
     ? ""
     : textOf(memberOf(t.buttons.refusals, refusal.code)) || describeRefusal(new FileError(refusal));
@@ -63,9 +64,9 @@ export async function computeValues(
   steps: Steps,
   keys: string[],
   signal: AbortSignal,
-): Promise<Map<string, Values["records"][number]>> {
+): Promise<Map<string, DesignRecordValues>> {
   const given = listAssignments(table, steps);
-  const records: Values["records"] = [];
+  const records: DesignRecordValues[] = [];
   for (let at = 0; given.length > 0 && at < keys.length; at += KEYS_MAX) {
     // oxlint-disable-next-line no-await-in-loop -- the node takes one request of a wallet at a time
     const answer = await request(table, steps, "source", keys.slice(at, at + KEYS_MAX), signal);

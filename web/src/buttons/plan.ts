@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Works out what a button would do to each record.  The user sees the plan, and exactly its actions
 // are sent.
+import type {DesignValue} from "jotchain/api";
 import {READERS, isRestricted} from "jotchain/schema";
 import type {Action, LedgerFunction} from "jotchain/types";
 import {checkFirst} from "../bulk/check";
 import {poll} from "../bulk/sender";
 import {readSeqUnlessPending} from "../bulk/transactions";
-import type {Values} from "../designer/requests";
 import {describeFailure} from "../forms/refusals";
 import {makeUpdate, revisionOf} from "../forms/revisions";
 import type {TitledRecord} from "../records/action_sheets";
@@ -63,7 +63,7 @@ export function makeActions({steps, calls}: Job, planned: Planned): Action[] {
 function fillCells(
   {table, steps}: Job,
   record: TitledRecord,
-  results: Values["records"][number]["values"],
+  results: DesignValue[],
 ): Planned | string {
   const missing = results.findIndex(({cause}) => cause);
   if (missing >= 0) {

@@ -16,7 +16,7 @@ import {formatNumber} from "../texts/format";
 import {Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
-import {forgetRecords} from "./journal";
+import {forgetRecords, readRun} from "./journal";
 import type {OnDone} from "./offers";
 import {type Job, type Plan, makePlan} from "./plan";
 import {Changes, Reasons} from "./preview";
@@ -116,7 +116,10 @@ function makeReason({name, calls}: Job): Reason {
   return reason;
 }
 
-function RunSheet({job, onDone}: {job: Job; onDone?: OnDone}): VNode {
+/** `isWider` says that the job has records which the user has not chosen now. */
+type Props = {job: Job; isWider: boolean; onDone?: OnDone};
+
+function RunSheet({job, isWider, onDone}: Props): VNode {
   const words = t.buttons;
   const [{monitor, reason, closing}] = useState(() => ({
     monitor: new Monitor(),
@@ -164,12 +167,16 @@ function RunSheet({job, onDone}: {job: Job; onDone?: OnDone}): VNode {
   }
 
   const {planned = [], done = []} = query.data ?? {};
+  const isEmpty = planned.length + done.length === 0;
+  const noted = readRun(job.id);
+  // All that is left of the run is left out.
+  const ends = !!query.data && isEmpty && job.keys.some((key) => noted.has(key));
   return (
     <Sheet
       title={job.name}
-      action={planned.length === 0 && done.length > 0 ? words.continue : job.name}
-      isBlocked={planned.length + done.length === 0}
-      onSubmit={submit}
+      action={ends ? words.end : planned.length === 0 && done.length > 0 ? words.continue : job.name}
+      isBlocked={isEmpty && !ends}
+      onSubmit={ends ? () => forgetRecords(job.id, job.keys) : submit}
     >
       <div class="button-run">
         <BulkProgress monitor={monitor} />
@@ -177,6 +184,7 @@ function RunSheet({job, onDone}: {job: Job; onDone?: OnDone}): VNode {
           {phase ? words.phases[phase] : query.isLoading && words.phases.planning}
         </p>
         {(phase || query.isLoading) && !monitor.count.value && <WaitNote />}
+        {!phase && isWider && <Note kind="warn" title={words.continuesAll} />}
         {!phase && failures.length > 0 && (
           <Note kind="bad" title={words.interrupted}>
             {failures.at(-1)}
@@ -188,9 +196,15 @@ function RunSheet({job, onDone}: {job: Job; onDone?: OnDone}): VNode {
   );
 }
 
-export function showRunSheet(button: UsableButton, keys: string[], onDone?: OnDone): void {
+/** If an unfinished run has one of the records, all of it continues, so that it ends as a whole. */
+export function showRunSheet(button: UsableButton, chosen: string[], onDone?: OnDone): void {
   const calls = findCalls(button);
   if (!calls) throw new Error(t.buttons.notAllowed);
-  if (keys.length > RECORDS_MAX) throw new Error(t.batches.tooMany(formatNumber(RECORDS_MAX)));
-  showDialog(<RunSheet key={keys} job={{...button, keys, calls}} onDone={onDone} />);
+  const run = readRun(button.id);
+  const fresh = chosen.filter((key) => !run.has(key));
+  if (fresh.length > RECORDS_MAX) throw new Error(t.batches.tooMany(formatNumber(RECORDS_MAX)));
+  const keys = fresh.length < chosen.length ? [...new Set([...chosen, ...run.keys()])] : chosen;
+  showDialog(
+    <RunSheet key={keys} job={{...button, keys, calls}} isWider={keys.length > chosen.length} onDone={onDone} />,
+  );
 }

@@ -80,9 +80,10 @@ const texts = {
     changed: (count: number): string => `Changed: ${records(count)}.`,
     openLetters: "Open the letters",
     unfinished: (name: string, count: number): string =>
-      `“${name}” is not finished for ${records(count)}.`,
+      `The run of “${name}” for ${records(count)} is not finished.`,
     unfinishedAdvice:
       "If you continue, none is changed twice. Ending the run gives up that protection.",
+    continuesAll: "An unfinished run has some of these records, so all of that run continues.",
     continue: "Continue",
     end: "End the run",
   },

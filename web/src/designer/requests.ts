@@ -15,6 +15,8 @@ import type {
   DesignSheet,
   DesignSheetChoices,
   DesignSignOff,
+  DesignValues,
+  DesignValuesRequest,
   ImportNote,
   Register,
 } from "jotchain/api";
@@ -72,16 +74,12 @@ export type Compiled = Omit<DesignCompiled, "draft"> & {
 
 export type Spellings = Pick<DesignCells, "date_order" | "decimal_mark">;
 
-export type Values = {
-  formulas: {source?: string; text?: string; refusal?: import("jotchain/api").ImportRemark}[];
-  records: {key: string; revision: number; values: {value?: unknown; cause?: string}[]}[];
-};
 
 type Line = LastLine & {
   proposal?: Proposal;
   compiled?: Compiled;
   cells?: DesignCheckedCells;
-  values?: Values;
+  values?: DesignValues;
 };
 
 const toBlob = (body: object): Blob => new Blob([JSON.stringify(body)], {type: "application/json"});
@@ -150,7 +148,7 @@ export async function checkCells(
   return (await ask("cells", toBlob(request), signal)).cells!;
 }
 
-export const requestValues = async (request: object, signal: AbortSignal): Promise<Values> =>
+export const requestValues = async (request: DesignValuesRequest, signal: AbortSignal): Promise<DesignValues> =>
   (await ask("values", toBlob(request), signal)).values!;
 
 export const requestSource = async (contract: string, signal: AbortSignal): Promise<string> =>

@@ -257,6 +257,8 @@ const texts: NodeSentences = {
   "form.changed": "Das Formular $1 fragt jetzt nach $2 von $3.",
   "form.office": "Das Formular $1 nennt als Stelle $2.",
   "form.declaration": "Das Formular $1 verlangt die Erklärung $2.",
+  "form.no_office": "Das Formular $1 nennt jetzt die Organisation seines Knotens.",
+  "form.no_declaration": "Das Formular $1 verlangt keine Erklärung mehr.",
   "form.introduction": "Die Einleitung des Formulars $1 lautet $2.",
   "form.no_introduction": "Das Formular $1 hat keine Einleitung mehr.",
   "form.removed": "Das Formular $1 entfällt.",
