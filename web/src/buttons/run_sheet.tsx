@@ -174,7 +174,9 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
   return (
     <Sheet
       title={job.name}
-      action={ends ? words.end : planned.length === 0 && done.length > 0 ? words.continue : job.name}
+      action={
+        ends ? words.end : planned.length === 0 && done.length > 0 ? words.continue : job.name
+      }
       isBlocked={isEmpty && !ends}
       onSubmit={ends ? () => forgetRecords(job.id, job.keys) : submit}
     >
@@ -205,6 +207,11 @@ export function showRunSheet(button: UsableButton, chosen: string[], onDone?: On
   if (fresh.length > RECORDS_MAX) throw new Error(t.batches.tooMany(formatNumber(RECORDS_MAX)));
   const keys = fresh.length < chosen.length ? [...new Set([...chosen, ...run.keys()])] : chosen;
   showDialog(
-    <RunSheet key={keys} job={{...button, keys, calls}} isWider={keys.length > chosen.length} onDone={onDone} />,
+    <RunSheet
+      key={keys}
+      job={{...button, keys, calls}}
+      isWider={keys.length > chosen.length}
+      onDone={onDone}
+    />,
   );
 }

@@ -85,10 +85,12 @@ const texts: ButtonTexts = {
     interrupted: "Der Durchlauf ist nicht beendet. Gespeichertes bleibt, und der Rest steht unten.",
     changed: (count) => `Geändert: ${records(count)}.`,
     openLetters: "Briefe öffnen",
-    unfinished: (name, count) => `Der Durchlauf von „${name}“ für ${records(count)} ist nicht beendet.`,
+    unfinished: (name, count) =>
+      `Der Durchlauf von „${name}“ für ${records(count)} ist nicht beendet.`,
     unfinishedAdvice:
       "Wenn Sie fortsetzen, wird keiner doppelt geändert. Mit dem Beenden entfällt dieser Schutz.",
-    continuesAll: "Ein unterbrochener Durchlauf enthält einige dieser Einträge und wird deshalb ganz fortgesetzt.",
+    continuesAll:
+      "Ein unterbrochener Durchlauf enthält einige dieser Einträge und wird deshalb ganz fortgesetzt.",
     continue: "Fortsetzen",
     end: "Durchlauf beenden",
   },

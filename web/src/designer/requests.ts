@@ -74,7 +74,6 @@ export type Compiled = Omit<DesignCompiled, "draft"> & {
 
 export type Spellings = Pick<DesignCells, "date_order" | "decimal_mark">;
 
-
 type Line = LastLine & {
   proposal?: Proposal;
   compiled?: Compiled;
@@ -148,8 +147,10 @@ export async function checkCells(
   return (await ask("cells", toBlob(request), signal)).cells!;
 }
 
-export const requestValues = async (request: DesignValuesRequest, signal: AbortSignal): Promise<DesignValues> =>
-  (await ask("values", toBlob(request), signal)).values!;
+export const requestValues = async (
+  request: DesignValuesRequest,
+  signal: AbortSignal,
+): Promise<DesignValues> => (await ask("values", toBlob(request), signal)).values!;
 
 export const requestSource = async (contract: string, signal: AbortSignal): Promise<string> =>
   (await client.request(apiPath("contracts", contract), {signal})).source;
