@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import {isOwnView, listOwnTables} from "../registers/own_tables";
 import {listViews} from "../state/collections";
-import {describeAction, describeCollection, hasOwnButton, savedViews} from "../state/descriptions";
-import {collections, functions, hasRole, looksAfterNode, mayCall, me} from "../state/network";
+import {savedViews} from "../state/descriptions";
+import {collections, hasRole, looksAfterNode, me} from "../state/network";
 import {useQuery} from "../state/query";
 import {listRecords} from "../state/records";
 import {readsSomeRows} from "../state/rights";
@@ -10,15 +10,13 @@ import {linkTo} from "../state/router";
 import {client} from "../state/session";
 import {type Counts, template} from "../state/template";
 import {t} from "../texts";
-import {formatNumber, labelOf} from "../texts/format";
+import {formatNumber} from "../texts/format";
 import {Button, Empty, Icon, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {listAdmins} from "../widgets/values";
 import {Activity} from "./activity";
 import {Attention} from "./attention";
 import {SearchButton} from "./search";
-
-const STARTS_MAX = 4;
 
 function ViewCount({collection, view}: {collection: string; view?: string}) {
   const {data} = useQuery([collection],
@@ -42,22 +40,13 @@ const Tables = ({counts}: {counts: Counts}) => <section>
   </li>)}</ul>
 </section>;
 
-const rankTable = (name: string): number => describeCollection(name).prominence === "main" ? 0 : 1;
-
 function StartButtons() {
   const {Starts} = template.value;
-  const creating = listOwnTables()
-    .toSorted((a, b) => rankTable(a.name) - rankTable(b.name))
-    .flatMap((table) => functions.value.filter(({name}) => {
-      const {verb, collection} = describeAction(name) ?? {};
-      return verb === "create" && collection === table.name && mayCall(name) && hasOwnButton(name);
-    }));
+  const Adding = useQuery([], async () => me.value && import("./adding"), [!me.value]).data
+    ?.AddingButtons;
   return <div class="buttons starts">
     {Starts && <Starts/>}
-    {creating.slice(0, STARTS_MAX).map(({name}) => <Button key={name} icon="plus"
-      onClick={async () => (await import("../forms/call")).openCall(name)}>
-      {labelOf(name)}
-    </Button>)}
+    {Adding && <Adding tables={listOwnTables()}/>}
   </div>;
 }
 
