@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // An application comes in, and a document goes out.  Nobody writes a line of source.
 import {expect} from "@playwright/test";
-import {addCertificate, issueTicked, setCertificateSite} from "./certificates.js";
+import {NO_END, addCertificate, issueTicked, setCertificateSite} from "./certificates.js";
 import {chooseInHeading} from "./columns.js";
 import {
   goTo,
@@ -134,7 +134,13 @@ test.describe(() => {
     });
     const form = await switchFormOn(office);
     await expectWarningsOfEndedOffers(office);
-    await addCertificate(office, "Licences", "Trade licence", [...holder, "Status (private)"]);
+    await addCertificate(
+      office,
+      "Licences",
+      "Trade licence",
+      [...holder, "Status (private)"],
+      NO_END,
+    );
 
     const stranger = await openAsStranger(browser, form);
     await sendForm(stranger, {Name: NAME, District: "Harbour"});

@@ -1,13 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 // The steps from a table to its issued certificates.
+import {once} from "node:events";
+import {existsSync, readFileSync} from "node:fs";
+import {createServer} from "node:http";
 import {expect} from "@playwright/test";
 import {openTable, takePicture} from "./grid.js";
+
+export const NO_END = "It does not expire";
 
 const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
 
 async function closeDialog(page) {
   await click(page.locator("dialog footer"), "Close");
   await expect(page.getByRole("dialog")).toBeHidden();
+}
+
+/** Serves what `jotchain site` writes, and returns its address. */
+export async function serveFolder(folder) {
+  const server = createServer(({url}, response) => {
+    const path = folder + (url === "/" ? "/index.html" : url);
+    if (existsSync(path)) response.end(readFileSync(path));
+    else response.writeHead(404).end();
+  });
+  await once(server.listen(0, "127.0.0.1").unref(), "listening");
+  return `http://127.0.0.1:${server.address().port}`;
 }
 
 /** `verb` is "Add a" or "Change the". */
@@ -19,13 +35,18 @@ export async function openCertificateDialog(page, table, verb = "Add a") {
   return page.getByRole("dialog");
 }
 
-/** An admin does this.  `columns` are labels as the dialog has them: "Holder → Name (private)". */
-export async function addCertificate(page, table, title, columns) {
+/**
+ * An admin does this.  `columns` are labels as the dialog has them: "Holder → Name (private)".
+ * `end` is the label of a private or derived date, or else the answer for a table that has dates.
+ */
+export async function addCertificate(page, table, title, columns, end) {
   const dialog = await openCertificateDialog(page, table);
   await dialog.getByLabel("Title", {exact: true}).fill(title);
   for (const name of columns) await dialog.getByRole("checkbox", {name, exact: true}).check();
+  if (end) await dialog.getByLabel("Last day").selectOption(end);
   await expect(dialog.locator(".sentences[aria-live] li")).toHaveText([
     /The certificate of .* is new/,
+    ...(end && end !== NO_END ? [/ends on the day in .*, which becomes public/] : []),
     /Certify/,
   ]);
   await expect(dialog.getByRole("button", {name: "Apply the change"})).toBeEnabled();

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A whole organisation keeps one register, and an older network makes such a register possible.
-import {once} from "node:events";
-import {existsSync, readFileSync, writeFileSync} from "node:fs";
-import {createServer} from "node:http";
+import {writeFileSync} from "node:fs";
 import {expect} from "@playwright/test";
-import {addCertificate, issueTicked, setCertificateSite} from "./certificates.js";
+import {addCertificate, issueTicked, serveFolder, setCertificateSite} from "./certificates.js";
 import {applyChange} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
 import {follow, openTable, takePicture} from "./grid.js";
@@ -35,16 +33,6 @@ function makeSheet(sheet) {
 }
 
 const WORKBOOK = Object.fromEntries(TABLES.map((name, sheet) => [name, makeSheet(sheet)]));
-
-async function serveFolder(folder) {
-  const server = createServer(({url}, response) => {
-    const path = folder + (url === "/" ? "/index.html" : url);
-    if (existsSync(path)) response.end(readFileSync(path));
-    else response.writeHead(404).end();
-  });
-  await once(server.listen(0, "127.0.0.1").unref(), "listening");
-  return `http://127.0.0.1:${server.address().port}`;
-}
 
 async function addTable(page, name) {
   await click(page, "Add a table");

@@ -2,6 +2,7 @@
 // An office gives a table from its workbook a certificate, and issues it, without a line of source.
 import {expect} from "@playwright/test";
 import {
+  NO_END,
   addCertificate,
   issueTicked,
   openCertificateDialog,
@@ -73,11 +74,13 @@ test("a table gets a certificate, which follows later changes", async ({
   });
 
   await test.step("all licences get a certificate at once", async () => {
-    await addCertificate(office, "Licences", "Trade licence", [
-      "Holder → Trader (private)",
-      "Trade (private)",
-      "Status (private)",
-    ]);
+    await addCertificate(
+      office,
+      "Licences",
+      "Trade licence",
+      ["Holder → Trader (private)", "Trade (private)", "Status (private)"],
+      NO_END,
+    );
     await setCertificateSite(office, "licences");
     await tickAllLicences(office);
     await issueTicked(office, 200, "Status: Granted 160, Refused 20, Applied 20");

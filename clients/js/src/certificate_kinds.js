@@ -38,7 +38,7 @@ export const nameCertificateParts = (collection, one) => ({
  */
 export function readCertificateKind(contract, collection) {
   const entry = partOf(contract, "collections", collection);
-  const {title, show, where, until, roles, rows} = Object(partOf(entry, "certificate"));
+  const {title, show, where, until, stated, roles, rows} = Object(partOf(entry, "certificate"));
   const one = partOf(entry, "singular");
   if (typeof title !== "string" || typeof one !== "string") return undefined;
   return {
@@ -49,6 +49,7 @@ export function readCertificateKind(contract, collection) {
     roles: textsIn(roles),
     where: Array.isArray(where) ? where : [],
     until: textsIn([until])[0],
+    ...(stated === true && {isStated: true}),
     ...(isObject(rows) && {
       rows: {
         collection: textsIn([rows.collection]).join(),

@@ -19,6 +19,7 @@ import {
   readShownValues,
   resolveShown,
 } from "./shown_values.js";
+import {findEnd, readStatedEnds} from "./stated_ends.js";
 import {nowSeconds} from "./time.js";
 import {apiPath} from "./transport.js";
 
@@ -128,17 +129,29 @@ async function readConditions(client, kind, requests) {
     records.has(record) && (rows?.keys ?? []).every((key) => current.has(key));
 }
 
+/** Returns a function that finds the end of a record's new certificate.
+ * @param {Client} client @param {T.CertificateKind} kind @param {T.ShownSelection[]} requests
+ * @param {(collection: string, key: string) => unknown} find
+ * @returns {Promise<(record: string) => import("./stated_ends.js").End>} */
+async function readEnds(client, kind, requests, find) {
+  if (!kind.isStated) return (record) => findEnd(kind, {value: find(kind.collection, record)});
+  const keys = requests.map(({record}) => record);
+  const ends = await readStatedEnds(client, kind, keys, hasPrivateValues(kind, kind.collection));
+  return (record) => ends.get(record) ?? {isHidden: true};
+}
+
 /**
  * Returns what certificates would show now, and why they could not be issued.  The user must be a
- * reader of each private column that they show.
+ * reader of each private column that they show, or that gives their last day.
  * @param {Client} client @param {T.CertificateKind} kind
  * @param {T.ShownSelection[]} requests @returns {Promise<T.CertifiedContent[]>}
  */
 export async function readCertified(client, kind, requests) {
   const find = await readSources(client, kind, requests);
   const meetsConditions = await readConditions(client, kind, requests);
-  /** @param {T.ShownSelection} request @param {boolean} isHidden */
-  function findObstacle(request, isHidden) {
+  const endOf = await readEnds(client, kind, requests, find);
+  /** @param {T.ShownSelection} request @param {boolean} isHidden @param {boolean} hasPassed */
+  function findObstacle(request, isHidden, hasPassed) {
     const own = find(kind.collection, request.record);
     const sources = listSources(kind, request, find);
     if (!own) return "missing";
@@ -147,8 +160,7 @@ export async function readCertified(client, kind, requests) {
     if ((request.rows?.keys.length ?? 0) > LINKED_ROWS_MAX) return "tooMany";
     if (request.rows && !fitsOneProof(kind, sources, find)) return "tooLarge";
     if (sources.some((one) => hasFileKey(find(one.collection, one.key)))) return "fileKey";
-    const expires = endOfDay(kind.until && partOf(own, kind.until), kind) ?? Infinity;
-    return expires <= nowSeconds() ? "expired" : undefined;
+    return hasPassed ? "expired" : undefined;
   }
 
   return Promise.all(
@@ -156,12 +168,18 @@ export async function readCertified(client, kind, requests) {
       const {record, members, rows} = request;
       const values = readShownValues(kind, request, find);
       const isHidden = findDigests(values).length > 0;
+      const {expires, isHidden: isEndHidden = false} = endOf(record);
+      const hasPassed = (endOfDay(expires, kind) ?? Infinity) <= nowSeconds();
+      /** @type {T.CertifiedContent["statedEnd"]} */
+      const statedEnd = !expires ? "none" : hasPassed ? "passed" : "ahead";
       return {
         record,
         members,
         values,
         ...(rows && {rows, derived: isHidden ? {} : computeShownFormulas(rows, values)}),
-        obstacle: findObstacle(request, isHidden),
+        ...(expires && {expires}),
+        ...(kind.isStated && !isEndHidden && {statedEnd}),
+        obstacle: findObstacle(request, isHidden || isEndHidden, hasPassed),
         shows: await hashShownValues(values),
         owner: kind.isOwned ? partOf(find(kind.collection, record), "owner") : undefined,
       };
@@ -187,25 +205,32 @@ export async function draftCertified(client, kind, record) {
   return (await readCertified(client, kind, [request]))[0];
 }
 
+/** A certificate that was issued without a last day stays valid until its column's day has passed.
+ * @param {T.IssuedRecord} issued @param {T.CertifiedContent} content */
+const hasOtherEnd = (issued, {statedEnd, expires}) =>
+  issued.expires ? !!statedEnd && issued.expires !== expires : statedEnd === "passed";
+
 /**
  * Compares as `jotchain site` does.
  * @param {T.IssuedRecord} issued with its private values @param {T.CertifiedContent} content
  */
-export const isOutOfDate = (issued, {obstacle, owner, shows}) =>
-  obstacle === "missing" ||
-  obstacle === "condition" ||
-  owner !== issued.owner ||
-  (typeof issued.shows === "string" && shows !== issued.shows);
+export const isOutOfDate = (issued, content) =>
+  content.obstacle === "missing" ||
+  content.obstacle === "condition" ||
+  content.owner !== issued.owner ||
+  hasOtherEnd(issued, content) ||
+  (typeof issued.shows === "string" && content.shows !== issued.shows);
 
 /** @param {{url: string}} site @param {string} id @param {string} link of the record */
 export const writeRecordLink = ({url}, id, link) =>
   `${url}/#${id.replace("urn:uuid:", "")}.${link}`;
 
 /**
- * Returns the action that issues a certificate with exactly this content.
+ * Returns the action that issues a certificate with exactly this content.  A last day that the
+ * issuer states becomes public.
  * @param {T.CertificateKind} kind @param {T.CertifiedContent} content
  */
-export function certifyContent(kind, {record, rows, shows, obstacle}) {
+export function certifyContent(kind, {record, rows, shows, expires, obstacle}) {
   if (obstacle) throw new InputError(OBSTACLES[obstacle]);
   const link = `${toBase64url(randomBytes(16))}.${toBase64url(randomBytes(32))}`;
   return {
@@ -215,6 +240,7 @@ export function certifyContent(kind, {record, rows, shows, obstacle}) {
     link,
     shows,
     ...(rows && {rows: rows.keys}),
+    ...(kind.isStated && expires && {expires}),
   };
 }
 

@@ -1,6 +1,6 @@
 /**
  * Returns what certificates would show now, and why they could not be issued.  The user must be a
- * reader of each private column that they show.
+ * reader of each private column that they show, or that gives their last day.
  * @param {Client} client @param {T.CertificateKind} kind
  * @param {T.ShownSelection[]} requests @returns {Promise<T.CertifiedContent[]>}
  */
@@ -11,10 +11,12 @@ export function readCertified(client: Client, kind: T.CertificateKind, requests:
  */
 export function draftCertified(client: Client, kind: T.CertificateKind, record: string): Promise<T.CertifiedContent>;
 /**
- * Returns the action that issues a certificate with exactly this content.
+ * Returns the action that issues a certificate with exactly this content.  A last day that the
+ * issuer states becomes public.
  * @param {T.CertificateKind} kind @param {T.CertifiedContent} content
  */
-export function certifyContent(kind: T.CertificateKind, { record, rows, shows, obstacle }: T.CertifiedContent): {
+export function certifyContent(kind: T.CertificateKind, { record, rows, shows, expires, obstacle }: T.CertifiedContent): {
+    expires?: string | undefined;
     rows?: string[] | undefined;
     action: string;
     id: string;
@@ -29,6 +31,7 @@ export function certifyContent(kind: T.CertificateKind, { record, rows, shows, o
 export function createRecordCertificate(client: Client, collection: string, record: string): Promise<{
     id: string;
     action: {
+        expires?: string | undefined;
         rows?: string[] | undefined;
         action: string;
         id: string;
@@ -47,7 +50,7 @@ export function listShownColumns(kind: T.CertificateKind, { members, rows }: {
         members: string[];
     };
 }): T.ShownMember[];
-export function isOutOfDate(issued: T.IssuedRecord, { obstacle, owner, shows }: T.CertifiedContent): boolean;
+export function isOutOfDate(issued: T.IssuedRecord, content: T.CertifiedContent): boolean;
 export function writeRecordLink({ url }: {
     url: string;
 }, id: string, link: string): string;

@@ -275,7 +275,7 @@ export type MemberTotals = Api.TotalsOfMember;
 export type GroupTotals = Api.TotalsOfGroup;
 export type Totals = Api.Totals;
 export type PrivateItem = Partial<Api.PrivateValue & Api.MissingValue>;
-export type Page = Pick<Api.RecordList, "height" | "final" | "next" | "as_of" | "outdated" | "undecided" | "today"> & {
+export type Page = Pick<Api.RecordList, "height" | "final" | "next" | "as_of" | "outdated" | "today"> & Pick<Api.RecordList, "undecided" | "undecided_erased"> & {
     /** By digest, the organisations that a private value is for. */
     readers?: Record<string, string[]>;
     /** Says for the digest of each value that is still sealed why it is missing. */
@@ -626,6 +626,8 @@ export interface CertificateKind {
     where: unknown[];
     until?: string;
     roles: string[];
+    /** The column `until` is private or derived, so the issuer states the last day. */
+    isStated?: boolean;
     rows?: Omit<LinkedRows, "keys"> & {
         by: string;
         where: unknown[];
@@ -676,6 +678,10 @@ export interface CertifiedContent extends ShownSelection {
     owner?: string;
     obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired" | "tooMany" | "tooLarge";
     derived?: RecordFacts["derived"];
+    /** The last day that a new certificate would have. */
+    expires?: string;
+    /** It is there if the issuer states the last day, and the user can read its column. */
+    statedEnd?: "none" | "ahead" | "passed";
 }
 /** What a declared certificate says, according to the final records after the block `height`. */
 export interface RecordFacts extends ShownSelection {

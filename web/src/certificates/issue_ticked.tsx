@@ -20,6 +20,7 @@ import {HiddenNote} from "../widgets/hidden_note";
 import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
 import {requestKind} from "./declared";
+import {EndNote} from "./end_note";
 import {NoSiteNote, readSiteAt} from "./site";
 import {
   type KindProps,
@@ -37,7 +38,7 @@ const RECORDS_MAX = 1000;
 
 type Refusal = {record: string; why: string};
 /** The first action issues the certificate `id`, and the others withdraw those that it replaces. */
-type Planned = {record: string; id: string; actions: Action[]; values: unknown};
+type Planned = {record: string; id: string; actions: Action[]; content: CertifiedContent};
 type Plan = {hasSite: boolean; planned: Planned[]; refusals: Refusal[]};
 
 async function draftAll(
@@ -73,12 +74,7 @@ async function readPlan(kind: CertificateKind, keys: string[], signal: AbortSign
       .get(record)!
       .filter(({value}) => value.status === "outdated")
       .map(({key}) => ({action: kind.actions.withdraw, id: key}));
-    plan.planned.push({
-      record,
-      id: action.id,
-      actions: [action, ...withdrawals],
-      values: content.values,
-    });
+    plan.planned.push({record, id: action.id, actions: [action, ...withdrawals], content});
   }
   return plan;
 }
@@ -119,7 +115,9 @@ function ChoiceCounts({kind, planned}: KindProps & {planned: Planned[]}): VNode 
     .map((name) => findPathEnd(kind.collection, name))
     .filter(({schema, isList}) => schema.enum && !isList)
     .map(({name, label, scope, path}) => {
-      const counts = [...Map.groupBy(planned, ({values}) => textOf(memberOf(values, name)))]
+      const counts = [
+        ...Map.groupBy(planned, ({content}) => textOf(memberOf(content.values, name))),
+      ]
         .toSorted((a, b) => b[1].length - a[1].length)
         .map(
           ([value, {length}]) =>
@@ -148,6 +146,7 @@ function PlanFacts({kind, planned, refusals, ticked}: KindProps & Plan & {ticked
         ]}
       />
       {planned.length > 0 && <ChoiceCounts kind={kind} planned={planned} />}
+      <EndNote contents={planned.map(({content}) => content)} />
       <p class="hint after">{words.reveals}</p>
       <Refusals refusals={refusals} />
     </>

@@ -21,6 +21,7 @@ import {labelOf} from "../texts/format";
 import {Button, CopyButton, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {requestKind} from "./declared";
+import {EndNote} from "./end_note";
 import {type Accepted, DraftPage, IssueButton} from "./issue";
 import type {Kind, Opened} from "./kind";
 import {CertificatePages, Locked} from "./list";
@@ -69,7 +70,7 @@ function IssuePage({kind, record}: KindProps & {record: string}): VNode {
       ]);
       return {content, site: site?.value, valid: findEqual(earlier.get(record)!, content)};
     },
-    [kind.members, kind.rows],
+    [kind.members, kind.rows, kind.until],
   );
   return (
     <Loaded query={query}>
@@ -106,6 +107,7 @@ function IssuePage({kind, record}: KindProps & {record: string}): VNode {
             }
           >
             <p class="hint">{texts.reveals}</p>
+            <EndNote contents={[content]} />
             <IssueButton
               place={place}
               issue={() => issue(kind, content)}
@@ -126,16 +128,14 @@ function Correction({kind, id, successor, isValid}: CorrectionProps): VNode {
   const replace = !obstacle && mayCall(kind.actions.issue) && (
     <IssueButton place={placeOf(kind)} issue={() => issue(kind, successor, id)} replaces />
   );
-  if (isValid)
-    return (
-      <Note kind="warn" title={t.certified.otherResults} buttons={replace}>
-        {t.certified.staysValid} {obstacle}
-      </Note>
-    );
+  const {otherResults, staysValid, outdated, changed, siteSaysSo} = t.certified;
   return (
-    <Note kind="warn" title={t.certified.outdated} buttons={replace}>
-      {obstacle || t.certified.changed} {t.certified.siteSaysSo}
-    </Note>
+    <>
+      <Note kind="warn" title={isValid ? otherResults : outdated} buttons={replace}>
+        {isValid ? `${staysValid} ${obstacle}` : `${obstacle || changed} ${siteSaysSo}`}
+      </Note>
+      {replace && <EndNote contents={[successor]} />}
+    </>
   );
 }
 
@@ -186,7 +186,7 @@ async function open(kind: CertificateKind, ids: string[]): Promise<Opened[]> {
                   <RecordPaper
                     key={id}
                     kind={kind}
-                    shown={content}
+                    shown={{...content, expires: value.expires}}
                     site={site.value}
                     issue={{id, link, by: nameOf(value.issued_by), time: value.issued_at}}
                   />

@@ -16,6 +16,7 @@ export const wordingOf = (kind: KindProps["kind"]): CertificateWording =>
     locale: t.locale,
     yes: t.common.yes,
     no: t.common.no,
+    validUntil: t.certified.validUntil,
   });
 
 function RowValue({text = "", files, table}: ShownRow): VNode {

@@ -9,8 +9,11 @@ import {type Place, findLabel, inWords, itemOf, memberOf, plainSchemaOf} from ".
 import {propertiesOf} from "../registers/properties";
 import {formatDateIn, formatDecimalIn, formatInstantIn} from "../texts/locale_spelling";
 
-export type Language = {code: string; locale: string; yes: string; no: string};
-export type Shown = Pick<CertifiedContent, "record" | "members" | "values" | "rows" | "derived">;
+export type Language = {code: string; locale: string; yes: string; no: string; validUntil: string};
+export type Shown = Pick<
+  CertifiedContent,
+  "record" | "members" | "values" | "rows" | "derived" | "expires"
+>;
 /** A row has a text, or files, or a table whose first line is its head. */
 export type ShownRow = {
   label: string;
@@ -43,20 +46,22 @@ export class CertificateWording {
 
   /** Names the certified record, as in "Calibration C1". */
   nameRecord(key: string): string {
-    const {contract, collection} = this.kind;
-    const singular = inWords(partOf(contract, "collections", collection, "singular"));
-    return `${this.findLabel(`singular:${collection}`) ?? singular} ${key}`;
+    return `${this.labelRecord(this.kind.collection)} ${key}`;
   }
 
-  listRows({members, values, rows, derived = {}}: Shown): ShownRow[] {
-    const own = members
-      .filter((path) => Object.hasOwn(values, path))
-      .map((path) => {
-        const member = resolveShown(this.kind, path);
-        return {label: this.labelMember(member), ...this.describe(placeOf(member), values[path])};
-      });
+  listRows({members, values, rows, derived = {}, expires}: Shown): ShownRow[] {
+    const columns = members.map((path) => resolveShown(this.kind, path));
+    const labels = this.labelColumns(columns);
+    const own = members.flatMap((path, at): ShownRow[] =>
+      Object.hasOwn(values, path)
+        ? [{label: labels[at], ...this.describe(placeOf(columns[at]), values[path])}]
+        : [],
+    );
+    const {validUntil, locale} = this.language;
+    if (expires && !columns.some(({name, via}) => !via && name === this.kind.until))
+      own.push({label: validUntil, text: formatDateIn(locale, expires)});
     const results = Object.entries(derived).map(([name, value]) => ({
-      label: this.labelMember(resolveShown(this.kind, name)),
+      label: this.label(placeOf(resolveShown(this.kind, name))),
       text: typeof value === "string" ? formatDecimalIn(this.language.locale, value) : `${value}`,
     }));
     return rows ? [...own, this.describeLinked(rows, values[rows.collection]), ...results] : own;
@@ -75,16 +80,30 @@ export class CertificateWording {
     const writeCells = (row: unknown): string[] => paths.map((path) => writeCell(row, path));
     return {
       label: this.findLabel(rows.collection) ?? inWords(rows.collection),
-      table: [columns.map((one) => this.labelMember(one)), ...[shown].flat().map(writeCells)],
+      table: [this.labelColumns(columns), ...[shown].flat().map(writeCells)],
       isLinked: true,
     };
   }
 
-  private labelMember(member: ShownMember): string {
-    return [member.via ?? [], member]
-      .flat()
-      .map((one) => this.label(placeOf(one)))
-      .join(": ");
+  private labelRecord(collection: string): string {
+    const [singular = collection] = textsIn([
+      partOf(this.kind.contract, "collections", collection, "singular"),
+    ]);
+    return this.findLabel(`singular:${collection}`) ?? inWords(singular);
+  }
+
+  /**
+   * A column behind a reference names its table only if its own label is ambiguous.  If two
+   * references lead to that table, it names its reference instead.
+   */
+  private labelColumns(columns: ShownMember[]): string[] {
+    const own = columns.map((one) => this.label(placeOf(one)));
+    return columns.map(({collection, via}, at) => {
+      const namesakes = columns.filter((_, other) => other !== at && own[other] === own[at]);
+      if (!via || namesakes.length === 0) return own[at];
+      const sharesTable = namesakes.some((one) => one.collection === collection);
+      return `${sharesTable ? this.label(placeOf(via)) : this.labelRecord(collection)}: ${own[at]}`;
+    });
   }
 
   private findLabel(name: string): string | undefined {

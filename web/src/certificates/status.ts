@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the certificates of records still agree with them, and who is their issuer.
+import {findDigests} from "jotchain/disclosures";
 import {hasPrivatePart} from "jotchain/private_parts";
 import {
   hasPrivateValues,
@@ -18,6 +19,7 @@ import type {
   Row,
   ShownMember,
 } from "jotchain/types";
+import {findColumn} from "../registers/columns";
 import {mayCall, mayRead, me, nameOrganisation, network} from "../state/network";
 import {divideForFilters} from "../state/filter_batches";
 import {listAllRecords} from "../state/records";
@@ -54,6 +56,10 @@ export function placeOf(kind: CertificateKind): SitePlace {
   };
 }
 
+/** Returns the other tables from which a formula derives the last day. */
+export const listEndTables = (collection: string, until = ""): string[] =>
+  findColumn(collection, until)?.linked_tables ?? [];
+
 /** The collections that the pages read. */
 export const listTopics = (kind: CertificateKind): string[] => [
   ...new Set([
@@ -61,6 +67,7 @@ export const listTopics = (kind: CertificateKind): string[] => [
     kind.sites,
     kind.collection,
     ...listShownColumns(kind, kind).map(({collection}) => collection),
+    ...listEndTables(kind.collection, kind.until),
   ]),
 ];
 
@@ -119,7 +126,7 @@ export async function addStatus(
     const content = contentOf.get(row);
     // An older certificate can show a column that the user may not read, and so cannot compare.
     const isHidden = isHolder(kind)
-      ? content?.obstacle === "hidden"
+      ? findDigests(content?.values).length > 0
       : listShownColumns(kind, row.value).some(isHiddenColumn);
     const status = !content
       ? "withdrawn"

@@ -50,6 +50,9 @@ const texts: NodeSentences = {
   "certificate.until":
     "Das Zertifikat für $1 hat ein anderes `until`. Die ausgestellten behalten ihren letzten " +
     "Tag.",
+  "certificate.stated":
+    "Ein Zertifikat für $1 endet am Tag in $2, der beim Ausstellen öffentlich wird. Eines, das " +
+    "ohne letzten Tag ausgestellt wurde, ist nach diesem Tag veraltet.",
   "certificate.rows": "Neue Zertifikate für $1 zeigen verknüpfte Zeilen aus $2 mit $3.",
   "certificate.rows_ended":
     "Das Zertifikat für $1 zeigt keine Zeilen aus $2 mehr. Die mit solchen Zeilen " +

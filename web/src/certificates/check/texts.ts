@@ -8,6 +8,7 @@ const verdict = (title: string, says: (wording: Wording) => string, advice: stri
 
 const en = {
   code: "en", locale: "en-GB", language: "English", yes: "Yes", no: "No",
+  validUntil: "Valid until",
   title: "Check a certificate", checking: "Checking…", savedCopy: "A saved copy of the page",
   verdicts: {
     genuine: verdict("Genuine",
@@ -101,6 +102,7 @@ export type Texts = typeof en;
 
 const de: Texts = {
   code: "de", locale: "de-DE", language: "Deutsch", yes: "Ja", no: "Nein",
+  validUntil: "Gültig bis",
   title: "Zertifikat prüfen", checking: "Wird geprüft…", savedCopy: "Gespeicherte Kopie der Seite",
   verdicts: {
     genuine: verdict("Echt",

@@ -103,6 +103,14 @@ const texts: CertifiedTexts = {
     otherResults: "Die jetzigen Formeln ergeben für seine Zeilen andere Werte.",
     staysValid: "Es bleibt gültig, bis Sie es ersetzen.",
     changed: "Eine Angabe darauf hat sich geändert.",
+    validUntil: "Gültig bis",
+    end: {
+      isPublic: "Der letzte Tag jedes Zertifikats wird öffentlich.",
+      oneIsPublic: (day) => `Der letzte Tag, ${day}, wird öffentlich.`,
+      whoSees: "Alle Teilnehmer können ihn dauerhaft lesen, und keine Löschung entfernt ihn.",
+      empty: (count) =>
+        `Zertifikate, die nicht ablaufen, weil ihr Eintrag keinen letzten Tag hat: ${count}.`,
+    },
     obstacles: {
       missing: "Sein Eintrag existiert nicht.",
       condition: "Sein Eintrag ist nicht in einem Zustand, der sich bescheinigen lässt.",
@@ -133,7 +141,7 @@ const texts: CertifiedTexts = {
       usualTitle: (record) => `Zertifikat für ${record}`,
       columns: "Was es zeigt",
       columnsHint:
-        "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl. Abgeleitete Spalten kann es nicht zeigen.",
+        "Wer seinen QR-Code hat, sieht diese Spalten in der Reihenfolge Ihrer Auswahl. Nur sein letzter Tag darf eine abgeleitete Spalte sein.",
       privateColumn: (label) => `${label} (privat)`,
       validity: "Wann es gilt",
       signOff:
@@ -141,9 +149,12 @@ const texts: CertifiedTexts = {
       anyRecord:
         "Ohne Bedingung kann jeder Eintrag ein gültiges Zertifikat bekommen, auch ein abgelehnter.",
       onlyPublic:
-        "Bedingungen und ein letzter Tag brauchen öffentliche Spalten. Machen Sie einen privaten Status öffentlich, bevor Sie ihn hier verwenden: Wählen Sie im Menü seiner Spalte „Typ ändern“ und dann eine öffentliche Auswahl.",
+        "Bedingungen brauchen öffentliche Spalten. Machen Sie einen privaten Status öffentlich, bevor Sie ihn hier verwenden: Wählen Sie im Menü seiner Spalte „Typ ändern“ und dann eine öffentliche Auswahl.",
       until: "Letzter Tag",
+      chooseEnd: "Bitte wählen…",
+      endAdvice: "Ohne letzten Tag bleibt ein Zertifikat echt, auch wenn sein Eintrag geendet hat.",
       noEnd: "Es läuft nicht ab",
+      followsEnd: "Hat die Spalte später einen anderen Tag, ist das Zertifikat veraltet.",
       issuers: "Wer es ausstellt und zurückzieht",
       needs: "Was es braucht",
       site: "Der QR-Code öffnet Ihre Website. Der Betreiber muss sie über HTTPS anbieten und regelmäßig mit dem Befehl „jotchain site“ aktualisieren.",

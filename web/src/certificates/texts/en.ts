@@ -94,6 +94,14 @@ const texts = {
     otherResults: "The present formulas give other results for its rows.",
     staysValid: "It stays valid until you replace it.",
     changed: "A value that it shows has changed.",
+    validUntil: "Valid until",
+    end: {
+      isPublic: "The last day of each certificate becomes public.",
+      oneIsPublic: (day: string) => `The last day, ${day}, becomes public.`,
+      whoSees: "All participants can read it permanently, and no erasure removes it.",
+      empty: (count: string) =>
+        `Certificates that do not expire, because their record has no last day: ${count}.`,
+    },
     obstacles: {
       missing: "Its record does not exist.",
       condition: "Its record is not in a state that can be certified.",
@@ -124,16 +132,19 @@ const texts = {
       usualTitle: (record: string) => `${record} certificate`,
       columns: "What it shows",
       columnsHint:
-        "Anyone who has its QR code sees these columns, in the order of your ticks. It cannot show derived columns.",
+        "Anyone who has its QR code sees these columns, in the order of your ticks. Only its last day can be a derived column.",
       privateColumn: (label: string) => `${label} (private)`,
       validity: "When it is valid",
       signOff:
         "A condition can require a sign-off. A record that was signed before this change may have to be signed again.",
       anyRecord: "Without a condition, any record can get a valid certificate, even a refused one.",
       onlyPublic:
-        "A condition and a last day need public columns. Make a private status public before you use it here: choose “Change the type” in the menu of its column, and make it a public choice.",
+        "A condition needs public columns. Make a private status public before you use it here: choose “Change the type” in the menu of its column, and make it a public choice.",
       until: "Last day",
+      chooseEnd: "Choose…",
+      endAdvice: "Without a last day, a certificate stays genuine after its record has ended.",
       noEnd: "It does not expire",
+      followsEnd: "If the column later has another day, the certificate is out of date.",
       issuers: "Who issues and withdraws it",
       needs: "What it needs",
       site: "The QR code opens a website of yours. The operator must serve it over HTTPS, and update it regularly with the command “jotchain site”.",

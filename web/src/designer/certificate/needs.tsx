@@ -3,12 +3,13 @@
 import type {JSX} from "preact";
 import {requestKind} from "../../certificates/declared";
 import {readSiteAt} from "../../certificates/site";
-import {placeOf} from "../../certificates/status";
+import {listEndTables, placeOf} from "../../certificates/status";
 import {nameMember, sortedMembers} from "../../members/common";
 import {listMembers} from "../../registers/members";
 import {findPathEnd} from "../../registers/paths";
-import {propertiesOf} from "../../registers/properties";
-import {hasPrivate} from "../../state/descriptions";
+import {propertyOf} from "../../registers/properties";
+import {takesFiles} from "../../registers/schema";
+import {describeCollection, hasPrivate} from "../../state/descriptions";
 import {members, status, welcome} from "../../state/network";
 import {useQuery} from "../../state/query";
 import {t} from "../../texts";
@@ -20,7 +21,10 @@ const listUsedTables = ({collection, columns = []}: Edit): string[] => [
   ...new Set([collection, ...columns.map((path) => findPathEnd(collection, path).scope.name)]),
 ];
 
-export const listPrivateTables = (edit: Edit): string[] => listUsedTables(edit).filter(hasPrivate);
+export const listPrivateTables = (edit: Edit): string[] =>
+  [...new Set([...listUsedTables(edit), ...listEndTables(edit.collection, edit.member)])].filter(
+    hasPrivate,
+  );
 
 function SiteNeed({table}: {table: string}): JSX.Element | null {
   const texts = t.certified;
@@ -67,7 +71,10 @@ export function Needs({edit}: {edit: Edit}): JSX.Element {
   );
   const openFiles = listUsedTables(edit)
     .flatMap((table) => listMembers(table))
-    .filter(({schema}) => propertiesOf(schema).has("@file") && !propertiesOf(schema).has("secret"));
+    .filter(
+      ({scope, name, isPrivate}) =>
+        !isPrivate && takesFiles(propertyOf(describeCollection(scope.name).schema, name)),
+    );
   return (
     <section>
       <h2>{words.needs}</h2>

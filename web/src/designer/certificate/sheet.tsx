@@ -29,7 +29,13 @@ import {Needs, listPrivateTables} from "./needs";
 const listStored = (table: string): TypedColumn[] =>
   listColumns(table).filter(({name, isDerived}) => !isDerived && !isReplaced(table, name));
 
-/** A new certificate needs all sign-offs of its table, and those who add records issue it. */
+const listDates = (table: string): TypedColumn[] =>
+  listColumns(table).filter(({name, kind}) => kind === "date" && !isReplaced(table, name));
+
+/**
+ * A new certificate needs all sign-offs of its table, and those who add records issue it.  If the
+ * table has a date, the edit lacks `member` until the user has chosen the end.
+ */
 function startEdit(collection: string): Edit {
   const kind = findCertificateKind(collection);
   const signOffs = listStored(collection).filter(isSignOff);
@@ -39,7 +45,7 @@ function startEdit(collection: string): Edit {
     value: kind?.title ?? t.certified.design.usualTitle(singularOf(collection)),
     columns: kind?.shown ?? [],
     roles: kind?.roles ?? readTableRights(collection).create.flatMap(({roles}) => roles),
-    member: kind?.until ?? "",
+    member: kind?.until ?? (listDates(collection).length > 0 ? undefined : ""),
     where:
       kind?.where.map(convertCondition) ??
       signOffs.map(({name}) => ({member: name, op: "not_empty"})),
@@ -72,15 +78,48 @@ const OrderedTicks = ({legend, hint, options, value, onChange}: TicksProps): JSX
   </fieldset>
 );
 
+const UNANSWERED = "?";
+
+function EndField({edit: {collection, member}, change}: EditProps): JSX.Element | null {
+  const {design: words, end} = t.certified;
+  const dates = listDates(collection);
+  const chosen = dates.find(({name}) => name === member);
+  const options: Option[] = [
+    ...dates.map(({name, label, isPrivate}): Option => [
+      name,
+      isPrivate ? words.privateColumn(label) : label,
+    ]),
+    ["", words.noEnd],
+  ];
+  return dates.length === 0 ? null : (
+    <>
+      <SelectField
+        label={words.until}
+        value={member ?? UNANSWERED}
+        options={member === undefined ? [[UNANSWERED, words.chooseEnd], ...options] : options}
+        onChange={(to) => change({member: to})}
+      />
+      <div role="status">
+        {!chosen && <p class="under">{words.endAdvice}</p>}
+        {(chosen?.isPrivate || chosen?.isDerived) && (
+          <Note kind="warn" title={end.isPublic}>
+            {end.whoSees} {words.followsEnd}
+          </Note>
+        )}
+      </div>
+    </>
+  );
+}
+
 function ValidityFields({edit, change}: EditProps): JSX.Element {
   const words = t.certified.design;
   const tested = listStored(edit.collection).filter(
     ({isPrivate, kind}) => !isPrivate && kind !== "wallet" && kind !== "organisation",
   );
-  const dates = tested.filter(({kind}) => kind === "date");
   return (
     <fieldset>
       <legend>{words.validity}</legend>
+      <EndField edit={edit} change={change} />
       {edit.where!.length === 0 && <Note kind="warn" title={words.anyRecord} />}
       {tested.some(isSignOff) && <p class="under">{words.signOff}</p>}
       <Conditions
@@ -91,14 +130,6 @@ function ValidityFields({edit, change}: EditProps): JSX.Element {
         value={edit.where!}
         onChange={(where) => change({where})}
       />
-      {dates.length > 0 && (
-        <SelectField
-          label={words.until}
-          value={edit.member}
-          options={[["", words.noEnd], ...dates.map(({name, label}): Option => [name, label])]}
-          onChange={(member) => change({member})}
-        />
-      )}
     </fieldset>
   );
 }
@@ -123,6 +154,7 @@ function CertificateSheet({basis}: {basis: ChangeBasis}): JSX.Element {
     !!value.trim() &&
     columns.length > 0 &&
     roles.length > 0 &&
+    edit.member !== undefined &&
     where.every(isCompleteCondition);
   return (
     <ChangeSheet

@@ -1,0 +1,16 @@
+/** @typedef {{expires?: string, isHidden?: boolean}} End */
+/** A cell without a day, such as an erased one, gives no end.
+ * @param {T.CertificateKind} kind @param {Partial<T.Row<unknown>>} row @returns {End} */
+export function findEnd(kind: T.CertificateKind, { value, derived }: Partial<T.Row<unknown>>): End;
+/**
+ * Returns the ends by the keys of their records.  It is empty if the user may not read the table.
+ * @param {Client} client @param {T.CertificateKind} kind @param {string[]} keys
+ * @param {boolean} isPrivate whether the table has private columns
+ */
+export function readStatedEnds(client: Client, kind: T.CertificateKind, keys: string[], isPrivate: boolean): Promise<Map<string, End>>;
+export type End = {
+    expires?: string;
+    isHidden?: boolean;
+};
+import type * as T from "./types.js";
+import type { Client } from "./client.js";
