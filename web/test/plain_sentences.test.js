@@ -114,3 +114,10 @@ test("a formula shows the label of a choice, and leaves other texts alone", () =
   );
   assert.equal(words.expression("licences", '"ok" != status_2'), '"Granted" ≠ Status');
 });
+
+test("the column of a stated last day has its label", () => {
+  const wording = "A certificate of {} ends on the day in {}.";
+  assert.deepEqual(summarise({}, say("certificate.stated", wording, "licences", "status_2")), [
+    "A certificate of Licences ends on the day in Status.",
+  ]);
+});

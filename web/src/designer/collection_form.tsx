@@ -15,6 +15,7 @@ import {hasProtocol3, listColumns} from "./columns";
 import {startConditions} from "./conditions";
 import {EditForm, hasForm} from "./edit_forms";
 import {GroupField} from "./group_field";
+import {RenameTableButton} from "./rename_table";
 import type {Edit} from "./requests";
 import {RetireButton} from "./retiring/buttons";
 import {startSignOff} from "./trail_form";
@@ -120,6 +121,7 @@ export function CollectionForm(props: Props): JSX.Element {
         {offer(designer.addCheck, {verb: "add_check", where: startConditions(shown)})}
         {hasProtocol3() && offer(designer.addSignOff, {verb: "add_sign_off", sign: startSignOff()})}
         {hasProtocol3() && <CertificateButton table={collection.name} />}
+        {hasProtocol3() && <RenameTableButton table={collection.name} />}
         <RetireButton
           tables={[collection.name]}
           text={t.retiring.table}

@@ -24,15 +24,22 @@ export function listColumnTasks(collection: string, name: string): ColumnTask[] 
   if (stored.successor) return ["type"];
   const hasFormula = !!column.isDerived || stored.origin === "computed";
   const isKey = stored.key;
+  const isNumber = stored.origin === "numbered";
   const isConverting = !!stored.replaces;
   const isPreset =
     stored.default !== undefined || stored.clock_default === "today" || stored.origin === "initial";
   const offered: Record<ColumnTask, boolean> = {
     rename: true,
-    required: !isKey && !hasFormula && !isPreset && !isConverting && !hasSteps(collection, name),
+    required:
+      !isKey &&
+      !isNumber &&
+      !hasFormula &&
+      !isPreset &&
+      !isConverting &&
+      !hasSteps(collection, name),
     choices: column.kind === "choice" && !hasFormula,
     formula: hasFormula,
-    length: ["string", "text"].includes(column.kind) && !hasFormula && !isKey,
+    length: ["string", "text"].includes(column.kind) && !hasFormula && !isKey && !isNumber,
     type: hasProtocol3() && listNextTypes(describeCollection(collection), column).length > 0,
     remove: !isKey && !isConverting,
   };

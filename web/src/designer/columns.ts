@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The members of a registered collection, with their types as the node's edits name them.
-import {findColumn, isComputed} from "../registers/columns";
+import {fileLimits} from "jotchain/file_values";
+import {findColumn, isComputed, isGivenNumber} from "../registers/columns";
 import {withDerived} from "../registers/derived";
 import {findKind} from "../registers/kinds";
 import {type Member, isRevision, listMembers} from "../registers/members";
+import {propertyOf} from "../registers/properties";
 import {type Description, describeCollection, listDescriptions} from "../state/descriptions";
 import {network} from "../state/network";
 
@@ -34,6 +36,9 @@ export const nameColumn = ({scope, name}: Member): {collection: string; member: 
 
 export const isNumeric = ({kind}: TypedColumn): boolean => kind === "int" || kind === "decimal";
 
+export const isFileColumn = ({scope, name}: TypedColumn): boolean =>
+  !!fileLimits(propertyOf(describeCollection(scope.name).schema, name));
+
 export const typeOfColumn = ({kind, target}: TypedColumn): string =>
   kind === "ref" ? `ref:${target}` : kind;
 
@@ -46,7 +51,10 @@ export const listReferenceTypes = (collection: string): string[] =>
     .filter((one) => one.singular && one.contract === describeCollection(collection).contract)
     .map(({name}) => `ref:${name}`);
 
-/** Returns the types that the node lets a column get.  Its own counts if its privacy can change. */
+/** This stands for the present type of a column, with the opposite privacy. */
+export const OWN_TYPE = "own";
+
+/** Returns the types that the node lets a column get. */
 export function listNextTypes(collection: Description, column: TypedColumn): string[] {
   const {name, kind, isPrivate} = column;
   if (
@@ -55,10 +63,11 @@ export function listNextTypes(collection: Description, column: TypedColumn): str
     column.isDerived ||
     column.isOwner ||
     isInitial(collection.name, name) ||
-    kind === "" ||
+    isGivenNumber(collection.name, name) ||
     kind === "ref"
   )
     return [];
+  if (kind === "") return isFileColumn(column) && isPrivate ? [OWN_TYPE] : [];
   const others = isNumeric(column)
     ? column.decimals < 9
       ? ["decimal"]
@@ -75,9 +84,8 @@ export function listNextTypes(collection: Description, column: TypedColumn): str
         ]
       : [];
   return [
-    ...new Set([
-      ...others.filter((one) => one !== kind || kind === "decimal"),
-      ...(isPrivate && kind !== "choice" ? [] : [kind]),
-    ]),
+    ...others.filter((one) => one !== kind || kind === "decimal"),
+    ...(["string", "text", "int"].includes(kind) ? ["number"] : []),
+    OWN_TYPE,
   ];
 }

@@ -18,15 +18,19 @@ import {describeCollection, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import {writeCell} from "../ui/download";
 import {type Findings, findMisfits} from "./cell_findings";
-import {type TypedColumn, isNumeric} from "./columns";
+import {type TypedColumn, isFileColumn, isNumeric} from "./columns";
 import {type Cell, type Survey, surveyRecords} from "./conversion_survey";
+import {convertFiles} from "./file_conversion";
 import {findAction} from "./record_calls";
 import type {Spellings} from "./requests";
+import {type SeriesFindings, findSeries} from "./series";
 
 const IMPORTED_ROWS_MAX = 100_000;
 const FIRST_ROW = 2;
 
-export type CheckedTexts = Findings & {texts: Set<string>};
+export type CheckedTexts = Findings & Partial<SeriesFindings> & {texts: Set<string>};
+/** What the new member demands. */
+export type Demands = {schema: Schema; isRequired: boolean; isUnique: boolean};
 
 export class Conversion {
   /** The user's texts, by the keys of their records. */
@@ -65,11 +69,16 @@ export class Conversion {
     return surveyRecords(this.collection, this.column.name, stop);
   }
 
-  /** `next` is the schema of the new member. */
+  findSeries(cells: Cell[], stop: AbortSignal): Promise<SeriesFindings> {
+    const corrected = cells
+      .slice(0, IMPORTED_ROWS_MAX)
+      .map((cell) => Object.assign({}, cell, {text: this.textOf(cell)}));
+    return findSeries(this.column.name, corrected, stop);
+  }
+
   async check(
     cells: Cell[],
-    next: Schema,
-    isRequired: boolean,
+    {schema: next, isRequired, isUnique}: Demands,
     stop: AbortSignal,
   ): Promise<CheckedTexts> {
     const {name, label} = this.column;
@@ -77,8 +86,9 @@ export class Conversion {
     const old = plainSchema(propertyOf(describeCollection(this.collection).schema, name));
     const texts = [...new Set(cells.map((cell) => this.textOf(cell)))];
     const filled = texts.filter((text) => text.trim());
+    const keepsType = isFileColumn(this.column) || JSON.stringify(old) === JSON.stringify(schema);
     const findings: Findings =
-      JSON.stringify(old) === JSON.stringify(schema) || filled.length === 0
+      keepsType || filled.length === 0
         ? {questions: [], remarks: new Map(), offers: []}
         : await findMisfits({
             member: name,
@@ -90,13 +100,21 @@ export class Conversion {
           });
     for (const text of texts.filter((one) => isRequired && !one.trim()))
       findings.remarks.set(text, {text: t.designer.conversion.needsValue, isFault: true});
-    return {...findings, texts: new Set(texts)};
+    return {
+      ...findings,
+      ...(isUnique && (await this.findSeries(cells, stop))),
+      texts: new Set(texts),
+    };
   }
 
   /** Converts what the user can.  Returns what is left. */
   async run({cells}: Survey, {keys}: Findings): Promise<Survey> {
     this.refusals.value = new Map();
-    return this.#awaitList(await this.#import(cells.slice(0, IMPORTED_ROWS_MAX), keys));
+    if (!isFileColumn(this.column))
+      return this.#awaitList(await this.#import(cells.slice(0, IMPORTED_ROWS_MAX), keys));
+    const refusals = await convertFiles(this.column, cells, this.#controller.signal);
+    this.refusals.value = refusals;
+    return this.#awaitList(cells.map(({key}) => key).filter((key) => !refusals.has(key)));
   }
 
   /** Transactions that were sent still take effect. */

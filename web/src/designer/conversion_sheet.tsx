@@ -76,12 +76,11 @@ type WorkProps = {
 function Work({conversion, survey, mayFinish, onRun}: WorkProps): JSX.Element {
   const {schema} = describeCollection(conversion.collection);
   const successor = findColumn(conversion.collection, conversion.column.name)?.successor ?? "";
-  const check = useCheck(
-    conversion,
-    survey,
-    propertyOf(schema, successor),
-    isRequiredByCheck(conversion.collection, successor),
-  );
+  const check = useCheck(conversion, survey, {
+    schema: propertyOf(schema, successor),
+    isRequired: isRequiredByCheck(conversion.collection, successor),
+    isUnique: !!findColumn(conversion.collection, successor)?.unique,
+  });
   function start(): void {
     if (check.isReady) onRun(() => conversion.run(survey, check.data!));
   }

@@ -5,16 +5,19 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {propertyOf} from "../registers/properties";
 import {type Description, describeCollection, findTable} from "../state/descriptions";
+import {useQuery} from "../state/query";
 import {useLeaveWarning} from "../state/router";
 import {findColumnIn, isRequiredColumn} from "../registers/columns";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
 import {cleanText, compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
 import {Access, type Roles, type Ticks, planGrants, listNewReadingRoles} from "./access";
-import {type TypedColumn, listNextTypes, nameType} from "./columns";
+import {OWN_TYPE, type TypedColumn, isFileColumn, listNextTypes, nameType} from "./columns";
 import {ChoicesField, DecimalsField, type Option, SelectField, Tick} from "./controls";
 import type {Conversion} from "./conversion";
+import {NumberFields, PublicWarning} from "./conversion_fields";
 import {type Survey, excludesAuthors} from "./conversion_survey";
 import {Misfits, useCheck} from "./misfits";
 import {RefusedRecords, useRefusals} from "./refused_records";
@@ -23,6 +26,9 @@ import {type Compiled, type Edit, compile, requestSource, useAnswer} from "./req
 import {Submit, titleChange} from "./submit";
 
 const PROPOSED_CHOICES_MAX = 20;
+const PUBLIC_TYPES = new Set(["ref", "number"]);
+/** For texts that have no common pattern. */
+const USUAL_PATTERN = "{0000}";
 
 /** The user has already chosen this part of the change. */
 export type Preset = Pick<Edit, "characters" | "public"> & {type: string};
@@ -46,10 +52,13 @@ function proposeChoices(texts: string[]): string[] {
     .toSorted(compareTexts);
 }
 
+const presentType = (column: TypedColumn): string => (isFileColumn(column) ? "file" : column.kind);
+
 function startEdit({collection, column}: Conversion, chosen: string, {texts}: Survey): Edit {
-  const [type, target] = chosen.split(":");
+  const keepsType = chosen === OWN_TYPE;
+  const [type, target] = (keepsType ? presentType(column) : chosen).split(":");
   const words = t.designer.conversion;
-  const keepsType = type === column.kind && (type !== "decimal" || column.decimals === 9);
+  const decimals = keepsType ? column.decimals : Math.max(column.decimals + 1, 2);
   return {
     verb: "convert",
     collection,
@@ -58,8 +67,8 @@ function startEdit({collection, column}: Conversion, chosen: string, {texts}: Su
     target,
     label: words.oldLabel(column.label),
     value: words.isRequired(column.label),
-    public: type === "ref" || (keepsType ? column.isPrivate : !column.isPrivate),
-    ...(type === "decimal" && {decimals: Math.min(Math.max(column.decimals + 1, 2), 9)}),
+    public: PUBLIC_TYPES.has(type) || (keepsType ? column.isPrivate : !column.isPrivate),
+    ...(type === "decimal" && {decimals}),
     ...(type === "choice" && !keepsType && {choices: proposeChoices(texts)}),
   };
 }
@@ -75,7 +84,7 @@ function listConsequences(
   const {name, isPrivate} = column;
   const stored = findColumnIn(collection, name);
   return [
-    isPrivate && edit.public && words.becomesPublic,
+    edit.type === "number" && words.givesNumbers,
     isPrivate && !edit.public && !!edit.choices && words.choicesArePublic,
     !isPrivate && !edit.public && words.staysInBlocks,
     !edit.public && stored?.unique && words.losesUnique,
@@ -100,18 +109,22 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   );
   const drafted = findTable(answer.data?.parsed, collection.name);
   const successor = findColumnIn(drafted, column.name)?.successor ?? "";
-  const schema = drafted && propertyOf(drafted.schema, successor);
   const check = useCheck(
     conversion,
     survey,
-    schema,
-    isRequiredColumn(collection.name, column.name),
+    drafted && {
+      schema: propertyOf(drafted.schema, successor),
+      isRequired: isRequiredColumn(collection.name, column.name),
+      isUnique: !!findColumnIn(drafted, successor)?.unique,
+    },
   );
   const refusals = useRefusals(collection.name, survey);
   const canSaveAll = !refusals.isLoading && refusals.data?.length === 0 && survey.locked === 0;
   const roles = {write: [], read: listNewReadingRoles(answer.data)};
   const consequences = listConsequences(collection, column, edit, survey, successor);
-  const isConfirmed = confirmed === consequences.join();
+  const publishes = column.isPrivate && !!edit.public;
+  const toConfirm = [publishes, ...consequences].join();
+  const isConfirmed = confirmed === toConfirm;
   async function submit(version: Compiled): Promise<void> {
     // The page can see the new version before it learns that its change is saved.
     conversion.accepted = new Set(check.data?.remarks.keys());
@@ -131,18 +144,19 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   }
   const change = (part: Partial<Edit>): void => setEdit({...edit, ...part});
   const words = t.designer.conversion;
-  const keepsType = edit.type === column.kind && (edit.decimals ?? 0) === column.decimals;
+  const keepsType = edit.type === presentType(column) && (edit.decimals ?? 0) === column.decimals;
   return (
     <>
       <section>
-        {edit.type === "decimal" && (
+        {edit.type === "decimal" && !keepsType && (
           <DecimalsField
             value={edit.decimals}
-            min={Math.max(column.decimals + Number(column.isPrivate), 1)}
-            onChange={(decimals) =>
-              change({decimals, ...(decimals === column.decimals && {public: false})})
-            }
+            min={column.decimals + 1}
+            onChange={(decimals) => change({decimals})}
           />
+        )}
+        {edit.type === "number" && (
+          <NumberFields edit={edit} change={change} series={check.last?.series} />
         )}
         {edit.choices && (
           <ChoicesField value={edit.choices} onChange={(choices) => change({choices})} />
@@ -151,7 +165,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
           label={t.import.public}
           advice={t.import.publicAdvice}
           value={edit.public}
-          isFixed={edit.type === "ref" || keepsType || (column.isPrivate && edit.type !== "choice")}
+          isFixed={PUBLIC_TYPES.has(edit.type!) || keepsType}
           onChange={(to) => change({public: to})}
         />
       </section>
@@ -167,6 +181,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
       {roles.read.length > 0 && <Access roles={roles} ticks={ticks} onChange={setTicks} />}
       <section>
         <h2>{words.cannotBeUndone}</h2>
+        {publishes && <PublicWarning column={column} texts={survey.texts} />}
         <ul class="sentences">
           {consequences.map((text) => (
             <li key={text}>{text}</li>
@@ -175,7 +190,7 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
         <Tick
           label={words.confirm}
           value={isConfirmed}
-          onChange={(to) => setConfirmed(to ? consequences.join() : "")}
+          onChange={(to) => setConfirmed(to ? toConfirm : "")}
         />
       </section>
       <Submit
@@ -192,6 +207,19 @@ function Plan({contract, conversion, survey, onSent, first}: Props & {first: Edi
   );
 }
 
+/** It begins with the pattern that the values have. */
+function NumberPlan(props: Props): JSX.Element {
+  const {conversion, survey} = props;
+  const query = useQuery([], (signal) => conversion.findSeries(survey.cells, signal));
+  const usual = conversion.column.kind === "int" ? "" : USUAL_PATTERN;
+  const first = startEdit(conversion, "number", survey);
+  return (
+    <Loaded query={query}>
+      {({series}) => <Plan {...props} first={{...first, pattern: series?.pattern ?? usual}} />}
+    </Loaded>
+  );
+}
+
 /** It begins with the present type, because only the user knows what the column should be. */
 export function ConversionStart(props: Props): JSX.Element {
   const {conversion, survey, preset} = props;
@@ -200,23 +228,27 @@ export function ConversionStart(props: Props): JSX.Element {
   if (preset)
     return <Plan {...props} first={{...startEdit(conversion, preset.type, survey), ...preset}} />;
   const words = t.designer.conversion;
+  const present = nameType(presentType(column));
+  const names = new Map([
+    [OWN_TYPE, (column.isPrivate ? words.onlyPublic : words.onlyPrivate)(present)],
+    ["number", words.number.name],
+  ]);
   const options = listNextTypes(describeCollection(conversion.collection), column).map(
-    (type): Option => [
-      type,
-      type === column.kind && type !== "decimal"
-        ? (column.isPrivate ? words.onlyPublic : words.onlyPrivate)(nameType(type))
-        : nameType(type),
-    ],
+    (type): Option => [type, names.get(type) ?? nameType(type)],
   );
   return (
     <>
       <SelectField
         label={words.newType}
         value={chosen}
-        options={[["", t.column.presentType(nameType(column.kind))], ...options]}
+        options={[["", t.column.presentType(present)], ...options]}
         onChange={setChosen}
       />
-      {chosen && <Plan key={chosen} {...props} first={startEdit(conversion, chosen, survey)} />}
+      {chosen === "number" ? (
+        <NumberPlan {...props} />
+      ) : (
+        chosen && <Plan key={chosen} {...props} first={startEdit(conversion, chosen, survey)} />
+      )}
     </>
   );
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What is left to do for a change of type.  It follows from the ledger alone, so any browser can
 // continue the change.
+import {fileDetails, isFile} from "jotchain/file_values";
 import type {Row} from "jotchain/types";
 import {findColumn} from "../registers/columns";
 import {type Description, describeCollection, memberOf, textOf} from "../state/descriptions";
@@ -27,8 +28,9 @@ let surveys = 0;
 
 const isErased = (value: unknown): boolean => Array.isArray(value) && value.length === 0;
 
-/** Returns undefined for a private value that the user cannot read. */
+/** Returns undefined for a private value that the user cannot read.  A file gives its name. */
 function writeText(value: unknown): string | undefined {
+  if (isFile(value)) return isErased(memberOf(value, "secret")) ? "" : fileDetails(value)?.name;
   if (value === undefined || value === null || isErased(value)) return "";
   return typeof value === "object" ? undefined : String(value);
 }

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The values that do not fit a new type.  One correction applies to all records with that value.
-import type {Schema} from "jotchain/types";
 import type {JSX} from "preact";
 import {useId, useRef} from "preact/hooks";
 import {QuestionField} from "../import/questions";
@@ -8,8 +7,11 @@ import {describeFailure, describeRemark} from "../import/remarks";
 import type {Asked} from "../import/source";
 import {t} from "../texts";
 import {formatNumber} from "../texts/format";
+import {compareTexts} from "../texts/unicode";
 import {Note} from "../ui/basics";
-import type {CheckedTexts, Conversion} from "./conversion";
+import type {Finding} from "./cell_findings";
+import {isFileColumn} from "./columns";
+import type {CheckedTexts, Conversion, Demands} from "./conversion";
 import type {Cell, Survey} from "./conversion_survey";
 import {RecordLinks} from "./record_link";
 import {type Answer, useAnswer} from "./requests";
@@ -21,23 +23,23 @@ export type Check = Answer<CheckedTexts | undefined> & {
   isReady: boolean;
 };
 
-/** Asks again after each correction.  Without a schema, the new type is not known yet. */
+/** Asks again after each correction.  Without `demands`, the new type is not known yet. */
 export function useCheck(
   conversion: Conversion,
   survey: Survey,
-  schema: Schema | undefined,
-  isRequired: boolean,
+  demands: Demands | undefined,
 ): Check {
-  const input = [survey.id, schema, [...conversion.corrections.value], conversion.spellings.value];
+  const input = [survey.id, demands, [...conversion.corrections.value], conversion.spellings.value];
   const answer = useAnswer(
     input,
-    async (signal) => schema && conversion.check(survey.cells, schema, isRequired, signal),
+    async (signal) => demands && conversion.check(survey.cells, demands, signal),
   );
   const findings = answer.isLoading ? undefined : answer.data;
   return {
     ...answer,
     isReady:
       findings?.questions.length === 0 &&
+      !findings.duplicates?.size &&
       ![...findings.remarks.values()].some(({isFault}) => isFault),
   };
 }
@@ -67,6 +69,14 @@ function Questions({conversion, findings}: Props): JSX.Element {
   );
 }
 
+const findRemark = (
+  {conversion, findings}: Omit<Props, "cells">,
+  cell: Cell,
+): Finding | undefined =>
+  findings.duplicates?.has(cell.key)
+    ? {text: t.designer.conversion.duplicate, isFault: true}
+    : findings.remarks.get(conversion.textOf(cell));
+
 function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.Element {
   const [first] = cells;
   const id = useId();
@@ -74,7 +84,8 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
   const text = conversion.textOf(first);
   const refusal = conversion.refusals.value.get(first.key);
   const remark =
-    findings.remarks.get(text) ?? (refusal ? {text: refusal, isFault: true} : undefined);
+    findRemark({conversion, findings}, first) ??
+    (refusal ? {text: refusal, isFault: true} : undefined);
   return (
     <tr>
       <th scope="row">
@@ -88,9 +99,10 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
           dir="auto"
           value={text}
           list={list}
+          readOnly={isFileColumn(conversion.column)}
           autocomplete="off"
           spellcheck={false}
-          aria-label={`${words.correction}: ${first.text}`}
+          aria-label={`${words.correction}: ${first.text}${findings.duplicates ? ` (${first.key})` : ""}`}
           aria-invalid={remark?.isFault}
           aria-describedby={id}
           onInput={({currentTarget}) => conversion.correct(cells, currentTarget.value)}
@@ -111,18 +123,25 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
   );
 }
 
-/** A corrected line stays, so that its field keeps the focus.  A refused record has its own. */
+/**
+ * A corrected line stays, so that its field keeps the focus.  A refused record has its own, and so
+ * has each record of a unique column.
+ */
 function groupCells({conversion, cells, findings}: Props): Map<string, Cell[]> {
   const lines = new Map<string, Cell[]>();
-  for (const cell of cells) {
+  // Duplicates stand next to each other.
+  const ordered = findings.duplicates
+    ? cells.toSorted((a, b) => compareTexts(a.text, b.text))
+    : cells;
+  for (const cell of ordered) {
     const isRefused = conversion.refusals.value.has(cell.key);
     if (
       !isRefused &&
       !conversion.corrections.value.has(cell.key) &&
-      !findings.remarks.has(cell.text)
+      !findRemark({conversion, findings}, cell)
     )
       continue;
-    const id = isRefused ? `key ${cell.key}` : `text ${cell.text}`;
+    const id = isRefused || findings.duplicates ? `key ${cell.key}` : `text ${cell.text}`;
     if (!lines.has(id)) lines.set(id, []);
     lines.get(id)!.push(cell);
   }
@@ -140,7 +159,7 @@ function Table(props: Props): JSX.Element {
     (cell) =>
       conversion.refusals.value.get(cell.key) ||
       !findings.texts.has(conversion.textOf(cell)) ||
-      findings.remarks.get(conversion.textOf(cell))?.isFault,
+      findRemark(props, cell)?.isFault,
   ).length;
   const warnings = cells.filter((cell) => findings.remarks.has(conversion.textOf(cell))).length;
   return (
@@ -150,7 +169,7 @@ function Table(props: Props): JSX.Element {
         {findings.questions.length === 0 &&
           (misfits > 0 ? (
             <Note kind="warn" title={words.misfits(formatNumber(misfits))}>
-              {words.misfitAdvice}
+              {findings.duplicates?.size ? words.duplicateAdvice : words.misfitAdvice}
             </Note>
           ) : warnings > 0 ? (
             <Note kind="warn" title={words.warnings(formatNumber(warnings))}>

@@ -141,7 +141,7 @@ export const compileTemplate = (template: string): Promise<Compiled> =>
   requestDraft({template}, new AbortController().signal);
 
 export async function checkCells(
-  request: Spellings & {member: string; schema: Schema; cells: string[]},
+  request: Spellings & {member: string; schema: Schema; cells: string[]; series?: boolean},
   signal: AbortSignal,
 ): Promise<DesignCheckedCells> {
   return (await ask("cells", toBlob(request), signal)).cells!;

@@ -7,7 +7,7 @@ import type {Json, Schema} from "jotchain/types";
 import {Attachment} from "../files/attachment";
 import {describeLimits} from "../files/words";
 import {
-  findColumn, isAlwaysStored, isReplaced, isRequiredByCheck, isRetiredChoice, mayStayEmpty,
+  findColumn, isAlwaysStored, isGivenNumber, isReplaced, isRequiredByCheck, isRetiredChoice, mayStayEmpty,
 } from "../registers/columns";
 import {plainSchema} from "../registers/plain_schema";
 import {isPrivate, targetOf} from "../registers/properties";
@@ -19,7 +19,7 @@ import {findEntryFault} from "../registers/types/entry_limits";
 import {
   type ValueType, describeLength, findLengthFault, rangeOf,
 } from "../registers/types/value_type";
-import {describeCollection, isNumbered, memberOf} from "../state/descriptions";
+import {describeCollection, memberOf} from "../state/descriptions";
 import {t} from "../texts";
 import "../texts/en_register";
 import {cleanText} from "../texts/unicode";
@@ -112,11 +112,14 @@ export class Draft {
   get isAsked(): boolean {
     if (!this.scope.verb) return true;
     const {name} = this.scope;
-    return !(isNumbered(name) && this.isNewKey) && !isReplaced(name, this.place) && !this.isFixed;
+    const isGiven = this.scope.verb === "create" && isGivenNumber(name, this.place);
+    return !isGiven && !isReplaced(name, this.place) && !this.isFixed;
   }
 
   #isRequiredByCheck(): boolean {
     const {verb, name} = this.scope;
+    // An update keeps a number that is left out, so an empty field would not empty it.
+    if (isGivenNumber(name, this.place)) return verb === "update" && this.initial !== undefined;
     if (findColumn(name, this.place)?.presence === "required_in_new_records")
       return verb === "create";
     if ((verb !== "create" && verb !== "update") || !isRequiredByCheck(name, this.place))

@@ -40,6 +40,7 @@ const MEANINGS: Record<string, Meaning[]> = {
   "certificate.rows": ["tables", "table", "columns"], // The columns are those of the second one.
   "certificate.rows_ended": ["table", "table"],
   "certificate.shows": ["table", "columns"],
+  "certificate.stated": ["table", "column"],
   choice: ["", "value"],
   collection: ["table", "columns"],
   "collection.check_added": ["table", "expression"],
@@ -243,13 +244,16 @@ export class PlainSentences {
 
   #listNewLabels(): string[] {
     const [old, next, words] = [this.#present, this.#proposed, t.plain];
-    return (this.before?.tables ?? []).flatMap(({name: table, columns, menu_group: group}) => {
+    return (this.before?.tables ?? []).flatMap((before) => {
+      const {name: table, columns, menu_group: group, singular_label: singular} = before;
       const found = [];
       const kept = findTable(this.after, table);
       if (kept && kept.menu_group !== group)
         found.push(words.grouped(old.table(table), kept.menu_group));
       if (old.table(table) !== next.table(table))
         found.push(words.renamed(old.table(table), next.table(table)));
+      if (kept?.singular_label && kept.singular_label !== singular)
+        found.push(words.recordCalled(old.table(table), kept.singular_label));
       for (const present of columns) {
         const column = present.name;
         const proposed = findColumnIn(kept, column);

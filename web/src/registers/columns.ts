@@ -30,6 +30,10 @@ export const findChoice = (
 export const isComputed = (collection: string, column: string): boolean =>
   findColumn(collection, column)?.origin === "computed";
 
+/** Whether the contract gives a new record this column: a running key, or a number of the office. */
+export const isGivenNumber = (collection: string, column: string): boolean =>
+  findColumn(collection, column)?.origin === "numbered";
+
 /** Returns the formula of each computed column. */
 export const listFormulas = (collection: string): [string, string][] =>
   describeCollection(collection)

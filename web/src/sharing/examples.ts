@@ -4,7 +4,7 @@ import type {LedgerFunction, Schema} from "jotchain/types";
 import {checkFirst} from "../bulk/check";
 import {REASON, findReason} from "../forms/reason";
 import {describeFailure} from "../forms/refusals";
-import {isReplaced, isRetiredChoice} from "../registers/columns";
+import {isReplaced, isGivenNumber, isRetiredChoice} from "../registers/columns";
 import {listMembers, withInnerReferences} from "../registers/members";
 import {plainSchema} from "../registers/plain_schema";
 import {propertiesOf, propertyOf} from "../registers/properties";
@@ -14,7 +14,6 @@ import {
   type Verb,
   describeAction,
   describeCollection,
-  isNumbered,
   memberOf,
   textOf,
 } from "../state/descriptions";
@@ -75,8 +74,7 @@ function makeRecord(table: string, create: LedgerFunction, samples: Samples): Va
   const {key} = describeCollection(table);
   const {required = []} = propertyOf(create.params, "record");
   const isShown = ([name, {format}]: [string, Schema]): boolean =>
-    required.includes(name) ||
-    (!(isNumbered(table) && key.includes(name)) && !samples.existing.has(format!));
+    required.includes(name) || (!isGivenNumber(table, name) && !samples.existing.has(format!));
   return Object.fromEntries(
     listWritable(table, create)
       .filter(isShown)

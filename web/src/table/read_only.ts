@@ -9,13 +9,13 @@ import {describeRefusal} from "../forms/refusals";
 import {findCreate, findUpdate} from "../forms/revisions";
 import {nameGenerated} from "../records/actions";
 import {findRefusal} from "../records/offers";
-import {isComputed} from "../registers/columns";
+import {isComputed, isGivenNumber} from "../registers/columns";
 import {showFormula} from "../registers/derived";
 import {type Member, isSignOff} from "../registers/members";
 import {propertiesOf, propertyOf} from "../registers/properties";
 import {listFirstStates, mayChange} from "../registers/rights";
 import {showValue} from "../registers/titles";
-import {describeCollection, hasDividedUpdate, isNumbered, memberOf} from "../state/descriptions";
+import {describeCollection, hasDividedUpdate, memberOf} from "../state/descriptions";
 import {findFunction, me} from "../state/network";
 import {readRecord} from "../state/records";
 import {t} from "../texts";
@@ -41,7 +41,7 @@ export function explainColumn(collection: string, isNew: boolean, member?: Membe
   const name = member?.name ?? "";
   if (isComputed(collection, name) || member?.isDerived)
     return words.computed(showFormula(collection, name));
-  if (isNumbered(collection) && key.includes(name)) return words.number;
+  if (isGivenNumber(collection, name) && (isNew || key.includes(name))) return words.number;
   const called = isNew ? findCreate(collection) : findUpdate(collection);
   if (!me.value) return words.signIn;
   if (!member) return words.byActions;

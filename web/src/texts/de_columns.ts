@@ -43,6 +43,9 @@ const texts: ColumnTexts = {
     },
     renameAffectsPrograms:
       "Programme nutzen dieses Netzwerk über Dienstkonten. Ändert sich der Name der Spalte in der API, können sie weiter schreiben, brauchen aber zum Lesen und Filtern den neuen Namen. Informieren Sie zuerst die Zuständigen.",
+    renameTable: "Tabelle umbenennen",
+    recordName: "Name eines Eintrags",
+    tableNamesStay: "Programme verwenden weiter die bisherigen Namen.",
     inMenus: "Spalten ergänzen und ändern Sie in den Überschriften der Tabelle.",
     openTable: "Tabelle öffnen",
     checking: "Die Änderung wird geprüft…",
@@ -95,7 +98,8 @@ const texts: ColumnTexts = {
       invalid: "nicht berechenbar",
     },
     undecided: (count) =>
-      `Ausgelassene Einträge, deren gefilterter Wert gelöscht, verborgen oder ohne Ergebnis ist: ${count}.`,
+      `Ausgelassene Einträge, deren gefilterter Wert verborgen oder ohne Ergebnis ist: ${count}.`,
+    erasedApart: (count) => `Einträge mit gelöschten Werten, die hier nicht mitzählen: ${count}.`,
     notSigned: (labels) =>
       `Die Abzeichnung gilt nur für die Werte oben, nicht für daraus Berechnetes: ${labels}.`,
     notStated: (labels) =>
@@ -109,6 +113,7 @@ const texts: ColumnTexts = {
     forDevelopers: "Technische Einzelheiten",
     quote: (text) => `„${text}“`,
     renamed: (subject, label) => `${subject} heißt künftig ${label}.`,
+    recordCalled: (table, label) => `Ein Eintrag in ${table} heißt „${label}“.`,
     grouped: (table, group) =>
       group ? `${table} kommt in die Gruppe „${group}“.` : `${table} verlässt die Gruppe.`,
     coloured: (choice, colour) => `${choice} erhält die Farbe „${colour}“.`,
@@ -136,6 +141,8 @@ const texts: ColumnTexts = {
       "subject.argument": "Das Feld $1 von $2",
       "callers.all": "alle",
       "callers.roles": "alle mit der Rolle $1",
+      "certificate.until":
+        "Neue Zertifikate für $1 erhalten ihren letzten Tag anders. Die ausgestellten behalten ihren.",
       "collection.new": "Das Register erhält die Tabelle $1.",
       "collection.description": "In $1 ändern sich Titel, Hinweise oder die Folge der Spalten.",
       "collection.check_added":

@@ -512,8 +512,25 @@ const texts: DesignerTexts = {
         "Sie „Pflichtangabe“ im Menü der leeren Spalte aus, oder entfernen Sie die Prüfung unter " +
         "„Register ändern“.",
       cannotBeUndone: "Was sich nicht rückgängig machen lässt",
+      becomesPublic: "Die privaten Werte dieser Spalte werden dauerhaft öffentlich.",
+      whoReads:
+        "Alle Teilnehmer können sie dann lesen, auch künftige. Niemand kann sie mehr löschen, " +
+        "auch nicht auf Verlangen einer Person.",
+      samples: "Zum Beispiel:",
+      duplicate: "Ein anderer Eintrag hat denselben Wert.",
+      duplicateAdvice: "Jeder Wert darf nur einmal vorkommen. Ändern Sie einen der Einträge.",
+      number: {
+        name: "Laufende Nummer der Stelle",
+        pattern: "Muster neuer Nummern",
+        plain: "1, 2, 3",
+        patternAdvice:
+          "Die Nullen in RE-{0000} geben die Mindestzahl der Ziffern an. Mit {year} beginnt jedes Jahr bei 1. Ein Muster hat höchstens 40 Bytes.",
+        next: (number) => `Die nächste Nummer ist ${number}.`,
+        others: (count) => `Werte in anderer Form bleiben, wie sie sind: ${count}.`,
+      },
       effects: {
-        becomesPublic: "Die privaten Werte dieser Spalte werden dauerhaft öffentlich.",
+        givesNumbers:
+          "Die Nummern sind öffentlich und eindeutig. Jeder neue Eintrag erhält die nächste.",
         choicesArePublic:
           "Die Liste der Auswahl wird öffentlich. Der Wert jedes Eintrags bleibt privat.",
         staysInBlocks: "Die Werte waren öffentlich. Alte Blöcke und der Verlauf behalten sie.",

@@ -44,6 +44,9 @@ const texts = {
     },
     renameAffectsPrograms:
       "Programs use this network through service accounts. If the name of the column changes in the API, they can still write it, but must read and filter by the new name. Tell their developers first.",
+    renameTable: "Rename the table",
+    recordName: "Name of one record",
+    tableNamesStay: "Programs keep using the present names.",
     inMenus: "To add or change a column, use the headings of the table.",
     openTable: "Open the table",
     checking: "The change is being checked…",
@@ -95,7 +98,8 @@ const texts = {
       invalid: "cannot be calculated",
     },
     undecided: (count: string): string =>
-      `Records left out because a filter needs a value that is erased, is hidden or has no result: ${count}.`,
+      `Records left out because a filter needs a value that is hidden or has no result: ${count}.`,
+    erasedApart: (count: string): string => `Erased records that are not counted here: ${count}.`,
     notSigned: (labels: string): string =>
       `The sign-off covers only the values above, not what is calculated from them: ${labels}.`,
     notStated: (labels: string): string =>
@@ -108,6 +112,8 @@ const texts = {
     forDevelopers: "Details for developers",
     quote: (text: string): string => `“${text}”`,
     renamed: (subject: string, label: string): string => `${subject} is renamed to ${label}.`,
+    recordCalled: (table: string, label: string): string =>
+      `One record of ${table} is called “${label}”.`,
     grouped: (table: string, group?: string): string =>
       group ? `${table} moves to the group “${group}”.` : `${table} leaves its group.`,
     coloured: (choice: string, colour: string): string => `${choice} gets the colour “${colour}”.`,
@@ -137,6 +143,8 @@ const texts = {
       "subject.argument": "The field $1 of $2",
       "callers.all": "everyone",
       "callers.roles": "those with the role $1",
+      "certificate.until":
+        "New certificates of $1 get their last day in another way. The issued ones keep theirs.",
       "collection.new": "The register gets the table $1.",
       "collection.description": "The titles, hints or order of columns in $1 change.",
       "collection.check_added":

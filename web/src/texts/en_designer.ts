@@ -485,8 +485,24 @@ const texts = {
         "The conversion must save each record. First correct these, or switch off “Required” in " +
         "the menu of the empty column, or remove the check under “Change the register”.",
       cannotBeUndone: "What cannot be undone",
+      becomesPublic: "The private values of this column become public permanently.",
+      whoReads:
+        "All participants can then read them, also those who join later. Nobody can erase them " +
+        "again, not even if a person asks for it.",
+      samples: "For example:",
+      duplicate: "Another record has the same value.",
+      duplicateAdvice: "Each value may occur only once. Give one of these records a new one.",
+      number: {
+        name: "Number of the office",
+        pattern: "Pattern of new numbers",
+        plain: "1, 2, 3",
+        patternAdvice:
+          "The zeros in INV-{0000} give the least number of digits. With {year}, each year begins at 1. A pattern has at most 40 bytes.",
+        next: (number: string): string => `The next number is ${number}.`,
+        others: (count: string): string => `Values of another form stay as they are: ${count}.`,
+      },
       effects: {
-        becomesPublic: "The private values of this column become public permanently.",
+        givesNumbers: "The numbers are public and unique. Each new record gets the next one.",
         choicesArePublic:
           "The list of choices becomes public. The value of each record stays private.",
         staysInBlocks: "The values were public, so old blocks and the history keep them.",
