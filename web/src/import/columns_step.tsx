@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import type {ComponentChildren as Children} from "preact";
 import {t} from "../texts";
 import {Button, Note} from "../ui/basics";
 import {isOpen} from "./preview";
@@ -91,12 +92,13 @@ function CheckButton({source, onCheck}: {source: Source; onCheck: () => void}) {
   </Button>;
 }
 
-type Props = {source: Source; onCheck: () => void; onBack: () => void};
+type Props = {source: Source; onCheck: () => void; onBack: () => void; children: Children};
 
-export function ColumnsStep({source, onCheck, onBack}: Props) {
+export function ColumnsStep({source, onCheck, onBack, children}: Props) {
   const retry = <Button onClick={() => source.read()}>{t.common.retry}</Button>;
   return <section>
     <FileNotes source={source}/>
+    {children}
     <Questions source={source} onAnswer={() => source.read()}/>
     <Columns source={source}/>
     <div role="status" class="after">

@@ -9,6 +9,7 @@ import {labelOf} from "../texts/format";
 import {Button, Note} from "../ui/basics";
 import {downloadExample} from "./downloads";
 import {type ChosenFile, FileDrop} from "./file_drop";
+import {findUsualUpdate} from "./purpose";
 import {describeFailure} from "./remarks";
 import {Source} from "./source";
 import {type Placement, type TableTarget, countFitting, listOtherActions, listTables, placeByHeadings, placeInOrigin} from "./targets";
@@ -86,7 +87,9 @@ export function FileStep(props: TargetProps & {onRead: (source: Source) => void}
   }
   async function place(file: ChosenFile): Promise<void> {
     const {source, compared} = await findPlace(file);
-    if (source) return onRead(source);
+    const update = source && findUsualUpdate(source);
+    if (update) await read(update);
+    if (source) return onRead(update ?? source);
     onTarget(undefined);
     setUnplaced({...file, compared});
   }

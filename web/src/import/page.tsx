@@ -21,6 +21,7 @@ import {DOUBTS} from "./doubts";
 import {FileStep} from "./file_step";
 import {Job} from "./job";
 import {Steps} from "./progress";
+import {PurposeQuestion} from "./purpose";
 import {SaveStep} from "./save_step";
 import type {Source} from "./source";
 import {findImport, listTables} from "./targets";
@@ -57,7 +58,9 @@ function Import({first}: {first?: LedgerFunction}) {
     {!file && <FileStep target={target} onTarget={setTarget} onRead={setFile}/>}
     {file && !job &&
       <ColumnsStep source={file} onBack={restart}
-        onCheck={() => setJob(new Job(file, {doubts: DOUBTS}))}/>}
+        onCheck={() => setJob(new Job(file, {doubts: DOUBTS}))}>
+        <PurposeQuestion source={file} onChange={setFile}/>
+      </ColumnsStep>}
     {job && step === 2 && <CheckStep job={job} onBack={leaveCheck}/>}
     {job && step > 2 && <SaveStep job={job} onRestart={restart}/>}
   </div>;

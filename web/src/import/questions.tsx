@@ -37,7 +37,7 @@ export const Examples = ({texts}: {texts: string[]}): JSX.Element => (
 );
 
 type FieldProps = {
-  question: Asked;
+  question: Pick<Asked, "answer" | "proposal" | "choices">;
   name: string;
   legend: string;
   nameOf: (value: string) => string;

@@ -78,6 +78,11 @@ const texts: PageTexts = {
     publicAdvice:
       "Öffentliche Werte können alle mit Zugang zum Netzwerk lesen. Niemand kann sie löschen.",
     encoding: (name: string) => `Die Datei ist in ${name} kodiert.`,
+    purpose: {
+      question: "Was sind die Zeilen dieser Datei?",
+      changes: (label) => `Änderungen der Einträge mit demselben Wert in „${label}“`,
+      adds: "Neue Einträge",
+    },
     leaveOut: "Weglassen",
     include: "Aufnehmen",
     check: "Zeilen prüfen",
@@ -202,6 +207,7 @@ const texts: PageTexts = {
       number_taken: ({key}) =>
         `Das Register hat die Nummer ${key} vergeben, vielleicht für einen anderen Eintrag. ` +
         "Um die Zeile hinzuzufügen, leeren Sie ihre Nummer.",
+      unknown_unique: ({label}) => `Kein Eintrag hat diesen Wert in „${label}“.`,
       unknown_name: ({label}) =>
         `„${label}“ ist nicht der Name genau eines Eintrags, den Sie lesen können. ` +
         "Legen Sie den Eintrag an, oder schreiben Sie seinen Schlüssel.",

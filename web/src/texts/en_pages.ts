@@ -61,6 +61,11 @@ const texts = {
     public: "Public",
     publicAdvice: "All participants can read public values, and nobody can erase them.",
     encoding: (name: string) => `The file is in ${name}.`,
+    purpose: {
+      question: "What are the rows of this file?",
+      changes: (label: string) => `Changes of the records that have the same ${label}`,
+      adds: "New records",
+    },
     leaveOut: "Leave out",
     include: "Include",
     check: "Check the rows",
@@ -183,6 +188,7 @@ const texts = {
       number_taken: ({key}: Values) =>
         `The register has given the number ${key} to a record that may be another one. ` +
         "To add the row, empty its number.",
+      unknown_unique: ({label}: Values) => `No record has this ${label}.`,
       unknown_name: ({label}: Values) =>
         `${label} is not the name of exactly one record that you can read. ` +
         "Add that record, or write its key.",
