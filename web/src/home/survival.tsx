@@ -15,6 +15,7 @@ import {
 import {addOwnNode, findNodeRequest, linkToNewOrganisation} from "../members/nodes";
 import {linkToProposal} from "../members/requests";
 import {describeRoles, labelRole} from "../members/roles";
+import {SecondAdminNote} from "../members/second_admin";
 import {DecisionSheet, saveForWallet} from "../members/sheets";
 import {labelIn, scopeOfCollection} from "../registers/scope";
 import {findChange} from "../state/changes";
@@ -114,6 +115,7 @@ function StepButton({next, text}: {next: NextStep; text: string}): JSX.Element |
         onSubmit={save}
       >
         <Opened next={next} />
+        {roles.includes("admin") && <SecondAdminNote added={next.wallets.length} />}
       </DecisionSheet>,
     );
   return (

@@ -15,7 +15,8 @@ import {Copyable, Note} from "../ui/basics";
 import {QrCode} from "../ui/qr_code";
 import {Sheet, showDialog} from "../widgets/sheet";
 
-export const neededApprovals = computed(() => Math.floor(admins.value.length / 2) + 1);
+export const countApprovals = (adminCount: number): number => Math.floor(adminCount / 2) + 1;
+export const neededApprovals = computed(() => countApprovals(admins.value.length));
 export const sortedMembers = computed(() => [...members.value.values()]
   .sort((a, b) => Number(!!a.revoked) - Number(!!b.revoked) ||
     compareTexts(a.name, b.name)));

@@ -12,6 +12,7 @@ import {Note} from "../ui/basics";
 import {Field} from "../ui/field";
 import {neededApprovals} from "./common";
 import {toRoleName} from "./role_name";
+import {SecondAdminNote} from "./second_admin";
 import {describeRights, listDeclaredTables, readTableRights, selectRights} from "./table_rights";
 
 const READS = "reads_";
@@ -147,6 +148,9 @@ export function RoleFields({chosen, offered}: FieldsProps) {
       <RoleAdvice ticked={ticked} reading={reading}/>}</div>
     <RoleGroup title={t.members.important} roles={offered?.filter(isImportant) ?? IMPORTANT}
       chosen={chosen} hint={approval}/>
+    <div role="status">
+      <SecondAdminNote added={Number(ticked.includes("admin") && !chosen.includes("admin"))}/>
+    </div>
   </div>;
 }
 

@@ -18,6 +18,7 @@ import {
   RoleFields, describeDuties, describeReading, isImportant, isPowerful, listGuardedRoles,
   readChosenRoles,
 } from "./roles";
+import {SecondAdminNote} from "./second_admin";
 
 export type MemberProps = {member: Member};
 /** `collection` is the table of the applicant's own record, if the page knows it. */
@@ -55,10 +56,12 @@ export function DecisionSheet({text, label, needsApproval, children, ...sheet}: 
 
 type ConfirmProps = MemberProps & Omit<DecisionProps, "onSubmit"> & {actions: Action[]};
 
+/** Each dialog for a revoked member reinstates it, with its roles. */
 const ConfirmSheet = ({member, actions, ...sheet}: ConfirmProps) =>
   <DecisionSheet {...sheet} onSubmit={(_, title) => saveForWallet(member.id, actions, title)}>
     <Admission id={member.id}/>
     <MemberFacts member={member}/>
+    <SecondAdminNote added={Number(!!member.revoked && member.roles.includes("admin"))}/>
   </DecisionSheet>;
 
 export const RevokeSheet = ({member}: MemberProps) => <ConfirmSheet member={member} isDangerous

@@ -95,6 +95,11 @@ const texts: MemberTexts = {
     },
     othersApprove: (count) =>
       `${count} ${count === 1 ? "weiterer Admin muss" : "weitere Admins müssen"} zustimmen.`,
+    nobodyAlone: (admins) =>
+      `Danach kann ${admins === 2 ? "keiner der beiden Admins" : "kein Admin"} das Register allein ändern.`,
+    nobodyAloneAdvice:
+      "Jede neue Spalte, jede Ansicht und jedes Formular wartet, bis ein zweiter Admin zustimmt. " +
+      "Das gilt auch, wenn Sie diese Rolle wieder entziehen.",
     takeAlone: "Entziehen können Sie es allein.",
     atOnce: "Es gilt sofort.",
     propose: "Vorschlagen",

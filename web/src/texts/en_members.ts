@@ -89,6 +89,11 @@ const texts = {
     } as Record<string, string>,
     othersApprove: (count: number) =>
       `${count} other ${count === 1 ? "admin" : "admins"} must approve.`,
+    nobodyAlone: (admins: number) =>
+      `${admins === 2 ? "Neither" : "No"} admin can then change the register alone.`,
+    nobodyAloneAdvice:
+      "Each new column, view or form waits until a second admin has approved it. So does taking " +
+      "this role away again.",
     takeAlone: "You can remove it without another admin.",
     atOnce: "It takes effect at once.",
     propose: "Propose it",
