@@ -56,7 +56,7 @@ test("a clerk scans, and reads Home, a chart and a phone", async ({
     await office.emulateMedia({media: "screen"});
   });
 
-  await test.step("a chart shows negative, empty and incomplete months", async () => {
+  await test.step("a chart shows negative, empty and partly erased months", async () => {
     const record = {member: "M001", paid: "2024-11-05T12:00:00Z", amount: "-40.00"};
     await node.cli("submit", JSON.stringify({action: "create_payment", record}));
     await node.cli(
@@ -69,8 +69,9 @@ test("a clerk scans, and reads Home, a chart and a phone", async ({
     );
     await office.goto(`${node.url}/#records/payments?group=month:paid`);
     await office.getByRole("button", {name: "Chart"}).click();
-    await expect(chart.getByRole("cell")).toHaveText(["-40.00", "0", /^[\d.]+$/, /incomplete/]);
-    await expect(chart.locator(".ct-bar.incomplete")).toHaveCount(1);
+    await expect(chart.getByRole("cell")).toHaveText(["-40.00", "0", /^[\d.]+$/, /^[\d.]+$/]);
+    await expect(chart.locator(".ct-bar.incomplete")).toHaveCount(0);
+    await expect(chart).toContainText("Erased values that are not counted: 1.");
     const rises = (bars) => bars.map(({y1, y2}) => Math.sign(y1.baseVal.value - y2.baseVal.value));
     await expect.poll(() => chart.locator(".ct-bar").evaluateAll(rises)).toEqual([-1, 0, 1, 1]);
     await expect(office.getByText("disk fails")).toBeHidden();

@@ -151,7 +151,7 @@ test("the register does all that the workbook did", async ({office, usualRegiste
     await takePicture(office, "link");
   });
 
-  await test.step("an erasure warns of the totals, and a count is then partial", async () => {
+  await test.step("an erasure warns of the totals, and is then counted apart", async () => {
     await followUnderMore(office, "All data");
     await click(office, "Erase…");
     await expect(dialog).toContainText(/changes totals and balances.*Invoices \(Amount, Paid\)/);
@@ -159,10 +159,13 @@ test("the register does all that the workbook did", async ({office, usualRegiste
     await click(dialog, "Erase the data");
     await expect(dialog).toBeHidden();
     await office.goto(`${node.url}/#home`);
-    await expect(office.locator(".tables .view")).toHaveText("Unpaid at least 28");
-    await expect(office.locator(".todo")).toContainText("At least 28 records are waiting.");
-    await expect(office.locator("nav.side .count")).toHaveText(["at least 28", "at least 28"]);
+    await expect(office.locator(".tables .view")).toHaveText("Unpaid 28");
+    await expect(office.locator(".todo")).toContainText("28 records are waiting.");
+    await expect(office.locator("nav.side .count")).toHaveText(["28", "28"]);
+    await office.locator(".tables .view").click();
+    await expect(office.getByText("Erased records that are not counted here: 3.")).toBeVisible();
     await takePicture(office, "partial_count");
+    await office.goto(`${node.url}/#home`);
   });
 
   await test.step("values that cannot be read give no number", async () => {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import {test} from "node:test";
-import {POINTS_MAX, listPoints} from "../src/table/chart/points";
+import {POINTS_MAX, countErased, listPoints} from "../src/table/chart/points";
 
 const SUM = {name: "fee", kind: "sum"};
 const group = (value, fee) => ({value, count: 2, members: {fee: {count: 2, lacking: 0, ...fee}}});
@@ -33,6 +33,17 @@ test("an incomplete total is marked, and one without any value is not 0", () => 
     write(listPoints([group("a"), {...group(null), lacking: 1}], false)),
     "a=2* null=2*",
   );
+});
+
+test("erased cells are counted apart, and mark no total", () => {
+  const groups = [
+    group("a", {sum: 5, erased: 1}),
+    {...group(null, {sum: 0, count: 0, erased: 2}), erased: 2},
+  ];
+  assert.equal(write(listPoints(groups, false, SUM)), "a=5 null=null");
+  assert.equal(write(listPoints(groups, false)), "a=2 null=2");
+  assert.deepEqual(countErased(groups, SUM), {records: 2, values: 3});
+  assert.deepEqual(countErased(groups), {records: 2, values: 0});
 });
 
 test("a chart has all groups or none", () => {

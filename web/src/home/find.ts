@@ -9,6 +9,7 @@ import {hasOwnButton} from "../state/descriptions";
 import {functions, isInternal, mayCall, members} from "../state/network";
 import {linkTo, linkToRecord} from "../state/router";
 import {t} from "../texts";
+import "../texts/en_register";
 import {fold, labelOf} from "../texts/format";
 import {presetSearch} from "../state/list_views";
 
@@ -31,7 +32,7 @@ async function findRecords(collection: string, link: string, q: string, signal: 
   const results = rows.map(({key}, index): Result => ({title: titles[index],
     detail: links[index - own] || showKey(collection, key), link: linkToRecord(collection, key)}));
   if (total > rows.length)
-    results.push({title: t.home.showAll(total), link, onOpen: () => presetSearch(collection, q)});
+    results.push({title: t.register.showAll(total), link, onOpen: () => presetSearch(collection, q)});
   return {results, isDirect: own > 0};
 }
 

@@ -23,7 +23,7 @@ function ViewCount({collection, view}: {collection: string; view?: string}) {
     (signal) => listRecords(collection, {view, limit: 0, signal}), [savedViews.value, view]);
   if (data?.total === undefined) return null;
   const count = formatNumber(data.total);
-  return <>{data.undecided ? data.total > 0 && t.home.atLeast(count) : count}</>;
+  return <>{data.undecided === data.undecided_erased ? count : data.total > 0 && t.home.atLeast(count)}</>;
 }
 
 const Tables = ({counts}: {counts: Counts}) => <section>

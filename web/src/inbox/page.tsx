@@ -9,6 +9,7 @@ import {countEntries, describeInboxObstacle, waitingForms} from "../state/inbox"
 import {useQuery} from "../state/query";
 import {type PageProps, linkTo} from "../state/router";
 import {t} from "../texts";
+import "../texts/en_register";
 import "../texts/en_inbox";
 import {formatNumber, labelOf, labelOfView, showDirections} from "../texts/format";
 import {Button, Empty, Facts, Heading, Note} from "../ui/basics";
@@ -83,7 +84,7 @@ function EntryTable({entries, numbers}: Matches): VNode {
               {t.inbox.tickAll(formatNumber(numbers.length))}
             </Button>
           )}
-          <Button class="quiet" icon="close" label={t.table.selectNone} onClick={clear} />
+          <Button class="quiet" icon="close" label={t.register.selectNone} onClick={clear} />
         </div>
       )}
     </>

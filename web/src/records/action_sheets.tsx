@@ -37,6 +37,7 @@ import {
   makeStep,
   nameRecord,
 } from "./offers";
+import {OrphanNote} from "./orphan_note";
 import {rememberSent} from "./steps";
 
 /** `shown` has the private values that the user can read. */
@@ -284,6 +285,7 @@ function ErasureSheet({deletion, ...props}: Props & {deletion?: Offer}): VNode {
           </label>
         ))}
       </fieldset>
+      <OrphanNote records={records} name={what} onErased={() => props.onDone?.([])} />
       <ReasonField reason={reason} />
     </Sheet>
   );

@@ -5,8 +5,10 @@ import type {VNode} from "preact";
 import {type Member, isRevision, listMembers} from "../registers/members";
 import {isAuthor} from "../registers/schema";
 import {scopeOfCollection} from "../registers/scope";
+import {makeTitle} from "../registers/titles";
 import {applyStates} from "../state/cells";
 import {isOfCertificate} from "../state/certificates";
+import {isDeclared} from "../state/descriptions";
 import {hasInbox} from "../state/inbox";
 import {traitsOf} from "../state/template";
 import {t} from "../texts";
@@ -39,6 +41,11 @@ export function listShown(
           : !isAuthor(member.name),
     )
     .map((member) => Object.assign(member, {value: values.get(member.name)}));
+}
+
+export function nameWithTitle({collection, key, value}: Referrer): string {
+  const title = isDeclared(collection) ? makeTitle(collection, key, value) : key;
+  return title.includes(key) ? title : `${title} ${key}`;
 }
 
 export const Remarks = ({record: {isDeleted, doubt}}: {record: Referrer}): VNode => (

@@ -25,6 +25,7 @@ import {formatDay, formatTime, labelOf} from "../texts/format";
 import {downloadFile} from "../ui/basics";
 import {Reasons, nameActions} from "./authorship";
 import {Remarks, listGaps, listShown} from "./data_content";
+import type {Withholding} from "./data_withholding";
 import {isSame} from "./differences";
 import {readRemaining} from "./fates";
 import {VersionNotes} from "./findings";
@@ -49,6 +50,11 @@ function hasUnreadValue({value, actions, fates = []}: Version<unknown>): boolean
   const unread = findDigests([value, actions]);
   return fates.some(({digest, fate}) => fate === "kept" && unread.includes(digest));
 }
+
+const withoutReasons = (version: Version<unknown>): Version<unknown> => ({
+  ...version,
+  actions: version.actions?.map((one) => Object.assign({}, one, {reason: undefined})),
+});
 
 function findFiles(value: unknown): StoredFile[] {
   if (isFile(value)) return [value];
@@ -123,7 +129,10 @@ class DataExport {
   #bytes = 0;
   #log?: ReadLog;
 
-  constructor(readonly search: ReferenceSearch) {}
+  constructor(
+    readonly search: ReferenceSearch,
+    readonly withholding: Withholding,
+  ) {}
 
   async add(record: Related): Promise<void> {
     const {collection, key} = record;
@@ -139,11 +148,17 @@ class DataExport {
     const versions = own.map((version) => {
       const joined = joinColumns(collection, applyStates(version.value, version));
       const value = isObject(joined) ? {...defaults, ...joined} : joined;
-      return {version, members: listShown({collection, value}, this.search.collections)};
+      return {
+        version: this.withholding.keepsReasons(collection) ? version : withoutReasons(version),
+        members: listShown({collection, value}, this.search.collections).filter(({name}) =>
+          this.withholding.keepsColumn(collection, name),
+        ),
+      };
     });
     this.#chapters.push({record, versions});
+    const values = versions.flatMap(({members}) => members.map(({value}) => value));
     // oxlint-disable-next-line no-await-in-loop -- the limit depends on the files before it
-    for (const file of findFiles(own.map(({value}) => value))) await this.#addFile(file);
+    for (const file of findFiles(values)) await this.#addFile(file);
   }
 
   async addReads(records: Related[]): Promise<void> {
@@ -262,14 +277,18 @@ class DataExport {
   }
 }
 
-/** `records` are those of the search that the user has chosen. */
+/** `chosen` are the records of the search that the user takes for those of the person. */
 export async function exportData(
   title: string,
   search: ReferenceSearch,
-  records: Related[],
+  chosen: Related[],
+  withholding: Withholding,
 ): Promise<void> {
-  const data = new DataExport(search);
-  const others = search.found.size - records.length;
+  const data = new DataExport(search, withholding);
+  const records = chosen.filter(withholding.keepsRecord);
+  for (const sentence of withholding.describe(chosen, search.collections))
+    data.leftOut.add(sentence);
+  const others = search.found.size - chosen.length;
   if (others > 0) data.leftOut.add(t.records.othersLeftOut(others));
   for (const gap of [...listGaps(search), t.records.notSearched]) data.leftOut.add(gap);
   if (hasInbox()) data.leftOut.add(t.inbox.notIncluded);

@@ -21,6 +21,7 @@ import {showDialog} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
 import {InboxReminder, Remarks, listGaps, listShown} from "./data_content";
 import {exportData} from "./data_export";
+import {Withholding, WithholdingSheet} from "./data_withholding";
 import {EraseSheet, listAllowedErasures} from "./erase";
 import {UnsignedMark} from "./findings";
 import {History, deletionDay, readVersions} from "./history";
@@ -34,8 +35,11 @@ import {type Related, findRelated, isSearchedByText} from "./related";
 /** The data of nearly every person fits on one page, so that it can be printed at once. */
 const PAGE_SIZE = 1000;
 
-const Content = ({record, collections}: {record: Related; collections: Collection[]}) => <>
-  {listShown(record, collections).map((member) => <>
+type Found = {records: Related[]; collections: Collection[]};
+type ContentProps = {record: Related; collections: Collection[]; withholding: Withholding};
+
+const Content = ({record, collections, withholding}: ContentProps) => <>
+  {listShown(record, collections).filter(({name}) => withholding.keepsColumn(record.collection, name)).map((member) => <>
     <span class="pair">
       <small>{member.label}</small> <MemberValue member={member} value={member.value}/>
       {record.titles.has(member.name) && <> (<bdi>{record.titles.get(member.name)}</bdi>)</>}
@@ -68,9 +72,8 @@ function describeErasure(record: Related, collections: Collection[]) {
   return isErased ? <Erased record={record}/> : t.common.no;
 }
 
-type Found = {records: Related[]; collections: Collection[]};
-
-function RelatedTable({records, collections}: Found) {
+function RelatedTable({records: all, collections, withholding}: Found & {withholding: Withholding}) {
+  const records = all.filter(withholding.keepsRecord);
   const [wanted, setOffset] = useState(0);
   const offset = wanted < records.length ? wanted : 0;
   const rows = records.slice(offset, offset + PAGE_SIZE)
@@ -82,7 +85,7 @@ function RelatedTable({records, collections}: Found) {
         <RecordBadge collection={collection} id={key} height={height}/><Remarks record={value}/>
       </>},
       {title: t.records.content,
-        cell: ({value}) => <Content record={value} collections={collections}/>},
+        cell: ({value}) => <Content record={value} {...{collections, withholding}}/>},
       {title: t.records.erasable, class: "unprinted",
         cell: ({value}) => describeErasure(value, collections)},
     ]}/>
@@ -104,6 +107,7 @@ const WhatStays = () => <section>
 function PersonData({search, records, collections}: Found & {search: ReferenceSearch}) {
   const {collection, key} = search.person;
   const [takesAll, setTakesAll] = useState(false);
+  const [withholding, setWithholding] = useState(() => new Withholding());
   const own = records.find((one) => one.collection === collection && one.key === key);
   const name = makeTitle(collection, key, own?.value);
   const certain = records.filter(({doubt}) => !doubt);
@@ -111,6 +115,8 @@ function PersonData({search, records, collections}: Found & {search: ReferenceSe
   const erasures = listAllowedErasures(records);
   const exported = takesAll ? records : certain;
   const gaps = listGaps(search);
+  const withheld = withholding.describe(exported, collections);
+  const showsHistory = withholding.keepsReasons(collection) && (!own || withholding.keepsRecord(own));
   return <>
     <Heading title={t.records.allDataAbout(name)} back={[linkToRecord(collection, key), name]}
       under={<>
@@ -118,13 +124,21 @@ function PersonData({search, records, collections}: Found & {search: ReferenceSe
         <span class="printed">{network.value.name}, {formatDay(Date.now() / 1000)}</span>
       </>}>
       <Button icon="print" onClick={() => print()}>{t.common.print}</Button>
-      <ExportButton run={() => exportData(t.records.allDataAbout(name), search, exported)}/>
+      <ExportButton
+        run={() => exportData(t.records.allDataAbout(name), search, exported, withholding)}/>
+      <Button onClick={() => showDialog(
+        <WithholdingSheet {...{records, collections, withholding}} onChange={setWithholding}/>)}>
+        {t.withholding.open}
+      </Button>
       {erasures.length > 0 && <Button class="danger"
-        onClick={() => showDialog(<EraseSheet id={key} {...{name, records, gaps}}/>)}>
+        onClick={() => showDialog(<EraseSheet id={key} name={name} find={() => ({records, search})}/>)}>
         {t.records.erase}
       </Button>}
     </Heading>
     {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
+    <div role="status">
+      {withheld.length > 0 && <Note kind="lock" title={t.withholding.note}>{withheld.join(" ")}</Note>}
+    </div>
     {collections.filter(({members}) => members.some((member) => member.private))
       .filter(({name}) => isSearchedByText(name) ||
         records.some((one) => one.collection === name && findDigests(one.value).length > 0))
@@ -133,7 +147,7 @@ function PersonData({search, records, collections}: Found & {search: ReferenceSe
       <div>
         <section>
           <h2>{t.records.referring(formatNumber(certain.length))}</h2>
-          {certain.length > 0 && <RelatedTable records={certain} collections={collections}/>}
+          {certain.length > 0 && <RelatedTable records={certain} {...{collections, withholding}}/>}
         </section>
         {possible.length > 0 && !takesAll &&
           <p class="printed">{t.records.othersLeftOut(possible.length)}</p>}
@@ -143,12 +157,15 @@ function PersonData({search, records, collections}: Found & {search: ReferenceSe
             <input type="checkbox" checked={takesAll} onChange={() => setTakesAll(!takesAll)}/>
             {t.records.exportPossible}
           </label>
-          <RelatedTable records={possible} collections={collections}/>
+          <RelatedTable records={possible} {...{collections, withholding}}/>
         </section>}
       </div>
-      <aside><WhatStays/><History collection={collection} id={key}/></aside>
+      <aside>
+        <WhatStays/>
+        {showsHistory && <History collection={collection} id={key}/>}
+      </aside>
     </div>
-    <ReadsSection person={search.person} records={exported}/>
+    <ReadsSection person={search.person} records={exported.filter(withholding.keepsRecord)}/>
   </>;
 }
 

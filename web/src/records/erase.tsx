@@ -1,25 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Action} from "jotchain/types";
+import type {VNode} from "preact";
 import {useState} from "preact/hooks";
 import {BulkProgress, Monitor} from "../bulk/progress";
 import {saveInOrder} from "../bulk/save_each";
 import {ErasureEffects} from "../forms/erasure_effects";
 import {Reason, ReasonField} from "../forms/reason";
-import {makeTitle} from "../registers/titles";
 import {isOfCertificate} from "../state/certificates";
-import {describeAction, isDeclared} from "../state/descriptions";
+import {describeAction} from "../state/descriptions";
 import {findFunction, mayCall} from "../state/network";
+import {useQuery} from "../state/query";
 import {findWords, traitsOf} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_forms";
 import "../texts/en_retiring";
-import {labelOf} from "../texts/format";
+import {formatNumber, labelOf} from "../texts/format";
 import {Note} from "../ui/basics";
+import {Loaded} from "../widgets/loaded";
 import {Sheet, showDialog} from "../widgets/sheet";
-import {InboxReminder, Remarks} from "./data_content";
+import {InboxReminder, Remarks, listGaps, nameWithTitle} from "./data_content";
 import {KeptRecords, RecordCounts} from "./erasure_summary";
 import {deletionDay} from "./history";
-import type {Related} from "./related";
+import {type Candidate, listOffered} from "./orphan_choice";
+import {findOrphans} from "./orphans";
+import {ReferenceSearch, idOf} from "./references";
+import {type Related, addAllErasures} from "./related";
 
 type Erasure = {record: Related; action: Action; isSuggested: boolean};
 
@@ -43,23 +48,81 @@ async function erase(id: string, erasures: Erasure[], monitor: Monitor) {
   return !refusal;
 }
 
-function nameRecord({collection, key, value}: Related): string {
-  const title = isDeclared(collection) ? makeTitle(collection, key, value) : key;
-  return title.includes(key) ? title : `${title} ${key}`;
+type TickProps = {erasure: Erasure; name: string; isTicked: boolean; onChange: () => void};
+
+const ErasureTick = ({erasure: {record, action}, name, isTicked, onChange}: TickProps): VNode =>
+  <label class="tickbox">
+    <input type="checkbox" name={name} checked={isTicked} onChange={onChange}/>
+    <span>
+      {[labelOf(action.action), ...record.titles.values()].join(": ")}{" "}
+      <small><bdi>{nameWithTitle(record)}</bdi></small>
+      <Remarks record={record}/>
+    </span>
+  </label>;
+
+/** Without `erasure`, the user cannot erase the orphan. */
+type OrphanOffer = Candidate & {record: Related; erasure?: Erasure};
+type OrphanProps = {offers: OrphanOffer[]; ticked: Set<string>; onChange: (ids: Set<string>) => void};
+
+/** The page cannot know that an orphan is a person, so it ticks none by itself. */
+function OrphanTicks({offers, ticked, onChange}: OrphanProps): VNode {
+  const words = t.erasing.orphans;
+  const erasable = offers.filter(({erasure}) => erasure);
+  const hasAll = erasable.every(({id}) => ticked.has(id));
+  function toggle(id: string): void {
+    const next = new Set(ticked);
+    if (!next.delete(id)) next.add(id);
+    onChange(next);
+  }
+  return <>
+    <KeptRecords title={words.kept} records={offers.flatMap((one) => one.erasure ? [] : one.record)}/>
+    {erasable.length > 0 && <fieldset class="after">
+      <legend>{words.title}</legend>
+      <p class="under">{words.advice}</p>
+      {erasable.length > 1 && <label class="tickbox">
+        <input type="checkbox" checked={hasAll}
+          onChange={() => onChange(new Set(hasAll ? [] : erasable.map(({id}) => id)))}/>
+        <b>{words.all(formatNumber(erasable.length))}</b>
+      </label>}
+      {erasable.map(({id, erasure}) => <ErasureTick key={id} erasure={erasure!} name="orphan"
+        isTicked={ticked.has(id)} onChange={() => toggle(id)}/>)}
+    </fieldset>}
+  </>;
 }
 
-type Props = {id: string; name: string; records: Related[]; gaps: string[]; onErased?: () => void};
+type Found = {records: Related[]; search: ReferenceSearch};
+type Plan = {records: Related[]; orphans: OrphanOffer[]; gaps: string[]};
+type Props = {id: string; name: string; onErased?: () => void};
 
-export function EraseSheet({id, name, records, gaps, onErased}: Props) {
+async function readPlan({records, search}: Found, signal: AbortSignal): Promise<Plan> {
+  // The search of the page can have ended with its query.
+  const own = new ReferenceSearch([search.person], search.collections, signal);
+  const found = await findOrphans(own, records);
+  const shown = await Promise.all([...Map.groupBy(found, ({collection}) => collection)]
+    .map(([table, same]) => own.read(table, same.map(({key}) => key))));
+  const related = new Map((await addAllErasures(shown.flat(), signal)).map((one) => [idOf(one), one]));
+  const orphans = found.flatMap((one) => {
+    const [id, record] = [idOf(one), related.get(idOf(one))];
+    return record ? {id, needs: one.needs, record, erasure: listAllowedErasures([record]).at(0)} : [];
+  });
+  return {records, orphans, gaps: listGaps(search)};
+}
+
+function PlanSheet({id, name, records, orphans, gaps, onErased}: Props & Plan): VNode {
   const [erasures] = useState(() => listAllowedErasures(records));
   const kept = records.filter((one) => one.hasValues && listAllowedErasures([one]).length === 0);
-  const declared = erasures.filter(({action}) => describeAction(action.action)?.verb === "erase");
   // Only an action of a contract with descriptions lacks its reason.
-  const [reason] = useState(() => new Reason(erasures.flatMap(({action: {action}}) =>
+  const [reason] = useState(() => new Reason([...erasures, ...orphans.flatMap(({erasure}) => erasure ?? [])].flatMap(({action: {action}}) =>
     (describeAction(action) && findFunction(action)) ?? [])));
   const [monitor] = useState(() => new Monitor());
   const [ticks, setTicks] = useState(erasures.map(({isSuggested}) => isSuggested));
-  const chosen = erasures.filter((_, index) => ticks[index]);
+  const [tickedOrphans, setTickedOrphans] = useState(new Set<string>());
+  const own = erasures.filter((_, index) => ticks[index]);
+  const offers = listOffered(orphans, own.map(({record}) => idOf(record)), tickedOrphans);
+  const added = offers.flatMap((one) => (tickedOrphans.has(one.id) && one.erasure) || []);
+  const chosen = [...own, ...added];
+  const declared =
+    [...erasures, ...added].filter(({action}) => describeAction(action.action)?.verb === "erase");
   async function submit() {
     const addReason = reason.read();
     const isErased = reason.validate() &&
@@ -72,10 +135,12 @@ export function EraseSheet({id, name, records, gaps, onErased}: Props) {
     {gaps.map((gap) => <Note kind="warn" title={gap}/>)}
     <InboxReminder/>
   </>;
-  if (erasures.length === 0)
+  const orphanTicks = <OrphanTicks offers={offers} ticked={tickedOrphans} onChange={setTickedOrphans}/>;
+  if (erasures.length === 0 && !offers.some(({erasure}) => erasure))
     return <Sheet title={t.records.eraseTitle(name)}>
       {kept.length === 0 && <p>{t.erasing.nothingLeft}</p>}
       {remarks}
+      {orphanTicks}
     </Sheet>;
   const doubtful = erasures.filter(({record}, index) => record.doubt && !ticks[index]).length;
   const warning = erasures.map(({record: {collection}}) =>
@@ -91,17 +156,22 @@ export function EraseSheet({id, name, records, gaps, onErased}: Props) {
     {remarks}
     {doubtful > 0 && <Note kind="warn" title={t.erasing.doubtful(doubtful)}/>}
     <ReasonField reason={reason}/>
-    <fieldset class="after">
+    {orphanTicks}
+    {erasures.length > 0 && <fieldset class="after">
       <legend>{t.records.untick}</legend>
-      {erasures.map(({record, action}, index) => <label class="tickbox">
-        <input type="checkbox" name={`erase-${index}`} checked={ticks[index]}
-          onChange={() => setTicks(ticks.with(index, !ticks[index]))}/>
-        <span>
-          {[labelOf(action.action), ...record.titles.values()].join(": ")}{" "}
-          <small><bdi>{nameRecord(record)}</bdi></small>
-          <Remarks record={record}/>
-        </span>
-      </label>)}
-    </fieldset>
+      {erasures.map((erasure, index) => <ErasureTick erasure={erasure} name={`erase-${index}`}
+        isTicked={ticks[index]} onChange={() => setTicks(ticks.with(index, !ticks[index]))}/>)}
+    </fieldset>}
+  </Sheet>;
+}
+
+export function EraseSheet(
+  {find, ...props}: Props & {find: (signal: AbortSignal) => Found | Promise<Found>},
+): VNode {
+  const query = useQuery([], async (signal) => readPlan(await find(signal), signal));
+  if (query.data) return <PlanSheet {...props} {...query.data}/>;
+  return <Sheet title={t.records.eraseTitle(props.name)}>
+    <p>{t.erasing.searching}</p>
+    <Loaded query={query}>{() => null}</Loaded>
   </Sheet>;
 }

@@ -33,7 +33,7 @@ function explain({collection, refusal = ""}: KeptRecord): string {
     : refusal;
 }
 
-function nameRecords(records: RecordName[]): string {
+export function nameRecords(records: RecordName[]): string {
   const names = records
     .slice(0, NAMED_MAX)
     .map(({collection, key}) => `${labelOf(collection)} ${key}`);

@@ -88,7 +88,7 @@ function ValueChoice({member, ticked}: {member: Member; ticked: Signal<unknown[]
               </label>
             ))}
             {!fixed && (!isComplete || values.length > OFFERED_MAX) && (
-              <p class="hint">{t.table.searchForOthers}</p>
+              <p class="hint">{t.register.searchForOthers}</p>
             )}
           </>
         )}

@@ -132,10 +132,10 @@ export function RecordTable<V>(props: RecordTableProps<V>) {
       </>}
     </Loaded>
     {ticked.length > 0 && <div class="bulk">
-      <p role="status">{t.table.selected(ticked.length)}</p>
+      <p role="status">{t.register.selected(ticked.length)}</p>
       {[...bulk, ...exports].map((action) => <TickedButton key={action.label} {...action}
         ticked={{collection, keys: new Set(ticked), options: {...options, sort: options.sort ?? "key"}}}/>)}
-      <Button class="quiet" icon="close" label={t.table.selectNone} onClick={() => setTicked([])}/>
+      <Button class="quiet" icon="close" label={t.register.selectNone} onClick={() => setTicked([])}/>
     </div>}
   </div>;
 }

@@ -88,7 +88,7 @@ export class ReferenceSearch {
 
   /** `guessed` are records of undeclared collections that have the person's id. */
   async run(guessed: Referrer[]): Promise<void> {
-    for (const own of await this.#read(this.person.collection, [...this.#keys], () => true))
+    for (const own of await this.read(this.person.collection, [...this.#keys]))
       this.found.set(idOf(own), own);
     for (const record of guessed) this.#add(record);
     const followed = new Set<Referrer>();
@@ -110,11 +110,23 @@ export class ReferenceSearch {
     if (idOf(record) === idOf(this.person) || record.doubt === "possible") return true;
     if (!record.doubt && this.#namesOther(record.collection, stored)) return false;
     const isLinked = (value: unknown): boolean =>
-      this.#listTargets(record.collection, value).some((one) => this.found.has(idOf(one)));
+      this.listTargets(record.collection, value).some((one) => this.found.has(idOf(one)));
     return isLinked(stored) || (record.doubt !== "former" && !isLinked(record.stored));
   }
 
-  #listTargets(collection: string, stored: unknown): RecordName[] {
+  /** Returns the present records that refer to one of these directly, without private values. */
+  async readReferrers(targets: RecordName[]): Promise<(RecordName & Row<unknown>)[]> {
+    const found = [];
+    for (const {name: collection} of this.collections) {
+      const keys = await this.#findCandidates(collection, targets);
+      const rows = await readRecords(collection, keys, {private: false, signal: this.signal});
+      for (const row of rows.values()) found.push({...row, collection});
+    }
+    return found;
+  }
+
+  /** Returns the records to which a stored record refers. */
+  listTargets(collection: string, stored: unknown): RecordName[] {
     const value = toCurrentForm(collection, joinColumns(collection, stored));
     return (this.#members.get(collection) ?? [])
       .flatMap((member) =>
@@ -124,7 +136,7 @@ export class ReferenceSearch {
   }
 
   #namesOther(collection: string, stored: unknown): boolean {
-    return this.#listTargets(collection, stored).some(
+    return this.listTargets(collection, stored).some(
       (one) => one.collection === this.person.collection && !this.#keys.has(one.key),
     );
   }
@@ -140,14 +152,19 @@ export class ReferenceSearch {
   async #follow(collection: string, targets: Referrer[], doubt?: Doubt): Promise<void> {
     const ids = new Set(targets.map(idOf));
     const refers = (stored: unknown): boolean =>
-      this.#listTargets(collection, stored).some((one) => ids.has(idOf(one)));
+      this.listTargets(collection, stored).some((one) => ids.has(idOf(one)));
+    const keys = await this.#findCandidates(collection, targets);
+    for (const record of await this.read(collection, keys, refers)) this.#add(record, doubt);
+  }
+
+  /** Returns the keys of the records of which any version may refer to one of the targets. */
+  async #findCandidates(collection: string, targets: RecordName[]): Promise<string[]> {
     const keys = new Set<string>();
     for (const {target, path} of withInnerReferences(this.#members.get(collection)!)) {
       const texts = targets.filter((one) => one.collection === target).map(({key}) => key);
       for (const key of await this.#findMentions(collection, path[0], texts)) keys.add(key);
     }
-    for (const record of await this.#read(collection, [...keys].toSorted(), refers))
-      this.#add(record, doubt);
+    return [...keys].toSorted();
   }
 
   async #findMentions(collection: string, name: string, texts: string[]): Promise<string[]> {
@@ -185,10 +202,10 @@ export class ReferenceSearch {
   }
 
   /** Leaves out the records of which no version passes the test. */
-  async #read(
+  async read(
     collection: string,
     keys: string[],
-    refers: (stored: unknown) => boolean,
+    refers: (stored: unknown) => boolean = () => true,
   ): Promise<Referrer[]> {
     const {signal} = this;
     const shown = await readRecords(collection, keys, {signal});

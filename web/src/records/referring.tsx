@@ -130,7 +130,7 @@ function ReferringList({members, member, id, derived}: ListProps & {derived: unk
             {total > rows.length && (
               <>
                 <Button class="after" onClick={showAll}>
-                  {t.home.showAll(total)}
+                  {t.register.showAll(total)}
                 </Button>
                 <p class="under after printed">
                   {t.register.notPrinted(formatNumber(total - rows.length))}

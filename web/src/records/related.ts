@@ -2,7 +2,7 @@
 // Finds the records that refer to a record, and the actions that erase them.
 import {findDigests} from "jotchain/disclosures";
 import {canonicalJson, isObject} from "jotchain/encoding";
-import type {Action, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
+import type {Action, Collection, LedgerFunction, Outcome, RecordName, Row} from "jotchain/types";
 import {completeForDryRun} from "../forms/reason";
 import {describeRefusal} from "../forms/refusals";
 import {type Member, listMembers, listReferences} from "../registers/members";
@@ -57,7 +57,9 @@ function rateReference(person: RecordName, collection: string, {key, value}: Row
   if (targets.length ? targets.includes(undefined) : isInKey) return "possible";
 }
 
-async function hasValues({collection, key, stored, isDeleted}: Referrer): Promise<boolean> {
+export async function hasValues(
+  {collection, key, stored, isDeleted}: RecordName & Pick<Referrer, "stored" | "isDeleted">,
+): Promise<boolean> {
   if (!isDeleted && findDigests(stored).length > 0) return true;
   const {removed} = describeCollection(collection);
   return isDeclared(collection) && (hasPrivate(collection) || removed.length > 0) &&
@@ -164,11 +166,23 @@ async function addErasures(called: LedgerFunction, all: Related[], signal: Abort
   }
 }
 
+/** Adds to each record how it can be erased. */
+export async function addAllErasures(found: Referrer[], signal: AbortSignal): Promise<Related[]> {
+  const records: Related[] = [];
+  for (const one of found)
+    records.push({...one, hasValues: await hasValues(one), erasures: [], erasable: new Set(),
+      titles: new Map()});
+  for (const called of functions.value) await addErasures(called, records, signal);
+  return records;
+}
+
+export const listSearched = async (): Promise<Collection[]> =>
+  (await client.collections()).filter(({name, protocol}) => !protocol && !isHiddenCollection(name));
+
 /** The persons are records of one collection.  Their own records come first. */
 export async function findRelated(persons: RecordName[], signal: AbortSignal) {
   const [person] = persons;
-  const collections = (await client.collections())
-    .filter(({name, protocol}) => !protocol && !isHiddenCollection(name))
+  const collections = (await listSearched())
     .sort((a, b) => Number(b.name === person.collection) - Number(a.name === person.collection));
   const undeclared = collections.filter(({name}) => isSearchedByText(name));
   const guessed: Referrer[][] = [];
@@ -177,11 +191,7 @@ export async function findRelated(persons: RecordName[], signal: AbortSignal) {
       ...await Promise.all(undeclared.map(({name}) => searchCollection(one, name, signal))));
   const search = new ReferenceSearch(persons, collections, signal);
   await search.run(guessed.flat());
-  const records: Related[] = [];
-  for (const one of search.found.values())
-    records.push({...one, hasValues: await hasValues(one), erasures: [], erasable: new Set(),
-      titles: new Map()});
-  for (const called of functions.value) await addErasures(called, records, signal);
+  const records = await addAllErasures([...search.found.values()], signal);
   for (const {name} of collections) {
     const members =
       listMembers(name, collections).filter(({target}) => target !== person.collection);

@@ -14,6 +14,7 @@ import {hasDocuments, openDocuments} from "../state/documents";
 import {mayCall, me} from "../state/network";
 import {VALUES_ONLY} from "../state/records";
 import {t} from "../texts";
+import "../texts/en_register";
 import "../texts/en_grid";
 import "../texts/en_retiring";
 import {formatNumber} from "../texts/format";
@@ -133,7 +134,7 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
   );
   return (
     <div class="bulk">
-      <p role="status">{t.table.selected(keys.size)}</p>
+      <p role="status">{t.register.selected(keys.size)}</p>
       {loaded.total > 0 && !isAllTicked(sheet) && (
         <Button class="quiet wide" onClick={() => tickAll(sheet)}>
           {t.grid.selectAll(formatNumber(loaded.total))}
@@ -147,7 +148,7 @@ export function BulkBar({sheet, added}: {sheet: Worksheet; added: ListAdditions}
       <Button
         class="quiet"
         icon="close"
-        label={t.table.selectNone}
+        label={t.register.selectNone}
         onClick={() => (sheet.ticked.value = new Set())}
       />
     </div>

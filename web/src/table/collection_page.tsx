@@ -295,7 +295,7 @@ export function CollectionPage(given: Props): VNode {
   const isCurrent = useRows(sheet, list, topics);
   const totals = useQuery(
     topics,
-    async (signal) => (list.totals.size > 0 ? readTotals(list, undefined, signal) : undefined),
+    async (signal) => (list.totals.size > 0 ? readTotals(list, signal) : undefined),
     [{...list.options, sort: ""}, [...list.totals.keys()]],
   );
   const {sort = ""} = list.options;
@@ -348,6 +348,9 @@ export function CollectionPage(given: Props): VNode {
         </Tools>
         <PasteStatus />
         <WorkStatus collection={sheet.collection} />
+        {!!loaded?.erased && (
+          <p class="under">{t.formula.erasedApart(formatNumber(loaded.erased))}</p>
+        )}
         {chosen.chart && !!loaded?.groups?.length && !error && (
           <Chart
             list={{...loaded.list, totals: list.totals}}

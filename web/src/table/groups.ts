@@ -11,6 +11,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_grid";
 import {compareTexts} from "../texts/unicode";
+import {separateErased} from "./erased_totals";
 import {findMidnights, findOffsetOn, regroupLocally} from "./periods";
 import type {ShownList} from "./shown_list";
 
@@ -48,7 +49,7 @@ export const listGroupings = (members: Member[]): Grouping[] =>
 
 const findOffset = (): number => -new Date().getTimezoneOffset() || 0;
 
-export const readTotals = (
+const requestTotals = (
   {collection, options, totals}: ShownList,
   group?: string,
   signal?: AbortSignal,
@@ -62,6 +63,11 @@ export const readTotals = (
     ...readerOptions(collection),
     utc_offset: offset,
   });
+
+export async function readTotals(list: ShownList, signal?: AbortSignal): Promise<Totals> {
+  const totals = await requestTotals(list, undefined, signal);
+  return (await separateErased(list.collection, [totals], {signal}))[0];
+}
 
 export function labelGroup({member, period}: Grouping, value: unknown, titles?: Titles): string {
   if (value === null) return t.grid.without(member.label);
@@ -114,12 +120,12 @@ export async function readGroups(
   signal?: AbortSignal,
 ): Promise<Omit<Totals, "groups"> & {groups: Group[]}> {
   const by = listGroupings(list.members).find(({name}) => name === list.group)!;
-  const {groups: counted = [], ...totals} = await readTotals(list, list.group, signal);
+  const {groups: counted = [], ...totals} = await requestTotals(list, list.group, signal);
   const readAll = async (offset: number): Promise<GroupTotals[]> =>
-    (await readTotals(list, list.group, signal, offset)).groups ?? [];
+    (await requestTotals(list, list.group, signal, offset)).groups ?? [];
   async function readOne(value: string): Promise<GroupTotals> {
     const options = {...list.options, where: whereOfGroup(list, by, value)};
-    const {count, members} = await readTotals({...list, options}, undefined, signal);
+    const {count, members} = await requestTotals({...list, options}, undefined, signal);
     return {value, count, members};
   }
   const groups =
@@ -133,7 +139,7 @@ export async function readGroups(
   );
   return {
     ...totals,
-    groups: groups
+    groups: (await separateErased(list.collection, groups, {grouped: by.member.name, signal}))
       .map((group) => ({
         ...group,
         label: labelGroup(by, group.value, titles),

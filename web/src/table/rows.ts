@@ -34,8 +34,10 @@ export type LoadedRows = {
   height: number;
   /** The number of records whose computed members follow an earlier formula. */
   outdated: number;
-  /** The number of records that are left out, because a filter lacks their value. */
+  /** The number of records that are left out, because a filter lacks a value that is not erased. */
   undecided: number;
+  /** The number of records that are left out only because of erased values. */
+  erased: number;
 };
 /** The first and the last line. */
 export type Span = [number, number];
@@ -77,6 +79,7 @@ type Part = {
   height: number;
   outdated?: number;
   undecided?: number;
+  undecided_erased?: number;
 };
 
 async function readPart(
@@ -229,6 +232,7 @@ export class Rows {
     missing.forEach(([name, [{id}, offset]], index) =>
       chunks.set(name, {section: id, offset, rows: rows.splice(0, parts[index].records.length)}),
     );
+    const {undecided = 0, undecided_erased: erased = 0} = grouped ?? parts.at(0) ?? {};
     return kept
       ? {...kept, chunks}
       : {
@@ -237,7 +241,8 @@ export class Rows {
           chunks,
           total: grouped?.count ?? parts.at(0)?.total ?? 0,
           outdated: parts.at(0)?.outdated ?? 0,
-          undecided: (grouped ?? parts.at(0))?.undecided ?? 0,
+          undecided: undecided - erased,
+          erased,
           height: Math.min(grouped?.height ?? Infinity, ...parts.map(({height}) => height)),
         };
   }

@@ -5,7 +5,6 @@ import type {VNode} from "preact";
 import {findColumn} from "../registers/columns";
 import type {Member} from "../registers/members";
 import {showValue} from "../registers/titles";
-import {describeCollection} from "../state/descriptions";
 import {TOTAL_KINDS, type TotalKind, type View} from "../state/list_views";
 import {t} from "../texts";
 import "../texts/en_grid";
@@ -13,15 +12,16 @@ import {formatNumber} from "../texts/format";
 import {formatDecimalIn} from "../texts/locale_spelling";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
-import {isKnown} from "./chart/points";
+import {type WithErased, isKnown} from "./chart/points";
 import {isComparable, isDayOrTime} from "./groups";
 import {hasUsualSum} from "./usual_total";
 
 export function listTotalKinds(member?: Member): readonly TotalKind[] {
   if (!member?.scope.isDescribed || !isComparable(member)) return [];
   if (isDayOrTime(member)) return ["min", "max", "count"];
-  const isKey = describeCollection(member.scope.name).key.includes(member.name);
-  return member.type.cellClass === "number" && !isKey ? TOTAL_KINDS : [];
+  const column = findColumn(member.scope.name, member.name);
+  const isName = column?.key || column?.origin === "numbered";
+  return member.type.cellClass === "number" && !isName ? TOTAL_KINDS : [];
 }
 
 export function findTotals(members: Member[], chosen: View["totals"]): Map<string, TotalKind> {
@@ -45,7 +45,7 @@ export function showTotal(member: Member, kind: TotalKind, totals: MemberTotals)
     : showValue(member, value);
 }
 
-type TotalProps = {member: Member; kind: TotalKind; totals?: MemberTotals};
+type TotalProps = {member: Member; kind: TotalKind; totals?: WithErased<MemberTotals>};
 
 export const Total = ({member, kind, totals}: TotalProps): VNode => (
   <>
@@ -59,6 +59,7 @@ export const Total = ({member, kind, totals}: TotalProps): VNode => (
     {!!totals?.missing && (totals.count > 0 || !totals.lacking) && (
       <small title={t.grid.whyMissing}> {t.grid.missing(formatNumber(totals.missing))}</small>
     )}
+    {!!totals?.erased && <small> {t.grid.erased(formatNumber(totals.erased))}</small>}
   </>
 );
 

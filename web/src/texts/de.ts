@@ -188,7 +188,6 @@ const texts: Texts = {
   },
 
   table: {
-    searchForOthers: "Weitere finden Sie über die Suche",
     previous: "Zurück",
     next: "Weiter",
     page: "Seite",
@@ -198,8 +197,6 @@ const texts: Texts = {
     clear: "Suche leeren",
     selectPage: "Alle auf dieser Seite auswählen",
     select: (key) => `${key} auswählen`,
-    selectNone: "Auswahl aufheben",
-    selected: (count) => `${count} ausgewählt`,
   },
 
   home: {
@@ -210,7 +207,6 @@ const texts: Texts = {
     slash: "Neben Strg K öffnet auch die Taste / diese Suche",
     results: "Treffer",
     pages: "Seiten",
-    showAll: (count: number) => `Alle ${count} anzeigen`,
     visitorAdvice: "Sie können lesen, was öffentlich ist.",
     tables: "Tabellen",
     attention: "Zu erledigen",

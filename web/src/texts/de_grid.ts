@@ -82,6 +82,9 @@ const texts: GridTexts = {
       measure: "Was das Diagramm zeigt",
       records: "Anzahl der Einträge",
       caption: (measure, group) => `${measure} nach ${group}`,
+      erasedRecords: (group, count) =>
+        `Einträge mit gelöschtem Wert, die unter „${group}“ zählen: ${count}.`,
+      erasedValues: (count) => `Gelöschte Werte, die nicht mitzählen: ${count}.`,
       incomplete: "unvollständig",
       legend: "* Dieses Ergebnis ist unvollständig. Werte fehlen, oder Sie dürfen sie nicht lesen.",
       tooMany: (max) =>
@@ -98,6 +101,7 @@ const texts: GridTexts = {
     lostFilter: (label) => `Der Filter für ${label} gilt nicht mehr. Die Liste erscheint ohne ihn.`,
     missing: (count) => `unvollständig: ${count} ${count === "1" ? "fehlt" : "fehlen"}`,
     whyMissing: "Diese Werte sind gelöscht, nicht neu berechnet oder noch nicht umgewandelt.",
+    erased: (count) => `ohne ${count} gelöschte`,
     allLacking: "für Sie verborgen",
     lacking: (count) => `ohne ${count}, die Sie nicht lesen können`,
 

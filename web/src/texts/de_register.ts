@@ -5,9 +5,12 @@ const texts: RegisterTexts = {
   register: {
     change: "Register ändern",
     addWorkbook: "Tabellen aus Datei ergänzen",
-    undecidedView:
-      "Diese Ansicht hängt von Werten ab, die Sie nicht sehen können oder die gelöscht wurden",
+    undecidedView: "Diese Ansicht hängt von Werten ab, die Sie nicht sehen können oder die fehlen",
     printedOn: (day) => `Gedruckt am ${day}`,
+    selected: (count) => `${count} ausgewählt`,
+    selectNone: "Auswahl aufheben",
+    searchForOthers: "Weitere finden Sie über die Suche",
+    showAll: (count) => `Alle ${count} anzeigen`,
     emptyView: "Diese Ansicht enthält gerade keine Einträge",
     entries: (count) => `${count} ${count === 1 ? "Eintrag" : "Einträge"}`,
     records: (count) => `${count} ${count === 1 ? "Eintrag" : "Einträge"}`,

@@ -12,7 +12,28 @@ const texts: RetiringTexts = {
     searching: "Die Seite sucht alle Einträge, die darauf verweisen. Noch wird nichts gelöscht.",
     nothingLeft: "Es sind keine privaten Werte mehr zu löschen.",
     doubtful: (count) => `Unten nicht markiert, weil sie auch andere betreffen können: ${count}.`,
+    orphans: {
+      title: "Hierauf verweisen danach nur noch gelöschte Einträge",
+      advice: "Sie behalten ihre privaten Werte, wenn Sie sie nicht ankreuzen.",
+      stay: "Ihre privaten Werte bleiben.",
+      all: (count) => `Auch alle ${count} löschen`,
+      kept: "Hierauf verweisen danach nur noch gelöschte Einträge, aber Sie können sie nicht löschen",
+    },
     repeat: "Starten Sie dieselbe Löschung erneut, um sie abzuschließen. Sie erfasst nur den Rest.",
+  },
+  withholding: {
+    open: "Weglassen…",
+    title: "In Export und Ausdruck weglassen",
+    advice:
+      "Kreuzen Sie an, was die Person nicht erhalten darf, etwa den Namen anderer. Nichts wird gelöscht.",
+    reasons: "Mit einer Spalte entfallen auch die Gründe für die Änderungen ihrer Tabelle.",
+    apply: "Angekreuztes weglassen",
+    columns: (table) => `Spalten von ${table}`,
+    records: (table) => `Einträge von ${table}`,
+    note: "Einige Daten werden zurückgehalten.",
+    withheldRecords: (table, count) => `Zurückgehaltene Einträge von ${table}: ${count}.`,
+    withheldColumns: (table, labels) =>
+      `Zurückgehalten in ${table}: ${labels} sowie die Gründe für Änderungen.`,
   },
   retiring: {
     table: "Tabelle stilllegen",

@@ -134,7 +134,6 @@ const texts = {
   },
 
   table: {
-    searchForOthers: "Search to find others",
     previous: "Previous",
     next: "Next",
     page: "Page",
@@ -144,8 +143,6 @@ const texts = {
     clear: "Clear the search",
     selectPage: "Select all on this page",
     select: (key: string) => `Select ${key}`,
-    selectNone: "Select none",
-    selected: (count: number) => `${count} selected`,
   },
 
   home: {
@@ -156,7 +153,6 @@ const texts = {
     slash: "Press / or Ctrl+K to open this search",
     results: "Results",
     pages: "Pages",
-    showAll: (count: number) => `Show all ${count}`,
     visitorAdvice: "You can read what is public.",
     tables: "Tables",
     attention: "Needs attention",

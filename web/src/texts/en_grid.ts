@@ -82,6 +82,9 @@ const texts = {
       measure: "What the chart shows",
       records: "Number of records",
       caption: (measure: string, group: string): string => `${measure} by ${group}`,
+      erasedRecords: (group: string, count: string): string =>
+        `Erased records, which count under “${group}”: ${count}.`,
+      erasedValues: (count: string): string => `Erased values that are not counted: ${count}.`,
       incomplete: "incomplete",
       legend: "* This total is incomplete. Some values are missing, or you cannot read them.",
       tooMany: (max: number): string =>
@@ -102,6 +105,7 @@ const texts = {
       `The filter for ${label} no longer applies. The list is shown without it.`,
     missing: (count: string): string => `incomplete: ${count} missing`,
     whyMissing: "These values are erased, not recalculated, or not converted yet.",
+    erased: (count: string): string => `without ${count} erased`,
     allLacking: "hidden from you",
     lacking: (count: string): string => `without ${count} that you cannot read`,
 

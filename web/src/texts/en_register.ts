@@ -7,8 +7,12 @@ const texts = {
   register: {
     change: "Change the register",
     addWorkbook: "Add tables from a workbook",
-    undecidedView: "This view depends on values that you cannot see, or that were erased",
+    undecidedView: "This view depends on values that you cannot see, or that are missing",
     printedOn: (day: string): string => `Printed on ${day}`,
+    selected: (count: number): string => `${count} selected`,
+    selectNone: "Select none",
+    searchForOthers: "Search to find others",
+    showAll: (count: number): string => `Show all ${count}`,
     emptyView: "No record is in this view now",
     entries: (count: number): string => `${count} ${count === 1 ? "entry" : "entries"}`,
     records: (count: number): string => `${count} ${count === 1 ? "record" : "records"}`,

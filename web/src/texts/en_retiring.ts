@@ -15,7 +15,29 @@ const texts = {
     nothingLeft: "No private value is left to erase.",
     doubtful: (count: number): string =>
       `Not ticked below, because they may also concern somebody else: ${count}.`,
+    orphans: {
+      title: "Only erased records will refer to these",
+      advice: "They keep their private values unless you tick them.",
+      stay: "Their private values stay.",
+      all: (count: string): string => `Erase all ${count} too`,
+      kept: "Only erased records will refer to these, but you cannot erase them",
+    },
     repeat: "To finish, start the same erasure again. It takes only what is left.",
+  },
+  withholding: {
+    open: "Leave out…",
+    title: "Leave out of the export and the printout",
+    advice:
+      "Tick what the person must not get, such as the name of somebody else. Nothing is erased.",
+    reasons: "With a column, the reasons for the changes of its table are left out too.",
+    apply: "Leave out the ticked",
+    columns: (table: string): string => `Columns of ${table}`,
+    records: (table: string): string => `Records of ${table}`,
+    note: "Some data is withheld.",
+    withheldRecords: (table: string, count: string): string =>
+      `Records of ${table} that are withheld: ${count}.`,
+    withheldColumns: (table: string, labels: string): string =>
+      `Withheld in ${table}: ${labels}, and the reasons for changes.`,
   },
   retiring: {
     table: "Retire the table",

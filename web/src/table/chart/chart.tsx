@@ -13,7 +13,7 @@ import {type Group, type Grouping, isDayOrTime, labelGroup, listGroupings} from 
 import type {ShownList} from "../shown_list";
 import {showTotal} from "../totals";
 import type {LabelledPoint} from "./drawing";
-import {type Measure, POINTS_MAX, type Point, listPoints} from "./points";
+import {type Measure, POINTS_MAX, type Point, countErased, listPoints} from "./points";
 
 type Props = {list: ShownList; chart?: string; change: (part: Partial<View>) => void};
 type NamedMeasure = Measure & {member: Member; label: string};
@@ -58,6 +58,15 @@ function labelPoint(
   return {...point, label, text};
 }
 
+function describeErased(groups: Group[], by: Grouping, measure?: Measure): string {
+  const words = t.grid.chart;
+  const {records, values} = countErased(groups, measure);
+  return [
+    ...(records > 0 ? [words.erasedRecords(labelGroup(by, null), formatNumber(records))] : []),
+    ...(values > 0 ? [words.erasedValues(formatNumber(values))] : []),
+  ].join(" ");
+}
+
 const Figures = ({heads, points}: {heads: string[]; points: LabelledPoint[]}): VNode => (
   <div class="visually-hidden">
     <table>
@@ -92,6 +101,7 @@ export function Chart({list, groups, chart = "", change}: Props & {groups: Group
   const points = listPoints(groups, !!by.period, measure)?.map((point) =>
     labelPoint(point, groups, by, measure),
   );
+  const erased = describeErased(groups, by, measure);
   const shown = measure?.label ?? words.records;
   const title = words.caption(shown, by.label);
   return (
@@ -129,6 +139,7 @@ export function Chart({list, groups, chart = "", change}: Props & {groups: Group
           </Loaded>
           <Figures heads={[by.label, shown]} points={points} />
           {points.some(({isIncomplete}) => isIncomplete) && <p class="under">{words.legend}</p>}
+          {erased && <p class="under">{erased}</p>}
         </>
       ) : (
         <p>{words.tooMany(POINTS_MAX)}</p>
