@@ -3008,6 +3008,8 @@ export interface components {
             lacking?: number;
             /** @description How many records are in this group because their cell is erased or not converted. */
             missing?: number;
+            /** @description How many of `missing` are erased, if there are any. */
+            erased?: number;
             members: {
                 [key: string]: components["schemas"]["TotalsOfMember"];
             };
@@ -3020,6 +3022,8 @@ export interface components {
             lacking: number;
             /** @description How many cells are erased, outdated or not converted, if there are any. */
             missing?: number;
+            /** @description How many of `missing` are erased, if there are any. */
+            erased?: number;
             sum?: string | number;
             /** @description It has the decimals of the member, but at least 2. Halves are rounded away from zero. */
             mean?: string;

@@ -108,6 +108,7 @@ void Tally::Sum::add(const Sum& other) {
     count += other.count;
     lacking += other.lacking;
     missing += other.missing;
+    erased += other.erased;
     min = std::min(min, other.min);
     max = std::max(max, other.max);
 }
@@ -141,7 +142,7 @@ std::uint32_t Tally::add_records(SortKey value, std::int64_t example, std::int64
 
 std::uint32_t Tally::add_marked_record(registers::Cause cause, std::int64_t example) {
     if (registers::is_only_unread(cause)) return add_records(std::nullopt, example);
-    add_ungrouped(1);
+    add_ungrouped(1, cause == registers::Cause::erased ? 1 : 0);
     return add_records(sort_key_of(nullptr), example);
 }
 
@@ -195,8 +196,10 @@ void Tally::add_value(std::uint32_t group, std::size_t member, SortKey value) {
 }
 
 void Tally::add_mark(std::uint32_t group, std::size_t member, registers::Cause cause) {
-    auto& sum = groups_[group].sums[member];
-    ++(registers::is_only_unread(cause) ? sum.lacking : sum.missing);
+    if (registers::is_only_unread(cause))
+        ++groups_[group].sums[member].lacking;
+    else
+        add_missing(group, member, cause == registers::Cause::erased);
 }
 
 api::MemberTotals Tally::write_sum(const Sum& sum, std::size_t member) const {
@@ -209,7 +212,8 @@ api::MemberTotals Tally::write_sum(const Sum& sum, std::size_t member) const {
                         query_.of[member]),
             api::kTotalOverflow};
     };
-    api::MemberTotals totals{.count = sum.count, .lacking = sum.lacking, .missing = sum.missing};
+    api::MemberTotals totals{
+        .count = sum.count, .lacking = sum.lacking, .missing = sum.missing, .erased = sum.erased};
     if (sum.count > 0) {
         totals.min = require(write_measure(sum.min, type));
         totals.max = require(write_measure(sum.max, type));
@@ -245,12 +249,14 @@ api::Totals Tally::finish(
             all.sums[member].add(group.sums[member]);
         if (!query_.group) continue;
         auto& written = totals.groups.emplace_back(write_group(group));
-        if (order == kOrderOfEmpty)
+        if (order == kOrderOfEmpty) {
             written.missing = ungrouped_;
-        else if (query_.group->period == api::Grouping::Period::none)
+            written.erased = ungrouped_erased_;
+        } else if (query_.group->period == api::Grouping::Period::none) {
             describe(group.example, written);
-        else
+        } else {
             written.value = order.substr(1);
+        }
     }
     totals.all = write_group(all);
     totals.all.missing = ungrouped_;

@@ -43,14 +43,18 @@ class Tally {
     /// Counts a record whose derived column has no result, so that it has no group of its own.
     std::uint32_t add_marked_record(registers::Cause cause, std::int64_t example);
     /// Says that records in the group without a value are there because their cell is missing.
-    void add_ungrouped(std::int64_t count) { ungrouped_ += count; }
+    void add_ungrouped(std::int64_t count, std::int64_t erased = 0) {
+        ungrouped_ += count;
+        ungrouped_erased_ += erased;
+    }
     /// `member` is an index into `of`.
     void add_value(std::uint32_t group, std::size_t member, SortKey value);
     /// Counts a cell of a derived column that has no result.
     void add_mark(std::uint32_t group, std::size_t member, registers::Cause cause);
     /// Counts a cell that is erased, outdated or not converted.
-    void add_missing(std::uint32_t group, std::size_t member) {
+    void add_missing(std::uint32_t group, std::size_t member, bool is_erased = false) {
         ++groups_[group].sums[member].missing;
+        if (is_erased) ++groups_[group].sums[member].erased;
     }
 
     /// Returns a text by which the groups are in ascending order.
@@ -73,6 +77,7 @@ class Tally {
         std::int64_t min = INT64_MAX;
         std::int64_t max = INT64_MIN;
         std::int64_t missing = 0;
+        std::int64_t erased = 0;
 
         void add(const Sum& other);
     };
@@ -97,6 +102,7 @@ class Tally {
     std::vector<Group> groups_;
     std::map<std::string, std::uint32_t> numbers_;  // of the groups, by their order
     std::int64_t ungrouped_ = 0;
+    std::int64_t ungrouped_erased_ = 0;
     /// Equal values usually follow each other.
     std::string last_key_;
     std::uint32_t last_group_ = 0;

@@ -113,11 +113,11 @@ class TotalsReader {
             missing_.push_back(list_incomplete(collection, member));
             unconverted_.push_back(read_unconverted(collection, member, selected_));
         }
-        if (query.group && !derived_.contains(query.group->member))
-            tally_.add_ungrouped(std::ranges::count_if(
-                collection.list_missing(query.group->member).all, [this](std::int64_t record) {
-                    return !selected_ || std::ranges::binary_search(*selected_, record);
-                }));
+        if (query.group && !derived_.contains(query.group->member)) {
+            const auto& [all, erased] = collection.list_missing(query.group->member);
+            tally_.add_ungrouped(std::ssize(intersect(selected_, all)),
+                                 std::ssize(intersect(selected_, erased)));
+        }
         std::set<std::string> stored;
         for (const auto& member : members)
             if (collection.members.contains(member) && !derived_.contains(member))
@@ -219,7 +219,9 @@ class TotalsReader {
         if (const auto old = unconverted_[member].find(record); old != unconverted_[member].end())
             return tally_.add_value(group, member, old->second);
         tally_.add_value(group, member, value);
-        if (std::ranges::binary_search(missing_[member], record)) tally_.add_missing(group, member);
+        if (!std::ranges::binary_search(missing_[member], record)) return;
+        const auto& erased = collection_.list_missing(query_.of[member]).erased;
+        tally_.add_missing(group, member, std::ranges::binary_search(erased, record));
     }
 
     /// `member` is an index into `of`.

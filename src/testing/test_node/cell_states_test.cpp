@@ -239,8 +239,8 @@ TEST_F(CellStates, totals_and_exports_agree_during_a_change_of_type) {
     begin_conversion("deposit");
     update(clerk, "M1", R"("deposit":[],"deposit_2":7)");
     const std::string path = "totals/meters/private?of=deposit_2";
-    EXPECT_THAT(get("alice", path), HasSubstr(R"({"count":3,"lacking":0,"max":9,"mean":"8.00",)"
-                                              R"("min":7,"missing":2,"sum":24})"));
+    EXPECT_THAT(get("alice", path), HasSubstr(R"({"count":3,"erased":1,"lacking":0,"max":9,)"
+                                              R"("mean":"8.00","min":7,"missing":2,"sum":24})"));
     EXPECT_THAT(get("alice", path + "&group=district"),
                 HasSubstr(R"({"count":2,"lacking":0,"max":8,"mean":"7.50","min":7,"sum":15})"));
     EXPECT_THAT(get("alice", path + "&key=M2"), HasSubstr(R"("min":8,"sum":8})"));
@@ -260,12 +260,12 @@ TEST_F(CellStates, the_group_without_a_value_counts_its_erased_cells) {
     update(clerk, "M1", R"("tariff":[])");
     erase("M2", "tariff");
     EXPECT_THAT(get("alice", "totals/meters/private?group=tariff"),
-                HasSubstr(R"({"count":2,"members":{},"missing":1,"value":null})"));
+                HasSubstr(R"({"count":2,"erased":1,"members":{},"missing":1,"value":null})"));
     EXPECT_THAT(get("alice", "totals/meters/private?group=tariff&where.id=M1"),
                 Not(HasSubstr("missing")));
     erase("M3", "fee");
     EXPECT_THAT(get("alice", "totals/meters/private?group=twice"),
-                HasSubstr(R"({"count":1,"members":{},"missing":1,"value":null})"));
+                HasSubstr(R"({"count":1,"erased":1,"members":{},"missing":1,"value":null})"));
     for (const auto& [group, row] :
          {std::pair{"tariff", "(empty),2,1"}, {"twice", "(empty),1,1"}}) {
         const auto request = Json::object({{"collection", "meters"}, {"group", group}});

@@ -65,8 +65,7 @@ const requestTotals = (
   });
 
 export async function readTotals(list: ShownList, signal?: AbortSignal): Promise<Totals> {
-  const totals = await requestTotals(list, undefined, signal);
-  return (await separateErased(list.collection, [totals], {signal}))[0];
+  return separateErased(await requestTotals(list, undefined, signal));
 }
 
 export function labelGroup({member, period}: Grouping, value: unknown, titles?: Titles): string {
@@ -139,7 +138,8 @@ export async function readGroups(
   );
   return {
     ...totals,
-    groups: (await separateErased(list.collection, groups, {grouped: by.member.name, signal}))
+    groups: groups
+      .map(separateErased)
       .map((group) => ({
         ...group,
         label: labelGroup(by, group.value, titles),

@@ -12,7 +12,7 @@ import {formatNumber} from "../texts/format";
 import {formatDecimalIn} from "../texts/locale_spelling";
 import {Button} from "../ui/basics";
 import {Menu} from "../ui/menu";
-import {type WithErased, isKnown} from "./chart/points";
+import {isKnown} from "./chart/points";
 import {isComparable, isDayOrTime} from "./groups";
 import {hasUsualSum} from "./usual_total";
 
@@ -45,7 +45,7 @@ export function showTotal(member: Member, kind: TotalKind, totals: MemberTotals)
     : showValue(member, value);
 }
 
-type TotalProps = {member: Member; kind: TotalKind; totals?: WithErased<MemberTotals>};
+type TotalProps = {member: Member; kind: TotalKind; totals?: MemberTotals};
 
 export const Total = ({member, kind, totals}: TotalProps): VNode => (
   <>

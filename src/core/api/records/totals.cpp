@@ -41,12 +41,13 @@ std::vector<std::string> take_totalled_members(ListParameters& parameters) {
 Json describe_group(const GroupTotals& group, const std::vector<std::string>& names) {
     auto members = Json::object();
     for (std::size_t i = 0; i < names.size(); ++i) {
-        const auto& [count, lacking, sum, mean, min, max, missing] = group.members.at(i);
+        const auto& [count, lacking, sum, mean, min, max, missing, erased] = group.members.at(i);
         auto item = Json::object({{"count", count}, {"lacking", lacking}});
         for (const auto& [name, value] :
              {std::pair{"sum", &sum}, {"mean", &mean}, {"min", &min}, {"max", &max}})
             if (!value->is_null()) item.set(name, *value);
         if (missing > 0) item.set("missing", missing);
+        if (erased > 0) item.set("erased", erased);
         members.set(names[i], std::move(item));
     }
     auto item = Json::object({{"count", group.count}});
@@ -123,6 +124,7 @@ Response answer_totals(RecordRequest request, TotalsQuery query, Queries& querie
         item.set("value", reveal_group_value(group, collection, queries, reader));
         if (group.lacking > 0) item.set("lacking", group.lacking);
         if (group.missing > 0) item.set("missing", group.missing);
+        if (group.erased > 0) item.set("erased", group.erased);
     }
     if (query.group) answer.set("groups", std::move(groups));
     if (has_periods && query.time_zone.empty()) answer.set("utc_offset", query.zone.minutes);

@@ -51,6 +51,7 @@ struct MemberTotals {
     /// Each is null if it does not exist.  All but the mean have the form of the member.
     base::Json sum = {}, mean = {}, min = {}, max = {};
     std::int64_t missing = 0;  // cells that are erased, outdated or not converted
+    std::int64_t erased = 0;   // of those
     bool operator==(const MemberTotals&) const = default;
 };
 
@@ -61,6 +62,7 @@ struct GroupTotals {
     std::int64_t lacking = 0;  // records that are here because their value cannot be read
     std::vector<MemberTotals> members = {};  // in the order of `of`
     std::int64_t missing = 0;  // records that are here because their cell is erased, for example
+    std::int64_t erased = 0;   // of those
 };
 
 struct Totals {

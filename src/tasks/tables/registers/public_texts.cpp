@@ -37,7 +37,8 @@ std::vector<PublicText> list_public_texts(const ImportColumns& columns,
                                           const std::vector<ImportRow>& rows) {
     std::vector<PublicText> texts;
     for (const auto& field : columns.fields().fields()) {
-        if (field.is_private || !takes_free_text(field) || columns.columns_of(field.path).empty())
+        if (field.is_private || !takes_free_text(field) || columns.columns_of(field.path).empty() ||
+            &field == columns.find_identifying_field())
             continue;
         std::vector<std::string> samples;
         for (const auto& row : rows) {

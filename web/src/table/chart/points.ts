@@ -5,15 +5,13 @@ import type {TotalKind} from "../../state/list_views";
 
 export const POINTS_MAX = 240;
 
-/** `erased` counts the cells that `separateErased` has taken out of `missing`. */
-export type WithErased<T> = T & {erased?: number};
 /** A total of a member.  Without one, a chart shows the number of records. */
 export type Measure = {name: string; kind: TotalKind};
 /** `value` is that of the group.  `amount` is null if it is not known. */
 export type Point = {value: GroupTotals["value"]; amount: number | null; isIncomplete: boolean};
 
 /** If all values are left out, their sum is not 0, but unknown. */
-export const isKnown = (totals: WithErased<MemberTotals>, kind: TotalKind): boolean =>
+export const isKnown = (totals: MemberTotals, kind: TotalKind): boolean =>
   totals[kind] !== undefined &&
   (totals.count > 0 || !(totals.lacking || totals.missing || totals.erased));
 
@@ -22,7 +20,7 @@ export function countErased(
   groups: GroupTotals[],
   measure?: Measure,
 ): {records: number; values: number} {
-  const add = (all: WithErased<object>[]): number =>
+  const add = (all: {erased?: number}[]): number =>
     all.reduce((sum, {erased = 0}) => sum + erased, 0);
   return {
     records: add(groups),
