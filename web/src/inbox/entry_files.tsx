@@ -4,6 +4,7 @@ import {apiPath} from "jotchain/transport";
 import type {VNode} from "preact";
 import {PictureOfBytes} from "../files/content";
 import {NameAndSize} from "../files/file_name";
+import {findRasterType} from "../files/pictures";
 import {useTask} from "../records/failure";
 import {useQuery} from "../state/query";
 import {client} from "../state/session";
@@ -12,7 +13,6 @@ import "../texts/en_files";
 import {showDirections} from "../texts/format";
 import {Button, Icon, downloadFile} from "../ui/basics";
 import type {Entry, EntryFile} from "./entries";
-import {findPictureType, nameFile} from "./sent";
 
 /** The files of an entry by their `index`. */
 export type Downloads = Map<number, File>;
@@ -21,7 +21,7 @@ function readFile(number: string, file: EntryFile, signal?: AbortSignal): Promis
   async function read(pieces: AsyncIterable<Uint8Array>): Promise<File> {
     const all: BlobPart[] = [];
     for await (const piece of pieces) all.push(piece as BlobPart);
-    const received = new File(all, nameFile(file), {type: file.type});
+    const received = new File(all, file.name, {type: file.type});
     if (received.size !== file.size) throw new Error(t.inbox.fileIncomplete);
     return received;
   }
@@ -39,7 +39,7 @@ export async function readFiles(
 }
 
 export function EntryFileCard({number, file}: {number: string; file: EntryFile}): VNode {
-  const name = showDirections(nameFile(file));
+  const name = showDirections(file.name);
   const {data: bytes} = useQuery(
     [],
     async (signal) =>
@@ -50,7 +50,7 @@ export function EntryFileCard({number, file}: {number: string; file: EntryFile})
   const [download, label] = useTask(t.files.download, async () =>
     downloadFile(name, await readFile(number, file)),
   );
-  const type = bytes && findPictureType(bytes);
+  const type = bytes && findRasterType(bytes);
   const icon = <Icon name="paper" />;
   return (
     <div class="file-card">

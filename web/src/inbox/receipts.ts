@@ -12,7 +12,7 @@ import {t} from "../texts";
 import "../texts/en_inbox";
 import {labelOfView} from "../texts/format";
 import {type ClosedEntry, searchEntries, showDay} from "./entries";
-import {readEntryNumber} from "./sent";
+import {readEntryNumber} from "./entry_number";
 
 export type Found = {title: string; detail: string; link: string};
 
