@@ -21,6 +21,7 @@ set(share_1
     # Commands and queries
     cli_closed cli_completion contract_dev lists_changing register_queries register_types
     # The days of an office
+    buttons button_interrupted
     correct_register daily_work documents faculty_years large_register table_certificate trial_training)
 set(share_2
     # Packages and servers

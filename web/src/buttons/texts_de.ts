@@ -59,7 +59,9 @@ const texts: ButtonTexts = {
     refusals: {
       private_input:
         "Diese Spalte ist öffentlich. Ihre Formel darf keine private Spalte verwenden.",
-      formula_result: "Das Ergebnis dieser Formel passt nicht zur Spalte.",
+      formula_type: "Das Ergebnis dieser Formel passt nicht zur Spalte.",
+      formula_stale:
+        "Diese Formel verwendet eine Spalte, die entfernt wurde oder jetzt einen anderen Typ hat. Schreiben Sie sie neu.",
       no_column: "Diese Spalte wurde entfernt, oder keine Formel kann sie füllen.",
     },
     mustBeEdited: (place, fault) =>

@@ -54,7 +54,9 @@ const texts = {
     },
     refusals: {
       private_input: "This column is public, so its formula cannot use a private column.",
-      formula_result: "The result of this formula does not suit the column.",
+      formula_type: "The result of this formula does not suit the column.",
+      formula_stale:
+        "This formula uses a column that was removed, or that has another type now. Write it again.",
       no_column: "This column was removed, or no formula can fill it.",
     },
     mustBeEdited: (place: string, fault: string): string =>

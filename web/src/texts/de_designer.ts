@@ -376,6 +376,9 @@ const texts: DesignerTexts = {
       form_taken: "Ein Formular heißt schon so. Wählen Sie einen anderen Namen.",
       bad_form:
         "Ein Formular braucht einen Titel mit Buchstaben und 1 bis 32 Spalten, davon höchstens drei Dateien. Die Einleitung kann 2.000 Zeichen haben, die Stelle 200 und die Erklärung 1.000.",
+      table_taken: "Eine andere Tabelle heißt schon so. Wählen Sie einen anderen Namen.",
+      bad_pattern:
+        "Ein Muster hat eine Zahl wie {0000}, kann ein {year} haben und umfasst höchstens 40 Bytes.",
       view_taken: "Eine andere Ansicht heißt schon so. Wählen Sie einen anderen Namen.",
       bad_condition: "Vervollständigen Sie jede Bedingung.",
       private_condition: "Eine Prüfung kann nur öffentliche Spalten verwenden.",

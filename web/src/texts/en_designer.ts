@@ -354,6 +354,9 @@ const texts = {
       form_taken: "A form has this name. Choose another name.",
       bad_form:
         "A form needs a title with letters and 1 to 32 columns, of which three can be files. Its introduction can have 2,000 characters, its office 200, and its declaration 1,000.",
+      table_taken: "Another table has this name. Choose another name.",
+      bad_pattern:
+        "A pattern has one number such as {0000}, can have one {year}, and has at most 40 bytes.",
       view_taken: "Another view has this name. Choose another name.",
       bad_condition: "Complete each condition.",
       private_condition: "A check can use only public columns.",
