@@ -54,7 +54,7 @@ TableColumn Register::follow_path(const std::string& collection, const std::stri
 std::string Register::find_present_path(const std::string& collection,
                                         const std::string& path) const {
     const auto dot = path.find('.');
-    const auto first = table(collection).lineage.find_column(path.substr(0, dot));
+    auto first = table(collection).lineage.find_column(path.substr(0, dot));
     if (dot == std::string::npos) return first;
     const auto& target = table(table(collection).type_of(first).target);
     return first + '.' + target.lineage.find_column(path.substr(dot + 1));
