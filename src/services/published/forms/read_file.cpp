@@ -36,9 +36,9 @@ std::string make_sent_name(const std::string& given, std::string_view type) {
 
 std::string Field::describe_file_limits() const {
     std::string text;
-    for (const auto type : lang::kFormFileTypes) {
-        if (!file_limits.allows(type)) continue;
-        for (const char letter : type.substr(type.find('/') + 1))
+    for (const auto media_type : lang::kFormFileTypes) {
+        if (!file_limits.allows(media_type)) continue;
+        for (const char letter : media_type.substr(media_type.find('/') + 1))
             text += static_cast<char>(letter - 'a' + 'A');
         text += ", ";
     }
