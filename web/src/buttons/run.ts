@@ -14,7 +14,7 @@ import {noteRecords} from "./journal";
 import {type Job, type LeftOut, type Planned, makeActions} from "./plan";
 
 /** The steps after the changes.  `obstacles` say why the user cannot take one of them. */
-export type FurtherSteps = {issue?: Issuer; wording?: SavedWording; obstacles: string[]};
+export type FurtherSteps = {issuer?: Issuer; wording?: SavedWording; obstacles: string[]};
 export type Issued = {count: number; refused: LeftOut[]; isComplete: boolean};
 
 export async function prepareFurtherSteps(
@@ -26,7 +26,7 @@ export async function prepareFurtherSteps(
     steps.wording ? findWording(table, steps.wording, signal) : undefined,
   ]);
   return {
-    issue: typeof issuer === "string" ? undefined : issuer,
+    issuer: typeof issuer === "string" ? undefined : issuer,
     wording,
     obstacles: [
       ...(typeof issuer === "string" ? [`${t.buttons.noCertificates} ${issuer}`] : []),
@@ -59,7 +59,7 @@ export async function saveChanges(
 
 export async function issueCertificates(
   {table}: Job,
-  issue: Issuer,
+  {issue}: Issuer,
   keys: string[],
   monitor: Monitor,
   signal: AbortSignal,

@@ -69,7 +69,7 @@ function listWarnings({table}: Job, {planned, obstacles, issue}: FullPlan): stri
 
 function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}): VNode {
   const words = t.buttons;
-  const {planned, done, leftOut, issue, wording} = plan;
+  const {planned, done, leftOut, issuer, wording} = plan;
   return (
     <>
       {done.length > 0 && <Note kind="good" title={words.alreadyDone(done.length)} />}
@@ -85,9 +85,14 @@ function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}
       )}
       {planned.length + done.length > 0 && (
         <ul class="sentences">
-          {issue && <li>{`${words.thenCertificates} ${t.certified.ticked.reveals}`}</li>}
+          {issuer && <li>{`${words.thenCertificates} ${t.certified.ticked.reveals}`}</li>}
           {wording && <li>{words.thenLetters(wording.name)}</li>}
         </ul>
+      )}
+      {planned.length + done.length > 0 && issuer?.statesEnd && (
+        <Note kind="warn" title={t.certified.end.isPublic}>
+          {t.certified.end.whoSees}
+        </Note>
       )}
       {planned.length > 0 && <ReasonField reason={reason} />}
       {[...new Set(job.calls)].map((called) => called.opened && <ReaderFields called={called} />)}
@@ -146,9 +151,9 @@ function RunSheet({job, isWider, onDone}: Props): VNode {
     const leftOut = new Set(plan.leftOut.map(({key}) => key));
     const changed = job.keys.filter((key) => !leftOut.has(key));
     closing.signal.throwIfAborted();
-    if (!plan.issue) return {plan, changed};
+    if (!plan.issuer) return {plan, changed};
     setPhase("issuing");
-    const issued = await issueCertificates(job, plan.issue, changed, monitor, closing.signal);
+    const issued = await issueCertificates(job, plan.issuer, changed, monitor, closing.signal);
     closing.signal.throwIfAborted();
     return {plan, changed, issued};
   }

@@ -217,22 +217,33 @@ export async function showIssueSheet(table: string, keys: string[]): Promise<voi
 }
 
 /** `unfit` records cannot be certified.  The certificates of `unsaved` ones have not reached a block. */
-export type Issuer = (
-  keys: string[],
-  monitor: Monitor,
-  signal: AbortSignal,
-) => Promise<{count: number; unfit: Refusal[]; unsaved: Refusal[]}>;
+type Outcome = {count: number; unfit: Refusal[]; unsaved: Refusal[]};
+export type Issuer = {
+  /** Whether issuing publishes the day of a private or derived column. */
+  statesEnd: boolean;
+  issue: (keys: string[], monitor: Monitor, signal: AbortSignal) => Promise<Outcome>;
+};
 
-/** Returns a function that issues without a dialog, or why the user cannot issue. */
+/**
+ * Returns what issues without a dialog, or why the user cannot issue.  It leaves out a record whose
+ * last day is empty, because only the dialog warns that such a certificate never expires.
+ */
 export async function prepareIssuer(table: string): Promise<Issuer | string> {
   const [kind] = await Promise.all([requestKind(table), loadCertifiedTexts()]);
   if (!kind) return t.certified.lacks.undeclared;
   if (!mayCall(kind.actions.issue) || !mayReadIssued(kind)) return t.certified.mayNotIssue;
   if (!(await readSiteAt(placeOf(kind)))) return t.certified.noSite;
-  return async (keys, monitor, signal) => {
+  const issue: Issuer["issue"] = async (keys, monitor, signal) => {
     const {planned, refusals} = await readPlan(kind, keys, signal);
     signal.throwIfAborted();
-    const unsaved = await issueAll(kind, planned, monitor);
-    return {count: planned.length - unsaved.length, unfit: refusals, unsaved};
+    const endless = planned.filter(({content}) => content.statedEnd === "none");
+    const fit = planned.filter((one) => !endless.includes(one));
+    const unfit = [
+      ...refusals,
+      ...endless.map(({record}) => ({record, why: t.certified.end.lacks})),
+    ];
+    const unsaved = await issueAll(kind, fit, monitor);
+    return {count: fit.length - unsaved.length, unfit, unsaved};
   };
+  return {statesEnd: !!kind.isStated, issue};
 }

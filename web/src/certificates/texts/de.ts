@@ -108,6 +108,8 @@ const texts: CertifiedTexts = {
       isPublic: "Der letzte Tag jedes Zertifikats wird öffentlich.",
       oneIsPublic: (day) => `Der letzte Tag, ${day}, wird öffentlich.`,
       whoSees: "Alle Teilnehmer können ihn dauerhaft lesen, und keine Löschung entfernt ihn.",
+      lacks:
+        "Der letzte Tag fehlt. Für ein Zertifikat, das nie abläuft, wählen Sie „Zertifikate ausstellen“.",
       empty: (count) =>
         `Zertifikate, die nicht ablaufen, weil ihr Eintrag keinen letzten Tag hat: ${count}.`,
     },

@@ -99,6 +99,8 @@ const texts = {
       isPublic: "The last day of each certificate becomes public.",
       oneIsPublic: (day: string) => `The last day, ${day}, becomes public.`,
       whoSees: "All participants can read it permanently, and no erasure removes it.",
+      lacks:
+        "It has no last day. For a certificate that never expires, choose “Issue certificates”.",
       empty: (count: string) =>
         `Certificates that do not expire, because their record has no last day: ${count}.`,
     },
