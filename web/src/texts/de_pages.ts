@@ -255,7 +255,7 @@ const texts: PageTexts = {
       shortened_id: ({label}) =>
         `Die Tabellenkalkulation hat „${label}“ gekürzt. Geben Sie den Wert als Text neu ein.`,
       same_values: ({row}) => `Dieselben Werte stehen auch in Zeile ${row}.`,
-      same_record: ({key, row}) => `${key} steht auch in Zeile ${row}.`,
+      same_record: ({key, row}) => `Der Eintrag ${key} steht auch in Zeile ${row}.`,
       restores_erased: () =>
         "Dieser private Wert wurde gelöscht oder geleert. Die Zeile kann ihn wiederherstellen.",
       reverts: () => "Das würde eine Korrektur rückgängig machen.",

@@ -234,7 +234,7 @@ const texts = {
       shortened_id: ({label}: Values) =>
         `The spreadsheet has shortened “${label}”. Format the column as text, and enter it again.`,
       same_values: ({row}: Values) => `The same values are also in row ${row}.`,
-      same_record: ({key, row}: Values) => `${key} is also in row ${row}.`,
+      same_record: ({key, row}: Values) => `The record ${key} is also in row ${row}.`,
       restores_erased: () => "This private value was erased or emptied. The row may bring it back.",
       reverts: () => "This would undo a correction.",
       earlier_value: ({label}: Values) =>
