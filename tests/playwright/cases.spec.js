@@ -6,7 +6,7 @@ import {checkAccessibility} from "./accessibility.js";
 import {chooseInHeading} from "./columns.js";
 import {test} from "./fixtures.js";
 import {openTable, takePicture} from "./grid.js";
-import {fillEntry, openEntry} from "./inbox_steps.js";
+import {confirmEntry, fillEntry, openEntry, searchReceipt} from "./inbox_steps.js";
 import {
   declareForm,
   openAsStranger,
@@ -56,19 +56,6 @@ async function addTables(node) {
   await node.cli("submit", "--final", JSON.stringify(grants));
 }
 
-async function accept(page, number) {
-  await click(page.getByRole("dialog"), "Accept");
-  await expect(page.locator("h1")).toHaveText("Inbox");
-  await expect(page.locator("main").locator("table, .none")).not.toContainText(number);
-}
-
-async function search(page, text) {
-  await page.locator('.side ul a[href="#home"]').click();
-  await page.keyboard.press("Control+k");
-  await page.getByRole("combobox").fill(text);
-  return page.getByRole("group", {name: "Inbox"}).getByRole("option");
-}
-
 test("an application is a case", async ({office, browser, usualRegister: node}) => {
   const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
   const read = async (table) => (await node.get(`/v1/tables/${table}`)).records;
@@ -100,7 +87,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
   const first = await apply({Street: "1 Quay Street"}, {Photo: PHOTO, Papers: PAPERS});
 
   await test.step("one acceptance adds the holder and the licence, with their files", async () => {
-    await expect(await search(office, first)).toHaveText([/Apply.*has waited since/]);
+    await expect(await searchReceipt(office, first)).toHaveText([/Apply.*has waited since/]);
     await office.keyboard.press("Enter");
     await expect(main).toContainText(DECLARATION);
     await expect(main.getByRole("img", {name: "me.png"})).toHaveAttribute("src", /^data:image/);
@@ -113,7 +100,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await expect(dialog.getByRole("group", {name: "Licence (new)"})).toContainText("papers.pdf");
     await expect(dialog).not.toContainText("characters");
     await checkAccessibility(office, "case_new");
-    await accept(office, first);
+    await confirmEntry(office, first);
     expect(await read("holders")).toMatchObject([
       {_key: "1", name: NAME, photo: {secret: {name: "me.png", type: "image/png"}}},
     ]);
@@ -131,7 +118,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await expect(dialog.getByLabel("Street: 1 Quay Street → 2 Mill Lane")).not.toBeChecked();
     await dialog.getByLabel("555 0100").check();
     await checkAccessibility(office, "case_present");
-    await accept(office, number);
+    await confirmEntry(office, number);
     expect(await read("holders")).toMatchObject([
       {street: "1 Quay Street", phone: "555 0100", photo: {secret: {name: "me.png"}}},
     ]);
@@ -154,7 +141,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
       .getByLabel("Reason")
       .fill("She has moved");
     await takePicture(office, "case_correction");
-    await accept(office, number);
+    await confirmEntry(office, number);
     expect(await read("holders")).toMatchObject([{street: "3 New Road"}]);
     expect(await read("licences")).toMatchObject([
       {_key: "L-001"},
@@ -175,7 +162,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await click(dialog, "Accept");
     await expect(dialog).toContainText("Choose Accept again.");
     await takePicture(office, "case_race");
-    await accept(office, number);
+    await confirmEntry(office, number);
     expect((await read("holders"))[2]).toMatchObject({_key: "3", name: "Tom Berg"});
     expect((await read("licences")).map(({holder}) => holder)).toEqual(["1", "1", "3"]);
   });
@@ -191,7 +178,7 @@ test("an application is a case", async ({office, browser, usualRegister: node}) 
     await office.getByLabel("Search the inbox").fill(first);
     await expect(main.locator(".facts a")).toHaveText(["L-001", NAME]);
     await checkAccessibility(office, "case_outcome");
-    const found = await search(office, first.replaceAll("-", "").toLowerCase());
+    const found = await searchReceipt(office, first.replaceAll("-", "").toLowerCase());
     await expect(found).toHaveText([/L-001.*accepted on/, /Quist/]);
     await takePicture(office, "case_search");
     await office.keyboard.press("Enter");

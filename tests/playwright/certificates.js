@@ -77,3 +77,12 @@ export async function issueTicked(page, count, ...sentences) {
   await expect(dialog).toContainText(`Certificates issued: ${count}`);
   await closeDialog(page);
 }
+
+/** Shows the paper of a record's certificate, and returns the address in its QR code. */
+export async function copyCertificateLink(page, collection, key) {
+  await page.goto(new URL(`#certified/${collection}/new/${key}`, page.url()).href);
+  await page.getByRole("link", {name: "Show", exact: true}).click();
+  await expect(page.getByRole("img", {name: "QR code"})).toBeVisible();
+  await click(page.locator("main"), "Copy");
+  return page.evaluate(() => navigator.clipboard.readText());
+}

@@ -3,8 +3,9 @@
 import {writeFileSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {applyChange, chooseInHeading} from "./columns.js";
+import {addRetentionView, startErasure} from "./erasure_steps.js";
 import {signIn, test} from "./fixtures.js";
-import {follow, openTable, takePicture, typeInto} from "./grid.js";
+import {openTable, takePicture, typeInto} from "./grid.js";
 
 test.use({nodeScript: "licence_register.py"});
 
@@ -35,13 +36,6 @@ async function listUnerased(node, table, query = "") {
 async function listFates(node, record) {
   const {versions} = await node.get(`/v1/history/${record}`);
   return [...new Set(versions.flatMap(({fates = []}) => fates.map(({fate}) => fate)))];
-}
-
-async function startErasure(page, key) {
-  if (key) await page.locator("tr.record", {hasText: key}).getByRole("checkbox").check();
-  else await page.getByRole("checkbox", {name: "Select all that match"}).click();
-  await click(page, "More actions");
-  await click(page, "Erase with all linked records");
 }
 
 async function confirm(page, action) {
@@ -147,16 +141,7 @@ test("the records of a view are erased with all that refers to them", async ({
   usualRegister: node,
 }) => {
   const dialog = office.getByRole("dialog");
-  await office.goto(`${node.url}/#design/licensing`);
-  await click(office, "Add a view: Holders");
-  await office.getByLabel("Name of the view").fill("Ended six years ago");
-  await office.getByLabel("Column", {exact: true}).selectOption("Ended");
-  await office.getByLabel("Or years ago").fill("6");
-  await expect(office.getByLabel("Plus days")).toHaveValue("-2192");
-  await expect(office.locator(".sentences").first()).toContainText("Ended six years ago");
-  await takePicture(office, "retention_view");
-  await click(office, "Apply the change");
-  await follow(office, "Ended six years ago");
+  await addRetentionView(office, "Holders", "Ended");
 
   await test.step("a trainee learns which role she lacks", async () => {
     const page = await openAs(browser, node, "Ines Duarte");

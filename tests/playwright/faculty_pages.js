@@ -2,6 +2,7 @@
 // How the people of a faculty use its pages.
 import {expect} from "@playwright/test";
 import {signIn} from "./fixtures.js";
+import {waitUntilSaved} from "./grid.js";
 
 export const button = (within, name) => within.getByRole("button", {name, exact: true});
 export const click = (within, name) => button(within, name).click();
@@ -14,8 +15,6 @@ export const fact = (page, label) =>
   page.locator(".facts.members > div", {has: page.getByText(label, {exact: true})}).locator("dd");
 export const resultOf = (...key) => `records/results/${encodeURIComponent(JSON.stringify(key))}`;
 export const expectMenu = (page, names) => expect(page.locator(".side > ul a")).toHaveText(names);
-export const waitUntilSaved = (page) =>
-  expect(page.locator(".me .state")).toHaveAttribute("data-state", /final|alone/);
 
 export async function openTab({openPage, node}, name, time) {
   const page = await openPage();

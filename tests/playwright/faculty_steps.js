@@ -16,9 +16,8 @@ import {
   resultOf,
   see,
   submit,
-  waitUntilSaved,
 } from "./faculty_pages.js";
-import {expectCell, follow, openTable, takePicture, typeInto} from "./grid.js";
+import {expectCell, follow, openTable, takePicture, typeInto, waitUntilSaved} from "./grid.js";
 import {invite} from "./invitations.js";
 
 const [ANNA, WEN, IVO, INES] = ["Anna Lindqvist", "Wen Tanaka", "Ivo Petrov", "Ines Duarte"];

@@ -65,3 +65,6 @@ export async function expectCell(page, key, heading, text) {
   await expect(page.locator("[data-entry]")).toHaveCount(0);
   await expect(await findCell(page, key, heading)).toHaveText(text);
 }
+
+export const waitUntilSaved = (page) =>
+  expect(page.locator(".me .state")).toHaveAttribute("data-state", /final|alone/);

@@ -43,10 +43,23 @@ export async function fillEntry(page, values = {}) {
   return dialog;
 }
 
-/** Returns when the record is final, and the entry is deleted. */
-export async function acceptEntry(page, number, values) {
-  await openEntry(page, number);
-  await (await fillEntry(page, values)).getByRole("button", {name: "Accept"}).click();
+/** Confirms the open dialog.  Returns when the record is final, and the entry is deleted. */
+export async function confirmEntry(page, number) {
+  await page.getByRole("dialog").getByRole("button", {name: "Accept", exact: true}).click();
   await expect(page.locator("h1")).toHaveText("Inbox");
   await expect(page.locator("main").locator("table, .none")).not.toContainText(number);
+}
+
+export async function acceptEntry(page, number, values) {
+  await openEntry(page, number);
+  await fillEntry(page, values);
+  await confirmEntry(page, number);
+}
+
+/** Types into the search on Home, and returns what it finds by the number of a receipt. */
+export async function searchReceipt(page, text) {
+  await page.locator('.side ul a[href="#home"]').click();
+  await page.keyboard.press("Control+k");
+  await page.getByRole("combobox").fill(text);
+  return page.getByRole("group", {name: "Inbox"}).getByRole("option");
 }

@@ -2,7 +2,13 @@
 // A whole organisation keeps one register, and an older network makes such a register possible.
 import {writeFileSync} from "node:fs";
 import {expect} from "@playwright/test";
-import {addCertificate, issueTicked, serveFolder, setCertificateSite} from "./certificates.js";
+import {
+  addCertificate,
+  copyCertificateLink,
+  issueTicked,
+  serveFolder,
+  setCertificateSite,
+} from "./certificates.js";
 import {applyChange} from "./columns.js";
 import {signIn, test} from "./fixtures.js";
 import {follow, openTable, takePicture} from "./grid.js";
@@ -111,11 +117,7 @@ test.describe(() => {
       await main.locator("tr.record", {hasText: "K49-1"}).getByRole("checkbox").check();
       await issueTicked(office, 1);
       await node.cli("site", "site");
-      await office.goto(`${node.url}/#certified/depot_audits/new/K49-1`);
-      await office.getByRole("link", {name: "Show", exact: true}).click();
-      await expect(office.getByRole("img", {name: "QR code"})).toBeVisible();
-      await click(main, "Copy");
-      await outsider.goto(await office.evaluate(() => navigator.clipboard.readText()));
+      await outsider.goto(await copyCertificateLink(office, "depot_audits", "K49-1"));
       await expect(outsider.locator(".verdict h1")).toHaveText("Genuine");
       await expect(outsider.locator("body")).toContainText("Agent of Ada");
     });

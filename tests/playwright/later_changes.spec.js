@@ -6,12 +6,13 @@ import {expect} from "@playwright/test";
 import {checkAccessibility} from "./accessibility.js";
 import {
   addCertificate,
+  copyCertificateLink,
   issueTicked,
   openCertificateDialog,
   serveFolder,
   setCertificateSite,
 } from "./certificates.js";
-import {applyChange, chooseInHeading} from "./columns.js";
+import {applyChange, chooseType, finishConversion} from "./columns.js";
 import {test} from "./fixtures.js";
 import {expectCell, follow, openTable} from "./grid.js";
 
@@ -74,23 +75,6 @@ async function createRegister(page, node) {
     await node.cli("import", "rows.csv", "--action", table, "--yes");
   }
   await openTable(page, "Holders");
-}
-
-async function chooseType(page, column, type) {
-  await chooseInHeading(page, column, "Change the type");
-  await page.getByLabel("New type").selectOption(type);
-}
-
-async function finishConversion(page) {
-  const dialog = page.getByRole("dialog");
-  const begin = dialog.getByRole("button", {name: "Change the type", exact: true});
-  await expect(dialog).toContainText("Programs and SQL queries must use");
-  await expect(begin).toBeDisabled();
-  await dialog.getByLabel("I have read this").check();
-  await expect(begin).toBeEnabled();
-  await begin.click();
-  await expect(dialog).toContainText("The type is changed.");
-  await click(dialog.locator("footer"), "Close");
 }
 
 const READ_ZIP =
@@ -231,14 +215,10 @@ test("a certificate ends with its licence, and an erasure is finished", async ({
   await test.step("the paper and the check page show that day, until it changes", async () => {
     const lines = ["Name", "Ada Quill", "Valid until", "18 Apr 2091"];
     await node.cli("site", "site");
-    await office.goto(`${node.url}/#certified/licences/new/L1`);
-    await office.getByRole("link", {name: "Show", exact: true}).click();
-    await expect(office.getByRole("img", {name: "QR code"})).toBeVisible();
+    const link = await copyCertificateLink(office, "licences", "L1");
     await expect(office.locator(".paper :is(dt, dd)")).toHaveText(lines);
-    await office.context().grantPermissions(["clipboard-read", "clipboard-write"]);
-    await click(main, "Copy");
     const outsider = await browser.newPage();
-    await outsider.goto(await office.evaluate(() => navigator.clipboard.readText()));
+    await outsider.goto(link);
     await expect(outsider.locator(".verdict h1")).toHaveText("Genuine");
     await expect(outsider.locator(".holder :is(dt, dd)")).toHaveText(lines);
     await outsider.close();
