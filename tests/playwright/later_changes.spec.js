@@ -239,7 +239,8 @@ test("a certificate ends with its licence, and an erasure is finished", async ({
     await office.goto(`${node.url}/#data/holders/H1`);
     await expect(main).toContainText("Quirin");
     await click(main, "Leave out…");
-    for (const name of ["Complainant", "C2"]) await dialog.getByLabel(name).check();
+    await dialog.getByLabel("Complainant").check();
+    await dialog.getByRole("checkbox", {name: "C2", exact: true}).check();
     await checkAccessibility(office, "withholding");
     await click(dialog, "Leave out the ticked");
     await expect(main).toContainText("Some data is withheld.");
