@@ -8,7 +8,6 @@ import {ReaderFields, findObstacle} from "../forms/readers";
 import {Reason, ReasonField} from "../forms/reason";
 import {warnOfFormerReaders} from "../forms/revisions";
 import {listGivenSignOffs} from "../records/offers";
-import {findCertificateKind} from "../state/certificates";
 import {openDocuments} from "../state/documents";
 import {describeError} from "../state/errors";
 import {type Query, useQuery} from "../state/query";
@@ -53,18 +52,12 @@ function usePlan(job: Job, reason: Reason, attempt: number): Query<FullPlan> {
   return query.isLoading ? {isLoading: true} : query;
 }
 
-function listWarnings({table}: Job, {planned, obstacles, issue}: FullPlan): string[] {
-  const statesEnd = issue && findCertificateKind(table)?.stated;
+function listWarnings({table}: Job, {planned, obstacles}: FullPlan): string[] {
   const isSigned = planned.some(({stored}) => listGivenSignOffs(table, stored).length > 0);
   const readers = planned.map(({stored, edits}) => warnOfFormerReaders(table, stored, edits));
-  return [
-    ...new Set([
-      ...obstacles,
-      isSigned ? t.signs.someAreSigned : "",
-      statesEnd ? t.certified.end.isPublic : "",
-      ...readers,
-    ]),
-  ].filter(Boolean);
+  return [...new Set([...obstacles, isSigned ? t.signs.someAreSigned : "", ...readers])].filter(
+    Boolean,
+  );
 }
 
 function Preview({job, plan, reason}: {job: Job; plan: FullPlan; reason: Reason}): VNode {
