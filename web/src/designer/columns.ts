@@ -51,7 +51,7 @@ export const listReferenceTypes = (collection: string): string[] =>
     .filter((one) => one.singular && one.contract === describeCollection(collection).contract)
     .map(({name}) => `ref:${name}`);
 
-/** This stands for the present type of a column, with the opposite privacy. */
+/** This means the present type of a column, with the opposite privacy. */
 export const OWN_TYPE = "own";
 
 /** Returns the types that the node lets a column get. */

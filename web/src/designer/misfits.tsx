@@ -129,7 +129,7 @@ function Line({conversion, cells, findings, list}: Props & {list: string}): JSX.
  */
 function groupCells({conversion, cells, findings}: Props): Map<string, Cell[]> {
   const lines = new Map<string, Cell[]>();
-  // Duplicates stand next to each other.
+  // Duplicates follow each other.
   const ordered = findings.duplicates
     ? cells.toSorted((a, b) => compareTexts(a.text, b.text))
     : cells;
