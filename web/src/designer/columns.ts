@@ -89,3 +89,8 @@ export function listNextTypes(collection: Description, column: TypedColumn): str
     OWN_TYPE,
   ];
 }
+
+/** Whether the column is a public choice, or can become one. */
+export function canBePublicChoice(collection: Description, column: TypedColumn): boolean {
+  return listNextTypes(collection, column).includes(column.kind === "choice" ? OWN_TYPE : "choice");
+}

@@ -55,7 +55,8 @@ function proposeChoices(texts: string[]): string[] {
 const presentType = (column: TypedColumn): string => (isFileColumn(column) ? "file" : column.kind);
 
 function startEdit({collection, column}: Conversion, chosen: string, {texts}: Survey): Edit {
-  const keepsType = chosen === OWN_TYPE;
+  // A preset names the type itself.
+  const keepsType = chosen === OWN_TYPE || (chosen === column.kind && chosen !== "decimal");
   const [type, target] = (keepsType ? presentType(column) : chosen).split(":");
   const words = t.designer.conversion;
   const decimals = keepsType ? column.decimals : Math.max(column.decimals + 1, 2);

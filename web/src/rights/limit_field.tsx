@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps the changes of a role to the records that it sees.  A private column is converted first.
 import type {JSX} from "preact";
-import {type TypedColumn, listColumns, listNextTypes} from "../designer/columns";
+import {type TypedColumn, canBePublicChoice, listColumns} from "../designer/columns";
 import {Tick} from "../designer/controls";
 import {ConversionSheet} from "../designer/conversion_sheet";
 import {type TableRights, describeRights, selectRights} from "../members/table_rights";
@@ -36,7 +36,7 @@ function Obstacle({table, value, onReturn}: Props): JSX.Element | null {
   const column = findPrivateColumn(table, value);
   if (!column) return null;
   const {name, label, scope} = column;
-  if (!listNextTypes(describeCollection(scope.name), column).includes("choice"))
+  if (!canBePublicChoice(describeCollection(scope.name), column))
     return <Note kind="bad" title={words.staysPrivate(label)} />;
   const {member} = listConditionalRules(value)[0].where.find(
     (one) => findPathEnd(table, one.member).isPrivate,

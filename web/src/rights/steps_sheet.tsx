@@ -4,7 +4,7 @@ import type {JSX} from "preact";
 import {useState} from "preact/hooks";
 import {ChangeSheet, type ColumnProps} from "../designer/change_sheet";
 import {showWithSource} from "../designer/column_sheets";
-import {type TypedColumn, listColumns, listNextTypes, nameColumn} from "../designer/columns";
+import {type TypedColumn, canBePublicChoice, listColumns, nameColumn} from "../designer/columns";
 import {type Option, SelectField, TextField, Tick} from "../designer/controls";
 import {ConversionNote} from "../designer/conversion_note";
 import {ConversionSheet} from "../designer/conversion_sheet";
@@ -174,7 +174,7 @@ export function listStatusColumns(table: string): TypedColumn[] {
     2 * Number(/^sta(t|nd)/i.test(one.label)) +
     Number(one.kind === "choice");
   return listColumns(table)
-    .filter((one) => listNextTypes(describeCollection(table), one).includes("choice"))
+    .filter((one) => canBePublicChoice(describeCollection(table), one))
     .toSorted((a, b) => rank(b) - rank(a));
 }
 
