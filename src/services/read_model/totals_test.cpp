@@ -173,6 +173,7 @@ api::MemberTotals add_up_model(const std::vector<const ModelFee*>& fees, const s
         if (const auto value = fee->find(member, is_reader)) values.push_back(*value);
         totals.lacking += fee->lacks(member, is_reader) ? 1 : 0;
         totals.missing += std::ranges::count(fee->erased, member);
+        totals.erased += std::ranges::count(fee->erased, member);
     }
     totals.count = std::ssize(values);
     const auto sum = std::accumulate(values.begin(), values.end(), std::int64_t{0});

@@ -187,6 +187,7 @@ const texts: NodeSentences = {
   "member.audience": "$1 ist $2.",
 
   "number.removed": "Die Tabelle $1 vergibt keine laufenden Nummern mehr.",
+  "number.office": "Neue Einträge erhalten in $1 eine Nummer der Form $2.",
   "number.changed":
     "Neue Einträge von $1 erhalten Nummern der Form $2. Die vorhandenen behalten ihre Nummern.",
 
