@@ -108,8 +108,8 @@ def ask_setup(body: dict | None = None) -> dict:
 
 
 assert [(one["name"], one["needs_organisation"]) for one in ask_setup()["templates"]] == [
-    ("faculty", False), ("calibration", True), ("custody", True), ("documents", False), ("incidents", False),
-    ("membership", False), ("notary", False), ("none", False)]
+    ("faculty", False), ("buttons", False), ("calibration", True), ("custody", True), ("documents", False),
+    ("incidents", False), ("membership", False), ("notary", False), ("none", False)]
 choices = {"name": "labs", "token": Wallet("alice").wallet_token(sub="organisation.alpha"), "template": "calibration",
            "organisation": {"id": "alpha", "name": "Alpha Labs"}}
 for change, text in (({"template": str(CONTRACTS / "nfts.jot")}, "GET /setup lists"),
