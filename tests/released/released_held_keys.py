@@ -24,7 +24,8 @@ const [library, file, network] = process.argv.slice(1), jot = await import(libra
 console.log(JSON.stringify((await jot.verifyStatement(new Blob([readFileSync(file)]), {network})).report));
 """
 
-node = start_held_keys()
+# The script of 0.4.0 reads only whole contracts.  released_parts_test.py has those in parts.
+node = start_held_keys("--protocol-version", 3)
 (FOLDER / "note.txt").write_text("Note")
 jotchain("notarise", FOLDER / "note.txt", "-o", FOLDER / "note.proof", "--home", IVO.home, "--node", node.api)
 node.cli("proof", f"wallets/{IVO.id}", "-o", FOLDER / "wallet.jwt")

@@ -22,9 +22,11 @@ def ask_with_held_key(node: Node, person: Person) -> dict:
     return json.loads(fetch(f"{node.api}/v1/join-requests", token.encode(), {"Content-Type": "application/jwt"})[1])
 
 
-def start_held_keys() -> Node:
-    """Anna manages alpha.  Its clerks Ivo and Ines may also notarise, and Ines has her own key."""
-    node = create_office("Yard", template="none", organisation="alpha=Alpha Labs").start("--alone", "--api-rate", 0)
+def start_held_keys(*options: object) -> Node:
+    """Anna manages alpha.  Its clerks Ivo and Ines may also notarise, and Ines has her own key.  The options
+    are for `network create`."""
+    node = create_office("Yard", *options, template="none", organisation="alpha=Alpha Labs")
+    node.start("--alone", "--api-rate", 0)
     register_contract(node, CONTRACT)
     node.cli("contract", "register", "notary")
     roles = ["clerk", "notary"]
