@@ -21,8 +21,11 @@ def set_clock_ahead(seconds):
 
 def wait_for_advice(node, text):
     """Returns what `jotchain status` then prints as errors."""
-    wait_for(f"the advice: {text}", lambda: text in " ".join(node.status()["advice"]))
-    return node.cli("status", code=1)
+    def ask():
+        # After a jump of its clock, a node can lose its peer between the two requests.
+        printed = node.cli("status", code=1) if text in " ".join(node.status()["advice"]) else ""
+        return text in printed and printed
+    return wait_for(f"the advice: {text}", ask)
 
 
 def utc(seconds):
