@@ -73,9 +73,8 @@ std::string Listing::localise(const Column& column, std::string cell) const {
         !contract::parse_date(cell.substr(0, 10)))
         return cell;
     const auto month = cell.substr(5, 2);
-    const auto day =
-        fmt::format(fmt::runtime(words.date), cell.substr(0, 4), month, cell.substr(8, 2),
-                    kMonthNames.at(std::stoul(month) - 1), std::stoi(cell.substr(8, 2)));
+    auto day = fmt::format(fmt::runtime(words.date), cell.substr(0, 4), month, cell.substr(8, 2),
+                           kMonthNames.at(std::stoul(month) - 1), std::stoi(cell.substr(8, 2)));
     if (!is_time || cell.size() < 20) return day;
     // Without the offset, an hour of the night in which the clocks go back would be ambiguous.
     return fmt::format("{} {} UTC{}", day, cell.substr(11, cell.substr(17, 2) == "00" ? 5 : 8),
