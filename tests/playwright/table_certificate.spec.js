@@ -87,7 +87,7 @@ test("a table gets a certificate, which follows later changes", async ({
   });
 
   await test.step("a new value outdates certificates, and a new name does not", async () => {
-    await renameInHolders(office, "Trader", "Full name", /Holder: Full name/, /Certify/);
+    await renameInHolders(office, "Trader", "Full name", /shows Holder → Full name,/, /Certify/);
     await typeInto(office, "H001", "Full name", "Ada Quill");
     await expectCell(office, "H001", "Full name", "Ada Quill");
     await chooseInHeading(office, "Full name", "Remove");
