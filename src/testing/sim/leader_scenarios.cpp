@@ -273,6 +273,12 @@ void switch_to_parts(ScenarioRun& run) {
     run.run_for(10 * kSeconds);
     run.restart(kCrashing);
     run.heal_split();
+    wait_for_final_version(run, 4);
+    // The other branch can have more work before it reaches the switch.  The uploads are invalid
+    // there, so the node reports them as lost, and the admin sends them again.
+    if (const auto& view = run.network().node(0).view();
+        !view.lost->empty() && !has_office(view.tip->state))
+        register_in_parts(run);
     run.run_until("the contract is final", [&] {
         return run.all_honest([&](const auto& view) { return has_office(view.final->state); });
     });
