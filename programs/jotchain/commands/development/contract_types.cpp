@@ -46,11 +46,8 @@ std::string write_registered_types(const ContractTypesOptions& options,
                            ". `jotchain contract list` shows the contracts."};
     const auto parsed = registers::parse_register(*contract);
     std::map<std::string, Json> actions;
-    for (const auto& name : parsed->functions) {
-        const auto key = name + '@' + std::to_string(parsed->version);
-        actions[name] =
-            member_of(node.get("/v1/state/functions/" + base::percent_encode(key)), "params");
-    }
+    for (const auto& name : parsed->functions)
+        actions[name] = member_of(node.get("/v1/functions/" + name + "?source=false"), "params");
     return registers::write_library_types(language, *parsed, actions);
 }
 
