@@ -8,6 +8,7 @@
 #include <chrono>
 #include <filesystem>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "base/base64url.hpp"
@@ -220,10 +221,9 @@ TEST_F(Cases, find_the_records_of_an_accepted_entry_by_its_number) {
     const auto token = client::sign_transaction(clerk.key, clerk.node, *actions.value().array());
     const auto payload = token.substr(0, token.rfind('.')).substr(token.find('.') + 1);
     const auto mark = client::text_of(sign_in("alice").get("/v1/inbox/entries/" + number), "mark");
-    clerk.node.send(
-        "POST", "/v1/tokens",
-        {"application/jwt", jose::sign_token(clerk.key, jose::Typ::transaction,
-                                             base::base64url_decode(payload).value() + mark)});
+    const auto marked = jose::sign_token(clerk.key, jose::Typ::transaction,
+                                         base::base64url_decode(payload).value() + mark);
+    std::ignore = clerk.node.send("POST", "/v1/tokens", {"application/jwt", marked});
     node.clock().sleep_for(std::chrono::days{400});
     auto typed = number;
     std::erase(typed, '-');

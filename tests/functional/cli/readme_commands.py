@@ -97,7 +97,8 @@ class Terminal:
 def check(terminal, outputs):
     """Checks the output of the commands, by the names that the loop below gives them."""
     record = json.loads(re.search(r"^\{.*\}\s*$", outputs["jotchain state"], re.M)[0])
-    assert record == {"joined": "2026-03-01", "kind": "regular", "name": "Zoë", "number": "M1", "revision": 1}, record
+    assert record == {"is_member_today": True, "joined": "2026-03-01", "kind": "regular", "name": "Zoë",
+                      "number": "M1", "revision": 1}, record
     assert '"name":{"...":"private"}' in terminal.paste("jotchain state members M1 --home bob\n"), terminal.text
     assert "This link works only on this machine." in outputs["jotchain node"], outputs
     token = (terminal.folder / "alice/registration_blocks.txt").read_text().split("\n")[0]
