@@ -52,6 +52,10 @@ bool is_placeholder(std::string_view cell) {
     return std::ranges::count(kPlaceholders, cell) > 0;
 }
 
+bool is_dash(std::string_view cell) {
+    return cell == "-" || cell == "--" || cell == "–" || cell == "—";
+}
+
 bool has_only_digits(std::string_view cell) {
     return !cell.empty() && cell.find_first_not_of("0123456789") == cell.npos;
 }

@@ -22,6 +22,8 @@ bool has_hidden_character(std::string_view cell, bool is_id);
 bool is_spreadsheet_error(std::string_view cell);
 /// Returns true for `NULL` and the like, which programs write for a missing value.
 bool is_placeholder(std::string_view cell);
+/// People type a dash where they have no value.
+bool is_dash(std::string_view cell);
 bool has_only_digits(std::string_view cell);
 /// Whether it has a digit of any script.
 bool has_numeral(std::string_view cell);

@@ -7,6 +7,7 @@
 #include "client/clock.hpp"
 #include "registers/read_value.hpp"
 #include "registers/types/value_type.hpp"
+#include "tables/currencies.hpp"
 #include "tables/registers/local_times.hpp"
 #include "tables/truth_values.hpp"
 #include "templates/catalog.hpp"
@@ -50,6 +51,12 @@ bool has_percent_label(const client::ArgumentField& field) {
            has_sign(base::loose::text_or_empty(field.schema, "title"));
 }
 
+std::string_view find_labelled_currency(const client::ArgumentField& field) {
+    for (const auto& label : field.about.labels)
+        if (const auto currency = find_currency(label); !currency.empty()) return currency;
+    return find_currency(base::loose::text_or_empty(field.schema, "title"));
+}
+
 }  // namespace
 
 FieldReader::FieldReader(const client::ArgumentField& field, const Settings& settings)
@@ -63,7 +70,7 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
               find_hinted_order(settings.header)}},
       zone_{settings.zone},
       proposed_zone_{settings.proposed_zone},
-      numbers_{settings.decimal_mark, has_percent_label(field)},
+      numbers_{settings.decimal_mark, has_percent_label(field), find_labelled_currency(field)},
       has_exported_decimals_{settings.is_export && kind_ == Kind::decimal},
       rounds_{settings.rounds},
       empties_misfits_{settings.empties_misfits} {
@@ -169,6 +176,7 @@ std::expected<std::string, Remark> FieldReader::read(const sheets::Cell& cell,
                                            "file in a spreadsheet program, and save it.")};
     const bool is_error = cell.type == CellType::error ||
                           (cell.type == CellType::text && is_spreadsheet_error(clean));
+    if ((kind_ == Kind::date || kind_ == Kind::time) && is_dash(clean)) return "";
     if (empties_misfits_ &&
         (is_error || (needs_digits(kind_) && !clean.empty() && is_word(cell)))) {
         warnings.push_back(

@@ -9,6 +9,7 @@
 
 #include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
+#include "tables/currencies.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 
@@ -141,8 +142,12 @@ bool is_percentage(const sheets::Cell& cell) {
 void NumberColumn::add(const sheets::Cell& cell, std::string_view clean) {
     const bool is_percent = is_percentage(cell);
     has_percentage_ = has_percentage_ || is_percent;
-    if (cell.type == sheets::CellType::text)
-        return add_text(is_percent ? remove_percent_sign(clean) : std::string{clean});
+    if (cell.type == sheets::CellType::text) {
+        if (currency_.empty())
+            if (const auto amount = split_amount(clean); read(amount.figure))
+                currency_ = amount.currency;
+        return add_text(is_percent ? remove_percent_sign(clean) : remove_own_currency(clean));
+    }
     if (cell.type != sheets::CellType::number) return;
     if (unit_.empty()) unit_ = find_unit(clean);
     const auto decimals = count_shown_decimals(clean, cell.value);
@@ -151,6 +156,13 @@ void NumberColumn::add(const sheets::Cell& cell, std::string_view clean) {
         auto& most = shown_decimals_[std::string{cell.value}];
         most = std::max(most, decimals);
     }
+}
+
+std::string NumberColumn::remove_own_currency(std::string_view clean) const {
+    if (currency_.empty()) return std::string{clean};
+    auto amount = split_amount(clean);
+    return is_same_currency(amount.currency, currency_) ? std::move(amount.figure)
+                                                        : std::string{clean};
 }
 
 void NumberColumn::add_text(std::string_view cell) {
@@ -209,7 +221,8 @@ std::optional<std::string> NumberColumn::read(std::string_view cell) const {
 std::optional<std::string> NumberColumn::read_cell(const sheets::Cell& cell,
                                                    std::string_view clean) const {
     const bool is_text = cell.type != sheets::CellType::number;
-    if (!is_percentage(cell)) return is_text ? read(clean) : std::string{cell.value};
+    if (!is_percentage(cell))
+        return is_text ? read(remove_own_currency(clean)) : std::string{cell.value};
     auto number = is_text ? read(remove_percent_sign(clean)) : std::string{cell.value};
     if (!number || is_text == counts_percent_) return number;
     return sheets::Decimal::parse(*number + (is_text ? "e-2" : "e2"))
@@ -217,14 +230,21 @@ std::optional<std::string> NumberColumn::read_cell(const sheets::Cell& cell,
 }
 
 std::optional<Doubt> NumberColumn::find_doubt(const sheets::Cell& cell,
-                                              std::string_view clean) const {
+                                              std::string_view written) const {
     const bool is_text = cell.type == sheets::CellType::text;
+    const auto clean = is_text ? remove_own_currency(written) : std::string{written};
+    const bool has_currency = clean.size() < written.size();
     const auto unit = is_text ? "" : find_unit(clean);
     if (unit.contains('%') || is_percentage(cell))
         return counts_percent_ ? std::nullopt : std::optional{Doubt::percent};
     if (counts_percent_ && has_percentage_ && read_cell(cell, clean) != "0")
         return Doubt::other_unit;
     if (!unit.empty() && unit != unit_) return Doubt::other_unit;
+    // An amount is no list and no version.
+    if (has_currency)
+        return unit_.empty() || is_same_currency(unit_, currency_)
+                   ? std::nullopt
+                   : std::optional{Doubt::other_unit};
     if (cell.type == sheets::CellType::number && has_leading_zero(clean)) return Doubt::shown_code;
     if (is_text && has_three_digits_ && !has_thousands_ && clean.size() > 3 &&
         has_full_groups(clean))

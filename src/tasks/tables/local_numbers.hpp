@@ -30,8 +30,10 @@ bool is_percentage(const sheets::Cell& cell);
 /// A number such as 1.200 is read with the decimal mark that the other numbers show.
 class NumberColumn {
   public:
-    explicit NumberColumn(std::optional<DecimalMark> chosen, bool counts_percent = false)
-        : chosen_{chosen}, counts_percent_{counts_percent} {}
+    /// A text with a currency is a number only if that is `currency`, or else the first one.
+    explicit NumberColumn(std::optional<DecimalMark> chosen, bool counts_percent = false,
+                          std::string_view currency = {})
+        : chosen_{chosen}, counts_percent_{counts_percent}, currency_{currency} {}
 
     /// `clean` is the text of the cell without the spaces at its ends.
     void add(const sheets::Cell& cell, std::string_view clean);
@@ -39,19 +41,24 @@ class NumberColumn {
     [[nodiscard]] std::vector<Question::Choice> list_choices() const;
     /// Returns the number as JSON has it, such as -1200 or 1.2, or nothing if the text is none.
     [[nodiscard]] std::optional<std::string> read(std::string_view cell) const;
-    /// Also reads the numbers of a workbook, and percentages.
+    /// Also reads the numbers of a workbook, percentages, and amounts with a currency.
     [[nodiscard]] std::optional<std::string> read_cell(const sheets::Cell& cell,
                                                        std::string_view clean) const;
     [[nodiscard]] std::optional<Doubt> find_doubt(const sheets::Cell& cell,
-                                                  std::string_view clean) const;
+                                                  std::string_view written) const;
+    /// Returns the currency that its texts may have.
+    [[nodiscard]] const std::string& currency() const { return currency_; }
 
   private:
+    /// Returns the text without the currency of the column.
+    [[nodiscard]] std::string remove_own_currency(std::string_view clean) const;
     void add_text(std::string_view cell);
     [[nodiscard]] std::optional<DecimalMark> find_mark() const;
     [[nodiscard]] bool may_be_list(std::string_view cell) const;
 
     std::optional<DecimalMark> chosen_;
     bool counts_percent_;
+    std::string currency_;
     bool has_percentage_ = false;
     std::array<bool, 2> is_needed_{};  // by mark: a number can be read only with it
     std::vector<std::string> ambiguous_;

@@ -6,6 +6,7 @@
 #include <cstdlib>
 #include <string>
 
+#include "tables/currencies.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
@@ -22,12 +23,6 @@ bool is_total_label(std::string_view cell) {
 bool hints_at_total(std::string_view cell) {
     const auto name = text::fold_name(cell);
     return name.contains("total") || name.contains("gesamt") || name.ends_with("summe");
-}
-
-std::string_view remove_currency(std::string_view cell) {
-    for (const std::string_view sign : {"$", "€", "£", "¥", "CHF ", "EUR ", "USD ", " "})
-        if (cell.starts_with(sign)) cell.remove_prefix(sign.size());
-    return cell;
 }
 
 double read_figure(const sheets::Cell& cell, DecimalMark mark) {

@@ -20,7 +20,6 @@ bool names_statistic(std::string_view cell);
 /// Returns true for `* Part time` and `Source: registry`.
 bool begins_like_remark(std::string_view cell);
 
-std::string_view remove_currency(std::string_view cell);
 /// Returns 0 for a cell without a number.
 double read_figure(const sheets::Cell& cell, DecimalMark mark);
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "tables/cell_checks.hpp"
+#include "tables/currencies.hpp"
 #include "tables/layout/total_words.hpp"
 #include "text/normal_form.hpp"
 
@@ -20,17 +21,17 @@ bool is_plain_digit(char c) { return c >= '0' && c <= '9'; }
 
 CellLook find_text_look(std::string_view shown) {
     constexpr auto kNone = std::string_view::npos;
-    if (is_spreadsheet_error(shown) || is_placeholder(shown) || shown == "–" || shown == "—")
+    if (is_spreadsheet_error(shown) || is_placeholder(shown) || is_dash(shown))
         return CellLook::any;
     if (shown.find_first_not_of("-=_`?*./") == kNone)
         return shown.size() > 2 && shown[0] != '?' ? CellLook::remark : CellLook::any;
-    const auto figure = remove_currency(shown);
+    const auto amount = split_amount(shown);
+    const std::string_view figure = amount.figure;
     const auto end =
         std::min(figure.find_first_not_of("0123456789.,'+-/:() \u00a0"), figure.size());
     const auto digits = figure.substr(0, end);
     const auto unit = figure.substr(end);
-    const bool is_unit =
-        unit.empty() || unit == "%" || unit == "€" || (digits.ends_with(' ') && unit.size() <= 3);
+    const bool is_unit = unit.empty() || unit == "%" || (digits.ends_with(' ') && unit.size() <= 3);
     if (is_unit && std::ranges::any_of(digits, is_plain_digit)) {
         const bool has_parts = digits.find_first_of("-/:", 1) != kNone;
         return has_parts || std::ranges::count(digits, '.') == 2 ? CellLook::date
