@@ -93,6 +93,7 @@ ExportTable read_export_table(const Node& node, const ExportSelection& options,
     if (keys) selection.keys = *keys;
     if (!keys || !keys->empty())
         reader.read(selection, [&table](const ListedRecord& record) { table.add(record); });
+    table.sort_running_numbers();
     if (!reader.note().empty()) logging::write_note("note: " + reader.note());
     return table;
 }

@@ -230,6 +230,10 @@ void ExportTable::sort(const std::string& order) {
     rows_.reorder(sorted);
 }
 
+void ExportTable::sort_running_numbers() {
+    if (description_.is_numbered()) sort("key");
+}
+
 api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descending,
                                 const std::set<std::string>& outdated) try {
     const auto grouped = query.group ? query.group->member : "";

@@ -59,6 +59,8 @@ class ExportTable {
     void add(const client::ListedRecord& record);
     /// `order` is COLUMN, or -COLUMN for the reverse order.  Throws as `choose_columns` does.
     void sort(const std::string& order);
+    /// Puts 2 before 10 if the keys are running numbers.  A node lists keys by their bytes.
+    void sort_running_numbers();
 
     /// Orders the rows by their groups, and keeps their order within each.  Throws UsageError, and
     /// RefusedError for a column that the user may not read, too many groups or an overflow.

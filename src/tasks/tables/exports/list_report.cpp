@@ -107,6 +107,7 @@ ExportTable read_sorted_list(const client::Node& node, const std::string& name,
         // A record that has changed meanwhile can be out of order, but its key cannot.
         if (record.height > height && sort != "-") is_sorted = false;
     });
+    if (sort.empty() && selection.search.empty()) table.sort_running_numbers();
     if (!is_sorted && !sort.empty()) table.sort(sort);
     return table;
 }
