@@ -67,18 +67,33 @@ tables::Question ask_for_header(sheets::Row row, const sheets::CellRange& range)
         {offer_cells(std::to_string(number), row, range), offer_cells("none", row, range)}};
 }
 
+tables::Question ask_which_header(sheets::Row row, sheets::Row rival,
+                                  const sheets::CellRange& range) {
+    return {tables::Remark{"rival_headers",
+                           fmt::format("Both row {} and row {} could name the columns, and those "
+                                       "names become public. Choose one with --header-row.",
+                                       row.number(), rival.number()),
+                           Json::object({{"other", rival.number()}, {"row", row.number()}})},
+            "header-row",
+            {offer_cells(std::to_string(row.number()), row, range),
+             offer_cells(std::to_string(rival.number()), rival, range)}};
+}
+
 tables::Question ask_for_range(sheets::Row header, const sheets::CellRange& own,
-                               const sheets::CellRange& joined) {
+                               const tables::JoinedRange& joined) {
     const auto one = sheets::write_range(own);
-    const auto both = sheets::write_range(joined);
-    return {tables::Remark{"side_by_side",
-                           fmt::format("An empty column parts {} from the cells beside it, so it "
-                                       "is a table of its own. If they are one table, choose {} "
-                                       "with --range.",
-                                       one, both),
+    const auto both = sheets::write_range(joined.range);
+    const auto offer = [&](const std::string& value, const sheets::CellRange& range) {
+        return joined.is_stacked ? tables::Question::Choice{value}
+                                 : offer_cells(value, header, range);
+    };
+    return {tables::Remark{joined.is_stacked ? "stacked_tables" : "side_by_side",
+                           fmt::format("{} is read as a table of its own. If the other {} of {} "
+                                       "belong to it, choose that with --range.",
+                                       one, joined.is_stacked ? "rows" : "columns", both),
                            Json::object({{"joined", both}, {"range", one}})},
             "range",
-            {offer_cells(one, header, own), offer_cells(both, header, joined)},
+            {offer(one, own), offer(both, joined.range)},
             one};
 }
 
@@ -99,15 +114,18 @@ std::set<int> choose_omitted_rows(const sheets::Sheet& sheet, const tables::Area
         found.push_back({body.rows.back(), tables::Oddity::total});
     std::set<int> odd;
     std::set<int> prepared;
+    std::set<int> numbering;
     std::set<int> omitted;
     for (const auto row : body.rows)
         if (choices.omitted_rows.contains(row.number())) omitted.insert(row.number());
     for (const auto& [row, oddity] : found) {
         const bool is_omitted = omitted.contains(row.number());
         const bool is_kept = choices.kept_rows.contains(row.number()) && !is_omitted;
-        const bool is_prepared = oddity == tables::Oddity::prepared;
-        if (!is_kept && !is_omitted) (is_prepared ? prepared : odd).insert(row.number());
-        if (!is_prepared && survey.odd_rows.size() < kShownOddRowsMax)
+        auto& rows = oddity == tables::Oddity::prepared    ? prepared
+                     : oddity == tables::Oddity::numbering ? numbering
+                                                           : odd;
+        if (!is_kept && !is_omitted) rows.insert(row.number());
+        if (&rows == &odd && survey.odd_rows.size() < kShownOddRowsMax)
             survey.odd_rows.push_back({row.number(), list_shown_cells(row, area.range),
                                        tables::describe_oddity(oddity), is_kept});
     }
@@ -115,9 +133,12 @@ std::set<int> choose_omitted_rows(const sheets::Sheet& sheet, const tables::Area
                       survey.notes);
     tables::note_rows(prepared, "prepared_rows",
                       "These rows have only formulas or a number, and are left out", survey.notes);
+    tables::note_rows(numbering, "numbering_rows",
+                      "These rows number the columns, and are left out", survey.notes);
     tables::note_rows(omitted, "omitted_rows", "These rows are left out, as chosen", survey.notes);
     omitted.merge(odd);
     omitted.merge(prepared);
+    omitted.merge(numbering);
     return omitted;
 }
 
@@ -185,9 +206,15 @@ void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is
     tables::select_table(*table, import);
     const bool needs_range = read_selected_rows(*table, survey);
     survey.cells = table;
-    const auto header = *std::ranges::lower_bound(
-        area.rows, is_open ? block.header_row : import.header_row, {}, &sheets::Row::number);
-    if (is_open) survey.questions.push_back(ask_for_header(header, block.range));
+    const auto find_row = [&area](int number) {
+        return *std::ranges::lower_bound(area.rows, number, {}, &sheets::Row::number);
+    };
+    const auto header = find_row(is_open ? block.header_row : import.header_row);
+    if (is_open)
+        survey.questions.push_back(
+            block.rival_header_row == 0
+                ? ask_for_header(header, block.range)
+                : ask_which_header(header, find_row(block.rival_header_row), block.range));
     if (block.joined) survey.questions.push_back(ask_for_range(header, block.range, *block.joined));
     const bool has_all_names =
         tables::list_column_names(header).size() + survey.link_columns == survey.columns.size();

@@ -153,7 +153,69 @@ TEST(BlocksOfSheet, end_at_an_empty_row_only_before_another_header) {
     EXPECT_THAT(describe_blocks(boats + "Door,Keys\nGate,2\nShed,5\n"),
                 ElementsAre("A1:C4 2-4", "A6:B8 7-8"));
     EXPECT_THAT(describe_blocks(boats + "Door,Held by\nGate,Lena\nShed,Omar\n"),
-                ElementsAre("A1:C4 2-4", "A6:B8 left out"));
+                ElementsAre("A1:C4 2-4 stacked_tables", "A6:B8 left out"));
+}
+
+TEST(Readings, take_no_line_of_a_form_for_the_header) {
+    const std::string trips =
+        "Day,Route,Km\n2027-03-01,Dock,12\n2027-03-02,Ring,9\n2027-03-04,Dock,14\n";
+    const std::string driver = "Driver,Ute Roth,North\n";
+    EXPECT_THAT(describe_blocks(driver + "Period,March,Signed\n" + trips),
+                ElementsAre("A3:C6 4-6"));
+    EXPECT_THAT(describe_blocks(driver + trips), ElementsAre(HasSubstr("rival_headers")));
+    EXPECT_EQ(propose_source(driver + trips), "");
+    EXPECT_THAT(describe_blocks(driver + trips, {.header_row = 2}), ElementsAre("A2:C5 3-5"));
+    EXPECT_THAT(propose_source(driver + trips, {.header_row = 2}), Not(HasSubstr("Roth")));
+}
+
+TEST(Readings, keep_the_header_above_units_and_hints) {
+    for (const std::string odd : {"Unit,EUR,EUR", ",kg,kg", "(name),(net),(gross)"})
+        EXPECT_THAT(describe_blocks("Part,Net,Gross\n" + odd + "\nBolt,4,5\nNut,2,3\nPin,7,8\n"),
+                    ElementsAre("A1:C5 3-5 odd 2"))
+            << odd;
+}
+
+TEST(Readings, begin_no_second_table_with_a_record_or_a_heading) {
+    const std::string paint = "Paint,Tin,Left\nred,1 l,3\nred,2 l,4\nred,5 l,1\n\n";
+    const std::string blue = "blue,1 l\nblue,2 l\nblue,5 l\n";
+    EXPECT_THAT(describe_blocks(paint + "green,sample\n" + blue), ElementsAre("A1:C9 2-4,6-9"));
+    EXPECT_THAT(describe_blocks(paint + "Outdoor,[litres]\n" + blue),
+                ElementsAre("A1:C9 2-4,7-9 odd 6"));
+}
+
+TEST(Readings, leave_out_a_calculation_that_touches_the_table) {
+    const auto file = make_workbook({{"Hires",
+                                      {{"No.", "Boat", "Fee"},
+                                       {"=1", "Heron", "=10"},
+                                       {"=2", "Otter", "=20", "Takings", "=60"},
+                                       {"=3", "Pike", "=30"},
+                                       {"=4", "", "", "Surplus", "=45"},
+                                       {"=5", "", "", "Reserve", "=5"},
+                                       {"=7"}}}});
+    EXPECT_THAT(describe_blocks(file), ElementsAre("A1:C7 2-4"));
+    EXPECT_THAT(survey_file(file, {}, [] {})[0].notes[0].remark.message, HasSubstr("D3:E6"));
+}
+
+TEST(Readings, take_the_numbers_of_the_columns_for_neither_header_nor_record) {
+    const std::string goods = "1,Kettle,3,12\n2,Ladder,4,30\n3,Hose,9,8\n";
+    const std::string names = "Pos.,Good,Pieces,Price\n";
+    EXPECT_THAT(describe_blocks(names + "1,2,3,4\n" + goods), ElementsAre("A1:D5 3-5"));
+    EXPECT_THAT(describe_blocks("1,2,3,4\n" + names + goods), ElementsAre("A2:D5 3-5"));
+    EXPECT_THAT(describe_blocks("Pos.,Good,Pieces,\n1,2,3,4\n" + goods), ElementsAre("A1:D5 3-5"));
+    EXPECT_THAT(describe_blocks("Name,1,2,3,4\nAnn Lee,5,6,2,1\nBo Berg,1,2,3,4\n"),
+                ElementsAre("A1:E3 2-3"));
+}
+
+TEST(OddRows, include_a_heading_but_not_the_items_that_have_only_a_name) {
+    const std::string head = "Item,Room,Count\nKettle,Hall,2\nLadder,Shed,1\n";
+    const std::string items = "Rake\nHoe\nSpade\nHose,Shed,2\nBarrow\nSaw,Shed,1\n";
+    EXPECT_THAT(describe_blocks(head + "\nGarden\n" + items), ElementsAre("A1:C11 2-3,6-11 odd 5"));
+    EXPECT_THAT(describe_blocks(head + "GARDEN\n" + items), ElementsAre("A1:C10 2-3,5-10 odd 4"));
+    EXPECT_THAT(describe_blocks(head + "\nGarden\nHose,Shed,2\nTools\nSaw,Shed,1\n"),
+                ElementsAre("A1:C8 2-3,6,8 odd 5 odd 7"));
+    EXPECT_THAT(describe_blocks(
+                    "Item,Count\nHALL\nLamp,2\n\nSHED\nRake\nSaw,1\nHoe\nAxe,2\n\nLOFT\nBox,3\n"),
+                ElementsAre("A1:B12 3,6-9,12 odd 2 odd 5 odd 11"));
 }
 
 TEST(BlocksOfSheet, end_at_an_empty_column_unless_both_sides_have_the_same_rows) {
@@ -171,6 +233,14 @@ TEST(BlocksOfSheet, give_a_column_to_a_remark_beside_a_row) {
         {{"Doors", {{"Id", "Holder"}, {"S1", "Ute"}, {"S2", "Mia", "lost?"}, {"S3", "Raj"}}}});
     EXPECT_THAT(describe_blocks(file), ElementsAre("A1:C4 2-4"));
     EXPECT_THAT(propose_source(file), HasSubstr("column_3?: private string"));
+    EXPECT_THAT(describe_blocks(make_workbook({{"Doors",
+                                                {{"Id", "Holder"},
+                                                 {"S1", "Ute", "lost?"},
+                                                 {"", "", "found"},
+                                                 {"S2", "Mia"},
+                                                 {"S3", "Raj"},
+                                                 {"S4", "Al"}}}})),
+                ElementsAre("A1:C6 2,4-6 odd 3"));
 }
 
 TEST(BlocksOfSheet, can_be_the_source_of_a_drop_down) {

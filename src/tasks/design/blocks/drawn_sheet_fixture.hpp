@@ -24,14 +24,20 @@ class DrawnSheet {
             lines[index] = draw_record(index);
         if (wants(3)) add_above();
         has_header = !wants(12);
+        if (has_header && wants(8)) add_form_lines();
         const auto top = table.size();
+        header_row = static_cast<int>(top) + 1;
         if (has_header) add(map_columns([](const Column& column) { return column.name; }));
+        if (has_header && columns_.size() > 2 && wants(10)) add_column_numbers();
         if (has_header && wants(4)) add_units();
         if (has_header && wants(4)) add_total(lines, table.size() + 2);
         add_records(lines);
         if (wants(3)) add_total(lines, static_cast<std::size_t>(records[0]));
         if (wants(3)) add_below();
-        if (wants(4)) add_side_table(top);
+        if (wants(4))
+            add_side_table(top);
+        else if (has_header && wants(8))
+            add_touching_calculation();
     }
 
     /// Without formulas, a sheet is written as CSV.
@@ -54,6 +60,7 @@ class DrawnSheet {
     Table table;
     std::vector<int> records;  // the numbers of their rows
     bool has_header = true;
+    int header_row = 0;
 
   private:
     using Line = std::vector<std::string>;
@@ -141,6 +148,10 @@ class DrawnSheet {
             if (has_groups && records.size() % 4 == 0) {
                 if (!records.empty()) add({});
                 if (has_headings) add({pick({"Juniors", "Former members", "Spring 2027"})});
+            } else if (records.size() == 4 && lines.size() > 7 && wants(4)) {
+                add({});
+                for (std::size_t at = 0; at < line.size(); ++at)
+                    if (columns_[at].content == Content::amount) line[at] = pick({"", "to come"});
             }
             for (std::size_t at = 0; at < line.size(); ++at)
                 if (columns_[at].content == Content::doubled)
@@ -156,6 +167,34 @@ class DrawnSheet {
         add({pick({"Members of the club", "2027", "Dues"})});
         if (below(2) == 0) add({"Kept by:", "Ute Roth"});
         if (below(2) == 0) add({});
+    }
+
+    /// They are as wide as the table, and touch it.
+    void add_form_lines() {
+        for (Line line :
+             {Line{"Leader", "Uma Kest", "Depot", "North", "Season", "Autumn"},
+              Line{"Period", "September", "Approved by", "Vic Tarn", "Place", "Quay"}}) {
+            line.resize(std::min(line.size(), columns_.size()));
+            add(line);
+            if (below(2) == 0) return;
+        }
+    }
+
+    void add_column_numbers() {
+        std::size_t count = 0;
+        add(map_columns([&](const Column&) { return write_number(++count); }));
+    }
+
+    /// It begins beside the last record, and ends below the table.
+    void add_touching_calculation() {
+        auto row = static_cast<std::size_t>(records.back()) - 1;
+        if (table.size() > row + 1) return;
+        for (const char* label : {"Takings", "Hall", "Surplus"}) {
+            table.resize(std::max(table.size(), row + 1));
+            table[row].resize(last_column() + 1);
+            table[row].push_back(label);
+            table[row++].push_back(write_number(1 + below(500)));
+        }
     }
 
     void add_units() {

@@ -46,6 +46,7 @@ TEST(DrawnSheets, get_no_question_if_they_are_clean) {
 
 TEST(DrawnSheets, gain_no_record_and_lose_none_without_a_note) {
     unsigned whole = 0;
+    unsigned asked = 0;
     for (unsigned seed = 0; seed < kDrawnSheets; ++seed) {
         const DrawnSheet drawn{seed, false};
         SCOPED_TRACE(fmt::format("seed {}\n{}", seed, drawn.write_text()));
@@ -63,8 +64,14 @@ TEST(DrawnSheets, gain_no_record_and_lose_none_without_a_note) {
             choose_block(choices, found.name).is_left_out = false;
             found = survey();
         }
+        if (!found.questions.empty() && found.questions[0].remark.code == "rival_headers") {
+            ++asked;
+            choose_block(choices, found.name).header_row = drawn.header_row;
+            found = survey();
+        }
         EXPECT_EQ(std::ranges::any_of(found.questions, &tables::Question::is_open),
                   !drawn.has_header);
+        if (drawn.has_header) EXPECT_EQ(found.header_row, drawn.header_row);
         EXPECT_THAT(found.row_numbers, testing::IsSubsetOf(drawn.records));
         for (auto index = drawn.last_column() + 1; index < found.columns.size(); ++index)
             EXPECT_EQ(found.columns[index].filled, 0U);
@@ -76,6 +83,7 @@ TEST(DrawnSheets, gain_no_record_and_lose_none_without_a_note) {
         EXPECT_EQ(list_imported_rows(file, found), found.row_numbers);
     }
     EXPECT_GT(whole, kDrawnSheets * 19 / 20) << "To ask about every row would lose none either.";
+    EXPECT_LT(asked, kDrawnSheets / 10) << "Only a single line of a form is a rival of the header.";
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "tables/layout/header_guess.hpp"
+#include "tables/layout/readings.hpp"
 
 namespace tables {
 
@@ -16,8 +17,6 @@ constexpr std::size_t kComparedRowsMax = 30;
 constexpr std::size_t kAreaPartsMax = 200;  // the last one has all further rows
 /// Two lists of up to this many rows can have the same length by chance.
 constexpr std::size_t kShortListRowsMax = 12;
-
-enum class Relation : std::uint8_t { same_table, doubtful, other_table };
 
 /// Whether its first column names its rows, so that it makes sense alone.
 bool has_own_names(const Grid& body) {
@@ -62,53 +61,6 @@ Relation relate_columns(const Area& left, const Area& right) {
     return has_holes && is_long ? Relation::doubtful : Relation::other_table;
 }
 
-bool shares_value(const UsualCell& one, const UsualCell& other) {
-    return std::ranges::any_of(
-        one.values, [&](const auto& value) { return other.values.contains(value.first); });
-}
-
-/// The rows of the table so far, from its header on, and those after an empty row, from theirs on.
-Relation relate_rows(const Grid& upper, const Grid& lower, const HeaderGuess& guess,
-                     bool has_groups) {
-    const auto header = lower.rows[0];
-    const auto names = lower.list_filled(header);
-    if (names.size() < 2 || lower.rows.size() < 2 || repeats_names(upper, header, upper.rows[0]))
-        return Relation::same_table;
-    if (upper.rows.size() == 1) return Relation::same_table;
-    const auto above = learn_usual_row(upper.slice(1));
-    const auto below = learn_usual_row(lower.slice(1));
-    bool differs = false;
-    bool has_same_values = false;
-    bool has_same_name = false;
-    for (auto column = upper.begin; column < upper.end; ++column) {
-        const auto name = header[column].shown;
-        if (guess.is_doubtful && upper.rows.size() > 3 && above[column].is_filled &&
-            below[column].is_filled && above[column].look == CellLook::words &&
-            above[column].contradicts(below[column].look))
-            return Relation::doubtful;
-        if (guess.is_doubtful) continue;
-        if (guess.names < 2 &&
-            (above[column].confirms(header[column]) || above[column].values.contains(name)))
-            return Relation::same_table;
-        const auto& one = above[column];
-        const auto& other = below[column];
-        differs = differs || one.contradicts(other.look) || (one.is_filled && other.count == 0) ||
-                  (other.is_filled && one.count == 0);
-        has_same_values = has_same_values || shares_value(one, other);
-        has_same_name = has_same_name || (!name.empty() && name == upper.rows[0][column].shown);
-    }
-    if (guess.is_doubtful) return Relation::same_table;
-    if (has_same_name || guess.names > 1 || (guess.names == 1 && differs))
-        return Relation::other_table;
-    // `Ann Lee, absent` begins a further group of names.
-    const auto first = header[names[0]].shown;
-    if (above[names[0]].resembles_phrase(first)) return Relation::same_table;
-    if (guess.names == 1) return Relation::doubtful;
-    return lower.rows.size() > 2 && (differs || !has_same_values) && !has_groups
-               ? Relation::doubtful
-               : Relation::same_table;
-}
-
 /// Returns the index of each row that follows an empty one, between 0 and the number of rows.
 std::vector<std::size_t> list_band_borders(const Grid& grid) {
     std::vector<std::size_t> borders{0};
@@ -142,12 +94,13 @@ std::vector<AreaPart> split_by_columns(const sheets::Rows& rows, const Area& are
             if (is_longer) left = std::move(right);
             continue;
         }
-        std::optional<sheets::CellRange> joined;
+        std::optional<JoinedRange> joined;
         if (relation == Relation::doubtful) {
             const auto header = left->rows[guess_header(left->grid()).index].number();
-            parts.back().joined = joined = {static_cast<std::uint64_t>(header),
-                                            std::max(left->range.last_row, right.range.last_row),
-                                            parts.back().range.first_column, strip.last_column};
+            parts.back().joined = joined =
+                JoinedRange{{static_cast<std::uint64_t>(header),
+                             std::max(left->range.last_row, right.range.last_row),
+                             parts.back().range.first_column, strip.last_column}};
         }
         parts.push_back({.range = strip, .joined = joined});
         left = std::move(right);
@@ -174,14 +127,23 @@ std::vector<AreaPart> split_by_rows(const Area& area) {
         if (guess.index >= size || (guess.is_doubtful && size < 3)) continue;
         const auto upper = grid.slice(
             borders[first_band], std::min(borders[band] - borders[first_band], kComparedRowsMax));
-        const auto relation = relate_rows(upper.slice(guess_header(upper).index),
-                                          lower.slice(guess.index), guess, borders.size() > 5);
+        const auto table = upper.slice(choose_header(upper, guess_header(upper).index).index);
+        const auto relation =
+            relate_rows(table, lower.slice(guess.index), guess, borders.size() > 5);
         if (relation == Relation::same_table) continue;
         first_band = band - 1 > first_band && is_title(band - 1) ? band - 1 : band;
         auto range = parts.back().range;
         range.first_row = static_cast<std::uint64_t>(grid.rows[borders[first_band]].number());
         parts.back().range.last_row = range.first_row - 1;
         parts.push_back({range, relation == Relation::doubtful});
+        range.first_row = static_cast<std::uint64_t>(table.rows[0].number());
+        if (relation == Relation::doubtful) parts.back().joined = JoinedRange{range, true};
+    }
+    for (std::size_t index = 1; index < parts.size(); ++index) {
+        auto& joined = parts[index].joined;
+        if (!joined) continue;
+        joined->range.last_row = parts[index].range.last_row;
+        if (!parts[index - 1].joined) parts[index - 1].joined = joined;
     }
     return parts;
 }

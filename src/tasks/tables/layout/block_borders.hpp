@@ -8,10 +8,18 @@
 
 namespace tables {
 
+/// The cells of two blocks that may also be one table.
+struct JoinedRange {
+    sheets::CellRange range;
+    bool is_stacked = false;  // one is below the other, and not beside it
+
+    bool operator==(const JoinedRange&) const = default;
+};
+
 struct AreaPart {
     sheets::CellRange range;
-    bool is_doubtful = false;                      // it may continue the table above it
-    std::optional<sheets::CellRange> joined = {};  // see `Block`
+    bool is_doubtful = false;  // it may continue the table above it
+    std::optional<JoinedRange> joined = {};
 };
 
 /// Both require that the area has a cell.  They return at least one part, and none is empty.

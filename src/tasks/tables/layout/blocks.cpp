@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-#include "tables/layout/block_borders.hpp"
+#include "tables/layout/readings.hpp"
 #include "tables/layout/sheet_header.hpp"
 #include "tables/layout/table_selection.hpp"
 
@@ -121,7 +121,7 @@ class BlockFinder {
             (split_parts(split_by_columns(sheet_.rows, area), depth, is_doubtful) ||
              split_parts(split_by_rows(area), depth, is_doubtful)))
             return;
-        auto table = make_table(area, guess_header(area.grid()).index);
+        auto table = read_table(area);
         if (table.range.first_row > area.range.first_row) {
             auto above = area.range;
             above.last_row = table.range.first_row - 1;
@@ -135,7 +135,36 @@ class BlockFinder {
         }
         if (is_doubtful) table.has_doubtful_header = true;
         cut_remark_from_header(table);
+        cut_calculation(table);
         blocks_.push_back(std::move(table));
+    }
+
+    /// A header of two rows is proven by its shape.  Any other one is only a first guess.
+    static Block read_table(const Area& area) {
+        const auto guess = guess_header(area.grid()).index;
+        auto table = make_table(area, guess);
+        if (std::cmp_less(table.range.first_row, table.header_row)) return table;
+        const auto [index, rival] = choose_header(area.grid(), guess);
+        if (index != guess) table = make_table(area, index);
+        if (rival) {
+            table.rival_header_row = area.rows[*rival].number();
+            table.has_doubtful_header = true;
+        }
+        return table;
+    }
+
+    void cut_calculation(Block& table) {
+        const Area area{sheet_.rows, table.range};
+        if (table.has_doubtful_header || std::cmp_less(table.range.first_row, table.header_row))
+            return;
+        const auto end = choose_table_end(area.grid());
+        if (end.column > area.range.last_column) return;
+        auto rest = area.range;
+        rest.first_column = end.column;
+        blocks_.push_back({.range = Area{sheet_.rows, rest}.range, .is_titles = true});
+        if (end.is_doubtful) table.joined = JoinedRange{area.range};
+        table.range.last_column = end.column - 1;
+        table.range = Area{sheet_.rows, table.range}.range;
     }
 
     /// A total or a sentence at the end of a header, with nothing below it, must not become a

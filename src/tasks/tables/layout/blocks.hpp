@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sheets/sheet.hpp"
+#include "tables/layout/block_borders.hpp"
 
 namespace tables {
 
@@ -20,10 +21,10 @@ struct Block {
     int header_row = 0;  // the lower one of two; 0 in titles, and in a table that declares none
     bool is_titles = false;
     bool has_clear_header = false;     // its names cannot be values
-    bool has_doubtful_header = false;  // it may be a record
+    bool has_doubtful_header = false;  // it may be a record, or a line of a form
     std::optional<sheets::DeclaredTable> declared = {};
-    /// This block and the one on its right, if both may also be one table.
-    std::optional<sheets::CellRange> joined = {};
+    std::optional<JoinedRange> joined = {};
+    int rival_header_row = 0;  // a later row that is as likely to be the header
 };
 
 /// The first blocks are the user's `chosen` tables, with exactly these ranges.  The others follow

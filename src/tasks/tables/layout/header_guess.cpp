@@ -71,17 +71,6 @@ HeaderEvidence compare_with_columns(const Grid& grid, sheets::Row row,
     return evidence;
 }
 
-/// Beside `Ann Lee`, the word `absent` is hardly the name of a column.
-bool has_lower_case_names(const Grid& grid, sheets::Row row, const std::vector<UsualCell>& usual) {
-    const auto filled = grid.list_filled(row);
-    const auto is_lower = [row](std::size_t column) {
-        return outline_text(row[column].shown).starts_with('a');
-    };
-    return !is_lower(filled[0]) && std::ranges::all_of(filled, [&](auto column) {
-        return !usual[column].is_typed() || is_lower(column);
-    });
-}
-
 bool has_usual_name(const Grid& grid, sheets::Row row) {
     constexpr std::array kNames{"name",   "nom",  "title", "type",    "description", "category",
                                 "status", "note", "item",  "address", "date"};
@@ -153,6 +142,32 @@ HeaderGuess guess_header(const Grid& grid) {
             : (evidence.names == 0 || has_lower_case_names(grid, row, usual)) &&
                   !has_usual_name(grid, row) && has_texts_of_records(grid, row, usual);
     return {best, evidence.names, is_doubtful};
+}
+
+bool numbers_columns(const Grid& grid, sheets::Row row) {
+    constexpr std::size_t kNumberedColumnsMin = 3;
+    std::size_t count = 0;
+    for (auto column = grid.begin; column < std::min(grid.end, row.size()); ++column) {
+        const auto shown = row[column].shown;
+        const auto first = shown.find_first_not_of("(-");
+        if (first == std::string_view::npos) continue;
+        // A column can explain itself, as in `5=3x4`.
+        if (shown.substr(first, shown.find_first_of(" )-=", first) - first) !=
+                std::to_string(++count) &&
+            shown != std::to_string(count) + '.')
+            return false;
+    }
+    return count >= kNumberedColumnsMin;
+}
+
+bool has_lower_case_names(const Grid& grid, sheets::Row row, const std::vector<UsualCell>& usual) {
+    const auto filled = grid.list_filled(row);
+    const auto is_lower = [row](std::size_t column) {
+        return outline_text(row[column].shown).starts_with('a');
+    };
+    return !is_lower(filled[0]) && std::ranges::all_of(filled, [&](auto column) {
+        return !usual[column].is_typed() || is_lower(column);
+    });
 }
 
 bool repeats_names(const Grid& grid, sheets::Row row, sheets::Row header) {

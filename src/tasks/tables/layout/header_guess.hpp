@@ -3,6 +3,7 @@
 // dates and codes.
 #pragma once
 #include <cstddef>
+#include <vector>
 
 #include "tables/layout/usual_row.hpp"
 
@@ -18,6 +19,13 @@ struct HeaderGuess {
 
 /// Requires: there is a row.
 HeaderGuess guess_header(const Grid& grid);
+
+/// Whether the cells of a row are 1, 2, 3 and so on, as in printed forms.
+bool numbers_columns(const Grid& grid, sheets::Row row);
+
+/// Beside `Ann Lee`, the word `absent` is hardly the name of a column.  Requires: the row has a
+/// cell.
+bool has_lower_case_names(const Grid& grid, sheets::Row row, const std::vector<UsualCell>& usual);
 
 /// Whether most cells of a row are the names of their columns.
 bool repeats_names(const Grid& grid, sheets::Row row, sheets::Row header);

@@ -51,6 +51,7 @@ class OddRowFinder {
         }
         for (std::size_t index = 0; index < complete_end_; ++index)
             ++company_[compared_[index].looks];
+        are_headings_set_off_ = find_marked_headings();
     }
 
     std::vector<OddRow> run(const std::optional<sheets::Row>& header,
@@ -224,8 +225,11 @@ class OddRowFinder {
     }
 
     std::optional<Oddity> classify(std::size_t index) {
-        if (is_total(index)) return Oddity::total;
         const auto& row = compared_[index];
+        // In a table of numbers alone, such a row can be a record.
+        if (numbers_columns(body_, body_.rows[index]) && (row.contradictions > 0 || index == 0))
+            return row.contradictions > 0 ? Oddity::numbering : Oddity::other;
+        if (is_total(index)) return Oddity::total;
         // A code or a date says more than a running number, so the user decides.
         if (is_prepared(index))
             return row.inputs == 0 || usual_[lead_].look == CellLook::number ? Oddity::prepared
@@ -251,6 +255,7 @@ class OddRowFinder {
         const auto [columns, weight] = sums_.find_sums(body_.rows[index]);
         const bool has_mostly_sums = columns * 2 >= row.numbers;
         if (has_hint) return has_mostly_sums || weight > 3;
+        if (row.has_id && !has_mostly_sums) return false;
         if (weight > 3) return row.lacks_id || is_at_edge(index) || (has_mostly_sums && weight > 5);
         return weight == 3 && has_mostly_sums &&
                (row.lacks_id || (row.text_gaps > 0 && is_at_edge(index)));
@@ -270,14 +275,42 @@ class OddRowFinder {
                read_label(index).size() <= kItemBytesMax;
     }
 
+    /// Whether an empty row or capitals mark a row with one cell.
+    [[nodiscard]] bool is_set_off(std::size_t index) const {
+        const auto label = read_label(index);
+        const auto outline = outline_text(label);
+        return body_.follows_empty_row(index) ||
+               (outline.find_first_of("a0") == std::string::npos && label.size() > 3 &&
+                usual_[lead_].count_outline(label) == 0);
+    }
+
+    /// One such mark can be chance, unless other rows with one cell follow each other, as headings
+    /// do not.
+    [[nodiscard]] bool find_marked_headings() const {
+        int marked = 0;
+        int neighbours = 0;
+        for (std::size_t index = 0; index < complete_end_; ++index) {
+            if (!has_only_lead(index)) continue;
+            if (is_set_off(index))
+                ++marked;
+            else if (has_only_lead(index + 1))
+                ++neighbours;
+        }
+        return marked > 1 || (marked == 1 && neighbours > 1);
+    }
+
     /// Unlike a heading, an item that was only begun has the formulas of its row, or a full name
-    /// like the others, or two neighbours of its kind.
+    /// like the others, or two neighbours of its kind, or it lacks what marks the headings.
     [[nodiscard]] bool is_begun_record(std::size_t index) const {
-        if (!has_only_lead(index) || is_apart_ || has_headings_) return false;
+        if (!has_only_lead(index) || is_set_off(index) || (is_apart_ && index >= complete_end_))
+            return false;
+        if (are_headings_set_off_ && has_records_ && index < complete_end_) return true;
         std::size_t first = index;
         while (index - first < 2 && has_only_lead(first - 1)) --first;
         const bool is_in_list = has_only_lead(first + 1) && has_only_lead(first + 2) &&
                                 body_.rows[first + 2].number() == body_.rows[first].number() + 2;
+        // A list can begin with its heading.
+        if (has_headings_ || are_headings_set_off_) return is_in_list && index > first;
         return is_in_list || compared_[index].numbers > 0 ||
                usual_[lead_].resembles_phrase(read_label(index));
     }
@@ -285,7 +318,7 @@ class OddRowFinder {
     /// A row with one cell is a heading or a note, unless that is an id.
     [[nodiscard]] int score_lone_cell(const RowComparison& row) const {
         if (row.has_id) return row.label || row.gaps < 2 ? 0 : 3;
-        return row.gaps < 2 && !has_headings_ ? 1 : 2;
+        return row.gaps < 2 && !has_headings_ && !are_headings_set_off_ ? 1 : 2;
     }
 
     [[nodiscard]] int score(std::size_t index) const {
@@ -298,7 +331,7 @@ class OddRowFinder {
                              is_mostly_other ? 3 : 1);
         for (const bool differs :
              {row.gaps > 0, row.gaps * 2 > usual_count_, row.lacks_id && !row.has_id,
-              is_apart_ && (index + 1 >= complete_end_ || row.inputs == 1),
+              is_apart_ && (index + 1 >= complete_end_ || row.inputs == 1 || is_mostly_other),
               is_mostly_other && !has_records_, has_only_figures && row.text_gaps > 0,
               has_only_figures && row.text_gaps > 1 && !has_records_,
               has_only_figures && row.formulas == row.numbers,
@@ -328,6 +361,7 @@ class OddRowFinder {
     std::size_t complete_end_ = 0;                // the index after the last row without a gap
     std::size_t filled_end_ = 0;                  // that after the last row with several inputs
     std::map<std::string, std::size_t> company_;  // the number of rows, by their looks
+    bool are_headings_set_off_ = false;
     // Of the rows above the present one:
     std::set<std::size_t> breaks_;  // the number of records above each empty row, total or header
     bool has_records_ = false;
@@ -345,6 +379,7 @@ std::vector<OddRow> find_odd_rows(const Grid& body, const std::optional<sheets::
 Remark describe_oddity(Oddity oddity) {
     switch (oddity) {
         case Oddity::header: return {"odd_header", "The row repeats the names of the columns."};
+        case Oddity::numbering: return {"odd_numbering", "The row numbers the columns."};
         case Oddity::total: return {"odd_total", "The row looks like a total of other rows."};
         case Oddity::heading: return {"odd_heading", "The row looks like a heading or a note."};
         case Oddity::prepared:

@@ -17,7 +17,8 @@
 namespace tables {
 
 enum class Oddity : std::uint8_t {
-    prepared,  // it has only formulas or a running number, so nobody needs to be asked
+    prepared,   // it has only formulas or a running number, so nobody needs to be asked
+    numbering,  // it has the numbers of the columns, so nobody needs to be asked either
     header,
     total,
     heading,
