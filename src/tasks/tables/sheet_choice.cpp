@@ -11,6 +11,7 @@
 #include "tables/column_names.hpp"
 #include "tables/exports/report.hpp"
 #include "tables/layout/drop_down_lists.hpp"
+#include "tables/layout/joined_sheets.hpp"
 #include "tables/layout/table_selection.hpp"
 #include "tables/sheet_layout.hpp"
 
@@ -92,6 +93,7 @@ bool is_report(const sheets::Sheet& sheet) {
 ChosenSheet read_whole_sheet(std::string_view bytes, const ImportChoices& choices) try {
     if (auto list = read_list_sheet(bytes, choices.sheet, choices.header_row))
         return {std::move(*list)};
+    if (auto joined = read_joined_sheet(bytes, choices.sheet)) return {std::move(*joined)};
     auto read = sheets::read_sheet(bytes, {.encoding = choices.encoding, .sheet = choices.sheet});
     if (!read) refuse_unreadable(read.error());
     ChosenSheet chosen{std::move(*read)};

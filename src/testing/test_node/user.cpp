@@ -42,9 +42,10 @@ Json User::submit(std::string_view actions) const {
 
 std::vector<tables::ImportRow> User::import_table(const std::string& collection,
                                                   std::string_view file,
-                                                  tables::ImportJournal journal) const {
+                                                  tables::ImportJournal journal,
+                                                  const tables::ImportChoices& choices) const {
     const auto fields = tables::request_import_fields(node, collection);
-    const tables::ImportFile table{file, fields, {}, node.clock()};
+    const tables::ImportFile table{file, fields, choices, node.clock()};
     tables::Import task{
         node, {.action = fields.action(), .prints_warning = false}, table, std::move(journal)};
     task.check(key, {});

@@ -9,6 +9,7 @@
 #include "design/edit.hpp"
 #include "jose/jws.hpp"
 #include "statement_files/maker.hpp"
+#include "tables/import_choices.hpp"
 #include "tables/import_journal.hpp"
 #include "tables/import_row.hpp"
 
@@ -27,7 +28,8 @@ struct User {
     /// Checks the rows of a CSV file or a workbook, and saves those that are new or corrected.
     std::vector<tables::ImportRow> import_table(const std::string& collection,
                                                 std::string_view file,
-                                                tables::ImportJournal journal = {}) const;
+                                                tables::ImportJournal journal = {},
+                                                const tables::ImportChoices& choices = {}) const;
     /// Returns a CSV file.  By default, it has all columns that the user may read.
     [[nodiscard]] std::string export_table(const std::string& collection,
                                            const std::vector<std::string>& columns = {}) const;
