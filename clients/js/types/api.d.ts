@@ -354,6 +354,8 @@ export interface components {
             sign?: components["schemas"]["DesignSignOff"];
             /** @description Whether private columns can get choices, and drop-downs a table. The caller must let the user confirm all `choices`, because they become public. */
             drop_downs?: boolean;
+            /** @description Whether only a dense series, such as INV-1001 to INV-1160, becomes a key without a question. New records then continue it. By default, the headers suggest the keys. */
+            keys_by_values?: boolean;
             /** @description The label of a running number. */
             number_label?: string;
             /** @description The minutes east of UTC at which the day of the contract begins. */
@@ -616,6 +618,8 @@ export interface components {
             key_faults: number;
             /** @description The header of a column, if this table is made of its drop-down. */
             list_of?: string;
+            /** @description It has the records of several sheets, which are left out for the reason `joined`. */
+            joined?: boolean;
             why_left_out?: components["schemas"]["ImportRemark"];
             key_fault?: components["schemas"]["DesignKeyFault"];
             columns: components["schemas"]["DesignColumn"][];
@@ -632,6 +636,8 @@ export interface components {
             no_header?: boolean;
             /** @description The cells of the table, such as A1:D40. */
             range?: string;
+            /** @description Whether the sheet becomes one table with those that have the same columns. */
+            join?: boolean;
             /** @description Odd rows that are records. */
             keep_rows?: number[];
             /** @description Further rows that are no records. */

@@ -36,6 +36,7 @@ struct SheetChoices {
     bool lacks_header = false;
     std::set<int> kept_rows = {};     // they are records, even if they are odd
     std::set<int> omitted_rows = {};  // they are none, even if they look so
+    bool joins_siblings = false;      // it becomes one table with the sheets that have its columns
 
     [[nodiscard]] ColumnChoices of(std::size_t column) const {
         const auto found = columns.find(column);
@@ -90,6 +91,9 @@ struct Choices {
     StatedChoices stated = {};
     RetiredNames retired = {};
     std::string time_zone = {};  // of the user, such as Europe/Berlin
+    /// Only a dense series becomes a key without a question, and the contract continues it.
+    /// Scripts rely on the keys that the headers suggest, so this is no default.
+    bool finds_keys_by_values = false;
 
     [[nodiscard]] const SheetChoices& of(const std::string& sheet) const {
         const auto found = sheets.find(sheet);

@@ -9,12 +9,14 @@
 #include <utility>
 
 #include "design/blocks/block_records.hpp"
+#include "design/blocks/sibling_sheets.hpp"
 #include "design/columns/drop_downs.hpp"
 #include "design/columns/keys.hpp"
 #include "sheets/drop_downs.hpp"
 #include "tables/cell_checks.hpp"
 #include "tables/layout/drop_down_lists.hpp"
 #include "tables/layout/sheet_extras.hpp"
+#include "tables/layout/table_selection.hpp"
 #include "tables/sheet_choice.hpp"
 
 namespace design {
@@ -129,6 +131,7 @@ class FileSurveyor {
             survey.why_left_out.reset();
         }
         std::ranges::move(blocks_, std::back_inserter(surveys));
+        join_siblings(surveys, choices_, [this](SheetSurvey& joined) { survey_joined(joined); });
         return surveys;
     }
 
@@ -212,6 +215,21 @@ class FileSurveyor {
             if (!is_left_out && obstacle) leave_out(survey, obstacle);
         }
         return survey;
+    }
+
+    /// Its parts have decided which rows are records.
+    void survey_joined(SheetSurvey& survey) {
+        tick_();
+        if (choices_.sheets.contains(survey.name) && choices_.of(survey.name).is_left_out == true)
+            return leave_out(survey, std::nullopt);
+        const auto sheet = tables::read_whole_sheet(bytes_, {.sheet = survey.sheet}).sheet;
+        const tables::Area area{sheet.rows, tables::kWholeSheet};
+        NamedBlock named{survey.name, {.range = area.range, .header_row = 1}, {}};
+        for (const auto row : area.rows) named.choices.kept_rows.insert(row.number());
+        survey_records(sheet, named, false, survey);
+        survey.odd_rows.clear();
+        survey.notes.push_back(note_joined_rows(sheet));
+        survey_columns(sheet, survey);
     }
 
     /// Returns why the block is no table.

@@ -64,6 +64,10 @@ struct SheetSurvey {
     tables::ImportChoices import = {};  // they select the records
     std::vector<SurveyedOddRow> odd_rows = {};
     std::vector<std::vector<std::string>> sample = {};  // the first records; each cell is cut
+    /// It is left out, because its records are in a joined sheet.  It keeps its notes, questions
+    /// and odd rows.
+    bool is_joined_part = false;
+    bool is_joined = false;  // see tables/layout/joined_sheets.hpp
 
     /// Whether this column of the sheet is one of the block.
     [[nodiscard]] bool has_column(std::size_t index) const {
@@ -78,7 +82,7 @@ struct SheetSurvey {
 /// Keeps only the name and the place of the block.
 void leave_out(SheetSurvey& survey, std::optional<tables::Remark> why);
 
-/// Returns the main table of each sheet, and then the other blocks.
+/// Returns the main table of each sheet, then the other blocks, and then the joined sheets.
 /// Hidden sheets, and those beyond `limit_sheets`, are left out unless the user chooses them.
 /// So is a sheet that cannot be read, is too large, can get no key, or is an index or notes, if
 /// another one is a table.  It calls `tick` for each column, which may throw to stop it.  Throws

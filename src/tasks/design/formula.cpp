@@ -14,7 +14,7 @@ namespace {
 lang::FormulaColumn to_formula_column(const Member& member, bool derives_all) {
     const bool is_computed = member.kind == Kind::computed;
     auto kind = is_computed ? member.result : member.kind;
-    if (kind == Kind::number) kind = Kind::integer;
+    if (kind == Kind::number) kind = member.pattern.empty() ? Kind::integer : Kind::string;
     lang::FormulaColumn column{member.name,
                                registers::to_term_type({&registers::value_type_of(kind),
                                                         static_cast<int>(member.decimals)}),

@@ -49,7 +49,8 @@ class SheetRecords : public registers::DerivedSource {
         if (kind == Kind::boolean)
             return base::Json{tables::read_truth_value(text::clean(cell.value)) == true};
         if (kind == Kind::time) written += written.contains('T') ? "Z" : "T00:00:00Z";
-        if (kind == Kind::integer || kind == Kind::decimal)
+        if (kind == Kind::integer || kind == Kind::decimal ||
+            (kind == Kind::number && member.pattern.empty()))
             written = read_cell_value(surveys_[sheet].columns[column], cell);
         if (kind == Kind::decimal && registers::Fraction::parse(written))
             written = tables::round_number(written, member.decimals);

@@ -16,9 +16,10 @@ std::string write_member_type(const Member& member) {
     if (member.kind == Kind::decimal) return fmt::format("decimal({})", member.decimals);
     if (member.kind == Kind::ref)
         return (member.is_for_owner ? "ref(owner) " : "ref ") + member.target;
-    if (member.kind == Kind::number && !member.is_key)
-        return "number " + (member.pattern.empty() ? "" : base::quote_json(member.pattern) + ' ') +
-               "unique";
+    if (member.kind == Kind::number)
+        return fmt::format("number{}{}",
+                           member.pattern.empty() ? "" : ' ' + base::quote_json(member.pattern),
+                           member.is_key ? "" : " unique");
     if (member.kind != Kind::choice) return std::string{registers::name_kind(member.kind)};
     auto choices = member.choices;
     for (auto& choice : choices) choice = base::quote_json(choice);

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "design/columns/column_questions.hpp"
 #include "design/columns/drop_downs.hpp"
 #include "design/columns/key_choice.hpp"
 #include "design/columns/kinds.hpp"
@@ -28,7 +29,8 @@ constexpr std::ptrdiff_t kProposedNotesMax = 20;
 tables::Remark describe_doubtful_key(const ProposedSheet& sheet) {
     std::vector<std::string> labels;
     labels.reserve(sheet.key.size());
-    for (const auto column : sheet.key) labels.push_back(sheet.columns[column].member.label);
+    for (const auto column : sheet.key)
+        labels.push_back(name_column(sheet.columns[column].member, column));
     const auto names = fmt::format("{}", fmt::join(labels, ", "));
     return {"doubtful_key",
             fmt::format("The key ({}) does not look like an id, and becomes public permanently.",
@@ -45,7 +47,7 @@ std::vector<tables::RowNote> list_sheet_notes(const SheetSurvey& survey,
         if (list && !columns[index].is_left_out &&
             (member.kind != Kind::choice || list->values.empty()) && member.kind != Kind::ref &&
             member.kind != Kind::boolean)
-            labels.push_back(member.label);
+            labels.push_back(name_column(member, index));
     }
     std::vector<tables::RowNote> notes;
     if (const auto names = fmt::format("{}", fmt::join(labels, ", ")); !labels.empty())
@@ -89,6 +91,11 @@ class Proposer {
         for (const auto sheet : included) mark_name_columns(sheet);
         propose_formulas(surveys_, choices_, sheets_, tick);
         for (const auto sheet : included) finish_sheet(sheet);
+        for (std::size_t sheet = 0; sheet < surveys_.size(); ++sheet) {
+            if (!surveys_[sheet].is_joined_part) continue;
+            sheets_[sheet].notes = list_sheet_notes(surveys_[sheet], {});
+            sheets_[sheet].questions = surveys_[sheet].questions;
+        }
         std::vector<std::size_t> order;
         for (const auto sheet : included) references_.add_to_order(sheet, order);
         const bool is_complete = std::ranges::all_of(included, [this](std::size_t sheet) {
@@ -151,6 +158,7 @@ class Proposer {
         column.types = types.list(sheets_[sheet].key);
         column.type = types.choose(column.types);
         member.kind = column.type.kind;
+        if (member.kind == Kind::number) member.pattern = survey.series.value_or("");
         member.characters = choose_length(survey, member.is_key);
         member.decimals = choose_decimals(survey, chosen.decimals);
         column.missed_type = types.find_missed(column);
@@ -170,7 +178,9 @@ class Proposer {
         else if (!column.is_left_out)
             member.name = names.add(has_name ? member.label : fmt::format("column {}", index + 1),
                                     sheets_[sheet].singular);
-        if (!column.is_left_out) column.doubt = types.find_doubt(member);
+        if (column.is_left_out) return column;
+        column.doubt = types.find_doubt(member);
+        column.doubtful_reference = types.find_doubtful_reference(column);
         return column;
     }
 
@@ -235,6 +245,8 @@ class Proposer {
             ask_about_spelling(index, column);
             settle_odd_cells(survey, column, sheet);
         }
+        for (auto& question : ask_about_columns(surveys_, sheets_, index, choices_))
+            sheet.questions.push_back(std::move(question));
         if (sheet.has_doubtful_key)
             sheet.notes.insert(sheet.notes.begin(),
                                {survey.header_row, describe_doubtful_key(sheet)});

@@ -50,6 +50,8 @@ struct ProposedColumn {
     bool names_rows = false;  // the import of another sheet finds the records by it
     bool has_blanks = false;
     std::vector<tables::RowNote> notes = {};  // what becomes of its odd cells
+    /// Its values are among the keys of that table, but perhaps by chance.
+    std::optional<PossibleType> doubtful_reference = {};
 };
 
 /// It has the same index and columns as its survey.
@@ -70,6 +72,8 @@ struct ProposedSheet {
     std::string role = {};                    // that may write
     bool has_doubtful_key = false;            // it is no id, and the user has not named it
     bool is_registered = false;               // see RegisteredTable
+    /// It has ids, but is not the key unless the user agrees: see `RowId`.
+    std::optional<std::size_t> possible_key = {};
 
     [[nodiscard]] bool has_private_members() const;
 };

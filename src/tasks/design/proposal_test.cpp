@@ -182,7 +182,7 @@ TEST(Proposal, takes_a_type_only_if_it_keeps_every_value) {
     for (const char* header : {"Zip", "Phone at work", "Door key (old)"})
         EXPECT_THAT(declare(header, {"12345", "54321"}), HasSubstr("private string")) << header;
     EXPECT_EQ(declare("Item code", {"1.10", "1.2"}), "item_code?: private string(1..100);");
-    for (const char* header : {"Key deposit (€)", "Phone bill", "Code fee", "Number of plots"}) {
+    for (const char* header : {"Key deposit", "Phone bill", "Code fee", "Number of plots"}) {
         EXPECT_THAT(declare(header, {"20.5", "1200.75"}), HasSubstr("private decimal(2)"))
             << header;
         EXPECT_THAT(declare(header, {"20", "9"}), HasSubstr("private int")) << header;

@@ -78,6 +78,15 @@ TEST(ProposedFormula, announces_each_difference_and_keeps_a_typed_value) {
     EXPECT_THAT(describe("=2"), HasSubstr("are ignored: 1"));
     choices.other_sheets.columns[1].type = "string";
     EXPECT_THAT(describe("=2"), HasSubstr("are texts or are left out: Price."));
+    const auto unnamed =
+        make_workbook({{"A", {{"Id", "", "Sum"}, {"K1", "", "B2+1=>1"}, {"K2", "", "B3+1=>1"}}}});
+    const Choices plain{.has_protocol_3 = true};
+    EXPECT_THAT(propose(survey_file(unnamed, plain, [] {}), plain)
+                    .sheets[0]
+                    .columns[2]
+                    .formula.value()
+                    .message,
+                HasSubstr("are left out: Column 2."));
 }
 
 TEST(ProposedFormula, counts_percentages_as_the_workbook_and_a_blank_as_zero) {

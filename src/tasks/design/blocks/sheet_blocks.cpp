@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "design/file_survey.hpp"
+#include "tables/layout/joined_sheets.hpp"
 #include "tables/layout/sheet_header.hpp"
 #include "tables/layout/table_selection.hpp"
 
@@ -54,8 +55,9 @@ sheets::CellRange move_top(const sheets::Rows& rows, sheets::CellRange range,
 
 SheetChoices find_block_choices(const Choices& choices, const std::string& name) {
     const auto& all = choices.of(name);
-    if (choices.sheets.contains(name) || !names_other_block(name)) return all;
-    return {.is_left_out = all.is_left_out,
+    const bool is_joined = name.contains(tables::kJoinMark);
+    if (choices.sheets.contains(name) || !(names_other_block(name) || is_joined)) return all;
+    return {.is_left_out = is_joined ? std::nullopt : all.is_left_out,
             .date_order = all.date_order,
             .decimal_mark = all.decimal_mark};
 }

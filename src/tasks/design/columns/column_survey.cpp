@@ -3,11 +3,14 @@
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 
 #include "contract/formats.hpp"
+#include "design/columns/number_series.hpp"
 #include "design/names.hpp"
 #include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
+#include "tables/currencies.hpp"
 #include "tables/registers/local_times.hpp"
 #include "tables/truth_values.hpp"
 #include "text/latin_name.hpp"
@@ -100,7 +103,8 @@ std::size_t count_needed_decimals(const std::string& written) {
 
 std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spellings& spellings) {
     constexpr std::size_t kDecimalsMax = contract::kDeclaredDecimalsMax;
-    tables::NumberColumn column{spellings.decimal_mark, survey.counts_percent};
+    tables::NumberColumn column{spellings.decimal_mark, survey.counts_percent,
+                                tables::find_currency(survey.header)};
     for (const auto& one : cells) column.add(one.cell, text::clean(one.cell.shown));
     forget_fitting(survey, Kind::integer);
     forget_fitting(survey, Kind::decimal);
@@ -132,6 +136,7 @@ std::size_t survey_numbers(ColumnSurvey& survey, FilledCells cells, const Spelli
         survey.decimals = std::max(survey.decimals, decimals);
     }
     survey.decimal_marks = column.list_choices();
+    if (survey.unit.empty() && numbers > 0) survey.unit = column.currency();
     survey.decimals_max = std::min<std::size_t>(kDecimalsMax, contract::kDecimalDigitsMax - widest);
     // If most numbers are long, as coordinates are, then their decimals matter.
     if (survey.long_numbers.count > 1 && survey.long_numbers.count * 2 > numbers)
@@ -196,6 +201,7 @@ void survey_texts(ColumnSurvey& survey, FilledCells cells) {
     for (const auto& [cell, clean, row] : cells) {
         const auto characters = base::code_points(clean);
         survey.hashes[row] = hash_cell_value(clean);
+        survey.shortest = survey.longest == 0 ? characters : std::min(survey.shortest, characters);
         survey.longest = std::max(survey.longest, characters);
         if (characters <= kLineCharactersMax && !tables::has_line_break(clean))
             mark_fitting(survey, row, Kind::string);
@@ -242,12 +248,44 @@ void survey_codes(ColumnSurvey& survey, FilledCells cells) {
                        std::ranges::adjacent_find(cells, skips) == cells.end();
 }
 
-/// A few words do not make a text of numbers or dates.  `12a` does, because it has a value to lose.
+void survey_series(ColumnSurvey& survey, FilledCells cells) {
+    if (survey.codes * 2 <= cells.size() || survey.decimals > 0 ||
+        (survey.fits(Kind::date) && !survey.has_only_digits))
+        return;
+    std::vector<std::string> values;
+    std::ranges::transform(cells, std::back_inserter(values), &FilledCell::clean);
+    survey.has_sparse_numbers = are_long_and_sparse(values);
+    // The mark in 1,001 is no part of a pattern.
+    const bool is_spelt =
+        survey.has_only_digits || survey.lettered_codes > 0 || !survey.fits(Kind::integer);
+    if (auto series = find_series(values, 0);
+        series && series->is_dense && series->others == 0 && is_spelt && !survey.has_sparse_numbers)
+        survey.series = std::move(series->pattern);
+}
+
+std::size_t count_dashes(FilledCells cells) {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(cells, tables::is_dash, &FilledCell::clean));
+}
+
+/// Returns true if the cells are mostly dates and dashes.  A dash is then an empty cell.
+bool has_dashes_among_dates(FilledCells cells) {
+    const auto is_date = [](const FilledCell& one) {
+        return one.cell.type == CellType::date || tables::looks_like_date(one.clean);
+    };
+    const auto dashes = count_dashes(cells);
+    return dashes > 0 &&
+           std::cmp_greater(std::ranges::count_if(cells, is_date) * 2, cells.size() - dashes);
+}
+
+/// A few words do not make a text of numbers or dates, and neither do many dashes.  `12a` does,
+/// because it has a value to lose.
 void survey_stray_words(ColumnSurvey& survey, FilledCells cells) {
     if (cells.size() < kCellsForStrayWordMin) return;
+    const auto strays_max = std::max<std::size_t>(1, cells.size() / kCellsPerStrayWord);
     for (const auto kind : {Kind::integer, Kind::decimal, Kind::date, Kind::time}) {
         const auto misfits = cells.size() - survey.count(kind);
-        if (misfits == 0 || misfits > std::max<std::size_t>(1, cells.size() / kCellsPerStrayWord))
+        if (misfits == 0 || misfits == cells.size() || misfits > strays_max + count_dashes(cells))
             continue;
         std::vector<std::size_t> rows;
         for (const auto& one : cells)
@@ -281,6 +319,12 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
         else if (!clean.empty())
             filled.push_back({cell, std::move(clean), row});
     }
+    if (has_dashes_among_dates(filled))
+        std::erase_if(filled, [&survey](const FilledCell& one) {
+            const bool is_dash = tables::is_dash(one.clean);
+            if (is_dash) survey.misfit_bits[one.row] = 0;
+            return is_dash;
+        });
     survey.filled = filled.size();
     survey_texts(survey, filled);
     survey_codes(survey, filled);
@@ -288,10 +332,11 @@ ColumnSurvey survey_column(std::string header, std::span<const sheets::Cell> cel
     survey.counts_percent = has_percentages(survey.header, filled);
     const auto first = FilledCells{filled}.first(std::min(filled.size(), kProbedCells));
     for (const auto survey_kind : {survey_dates, survey_numbers, survey_truth_values})
-        if (survey_kind(survey, first, spellings) * 2 >= first.size() &&
+        if (survey_kind(survey, first, spellings) * 2 >= first.size() - count_dashes(first) &&
             first.size() < filled.size())
             survey_kind(survey, filled, spellings);
     survey_stray_words(survey, filled);
+    survey_series(survey, filled);
     return survey;
 }
 

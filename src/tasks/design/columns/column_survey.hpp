@@ -82,7 +82,7 @@ struct ColumnSurvey {
     /// For a kind, the first doubt that it keeps a cell, and the index of that row.
     std::map<Kind, std::pair<tables::Doubt, std::size_t>> doubts = {};
     bool has_time_of_day = false;
-    std::string unit = {};  // or the currency that the format of its numbers shows
+    std::string unit = {};  // or the currency that its numbers or its header show
     std::optional<ColumnDropDown> drop_down = {};
     std::vector<sheets::CellFormula> formulas = {};  // each different one of the records
     bool counts_percent = false;                     // see tables::kPercentLabel
@@ -90,9 +90,13 @@ struct ColumnSurvey {
     std::size_t codes = 0;           // cells that could be ids, unlike names
     std::size_t lettered_codes = 0;  // such as T1 and INV-001, which are hardly anything else
     bool counts_up = false;          // each of several whole numbers is one more than the last
-    OddCells error_values = {};      // such as #N/A; they count as blank
-    OddCells stray_words = {};       // such as `tbd` among numbers or dates; they count as fitting
-    OddCells long_numbers = {};      // such as 100/7, which fit a `decimal` if they are rounded
+    std::size_t shortest = 0;        // in characters
+    /// The pattern, if the cells are a dense series: see number_series.hpp.
+    std::optional<std::string> series = {};
+    bool has_sparse_numbers = false;  // they are long too, so they usually identify people
+    OddCells error_values = {};       // such as #N/A; they count as blank
+    OddCells stray_words = {};        // such as `tbd` among numbers or dates; they count as fitting
+    OddCells long_numbers = {};       // such as 100/7, which fit a `decimal` if they are rounded
 
     [[nodiscard]] std::size_t count(Kind kind) const {
         return fitting.at(static_cast<std::size_t>(kind));

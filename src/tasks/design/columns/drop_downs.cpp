@@ -66,9 +66,11 @@ bool lists_keys(const ColumnDropDown& list, const std::vector<SheetSurvey>& surv
         const auto sheet = find_source_table(surveys, source);
         if (sheet == surveys.end() || sheet->is_left_out) return false;
         const auto& chosen = choices.of(sheet->name);
+        const auto id = choose_row_id(*sheet, choose_label(*sheet, choices), chosen, surveys,
+                                      choices.finds_keys_by_values);
+        const auto column = source.range.first_column;
         return chosen.has_number != true &&
-               find_row_id(*sheet, choose_label(*sheet, choices), chosen, surveys) ==
-                   source.range.first_column;
+               (id.key == column || (id.doubtful == column && chosen.of(column).is_key));
     });
 }
 

@@ -49,7 +49,7 @@ class KeyChooser {
                 continue;
             if (!is_key || chosen.has_number != false) chosen.columns[column].is_left_out = true;
             is_affected = is_affected || is_key || sheet.missed_key == column ||
-                          references_.is_target({index, column});
+                          sheet.possible_key == column || references_.is_target({index, column});
         }
         if (!is_affected) return;
         sheet.key_faults = {};
@@ -63,25 +63,30 @@ class KeyChooser {
   private:
     void propose_key(const SheetSurvey& survey, const SheetChoices& chosen,
                      ProposedSheet& sheet) const {
-        const auto id = find_row_id(survey, sheet.label, chosen, surveys_);
+        const auto [id, doubtful] =
+            choose_row_id(survey, sheet.label, chosen, surveys_,
+                          choices_.finds_keys_by_values && choices_.has_protocol_3);
         if (choices_.has_protocol_3 && chosen.has_number.value_or(!id))
             sheet.number = {.kind = Kind::number, .is_key = true};
         else
-            sheet.key = id ? std::vector{*id} : find_key(survey, chosen);
+            sheet.key =
+                id || doubtful ? std::vector{id ? *id : *doubtful} : find_key(survey, chosen);
         sheet.has_doubtful_key = !id && !sheet.key.empty();
+        sheet.possible_key = sheet.number ? doubtful : std::nullopt;
         const auto missed = find_missed_key(survey, chosen, sheet.number || !sheet.key.empty());
         if (missed) sheet.key_faults = find_key_faults(survey, {&*missed, 1});
         sheet.missed_key = missed;
     }
 
-    /// No other sheet can know a running number, but it can have the names in the first column.
+    /// No other sheet can know a running number, but it can have the names in the first column,
+    /// or the ids that have not become the key.
     [[nodiscard]] std::vector<std::size_t> list_targets(std::size_t index,
                                                         const SheetChoices& chosen) const {
         const auto& survey = surveys_[index];
         const auto& key = sheets_[index].key;
         if (key.size() == 1 && guess_kind(survey.columns[key[0]], false) != Kind::date) return key;
-        const auto first = static_cast<std::size_t>(
-            std::ranges::find_if(survey.columns, &ColumnSurvey::filled) - survey.columns.begin());
+        const auto first = sheets_[index].possible_key.value_or(static_cast<std::size_t>(
+            std::ranges::find_if(survey.columns, &ColumnSurvey::filled) - survey.columns.begin()));
         if (sheets_[index].number && tells_rows_apart(survey, {}, first) &&
             can_name_rows(surveys_, {index, first}, chosen.of(first)))
             return {first};

@@ -105,7 +105,12 @@ KeyFaults find_key_faults(const SheetSurvey& sheet, std::span<const std::size_t>
 
 std::optional<std::size_t> find_missed_key(const SheetSurvey& sheet, const SheetChoices& choices,
                                            bool has_other_key) {
-    const auto named = std::ranges::find_if(sheet.columns, has_identifiers);
+    auto named = std::ranges::find_if(sheet.columns, has_identifiers);
+    if (named == sheet.columns.end())
+        named = std::ranges::find_if(sheet.columns, [](const ColumnSurvey& column) {
+            return column.series && column.lettered_codes > 0 &&
+                   select_hashes(column, false).size() * 2 > column.filled;
+        });
     const bool is_named = named != sheet.columns.end();
     if (!is_named && (has_other_key || sheet.columns.empty())) return std::nullopt;
     const std::size_t index =

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "design/columns/keys.hpp"
+#include "tables/currencies.hpp"
 
 namespace design {
 
@@ -18,7 +19,8 @@ std::optional<Kind> guess_value_kind(const ColumnSurvey& column, std::size_t cel
     const auto fits = [&](Kind kind) { return cells > 0 && column.count(kind) >= cells; };
     if (fits(Kind::boolean) && column.has_truth_word) return Kind::boolean;
     if (!has_codes(column)) {
-        if (fits(Kind::integer) && column.decimals == 0 && !column.counts_percent)
+        if (fits(Kind::integer) && column.decimals == 0 && !column.counts_percent &&
+            tables::find_currency(column.unit).empty())
             return Kind::integer;
         if (fits(Kind::decimal)) return Kind::decimal;
     }

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "design/names.hpp"
+#include "tables/currencies.hpp"
 
 namespace design {
 
@@ -24,6 +25,10 @@ std::string choose_label(const SheetSurvey& survey, const Choices& choices) {
     return make_label(choices.title);
 }
 
+std::string name_column(const Member& member, std::size_t index) {
+    return member.label.empty() ? "Column " + std::to_string(index + 1) : member.label;
+}
+
 void add_percent_to_label(Member& member) {
     using tables::kPercentLabel;
     if (!can_have_unit(member) || member.label.contains(kPercentLabel)) return;
@@ -37,8 +42,9 @@ void add_unit_to_label(Member& member, const std::string& unit) {
     auto words = ' ' + member.label + ' ';
     std::ranges::replace_if(
         words, [](char c) { return std::string_view{"()[]/,"}.contains(c); }, ' ');
-    if (can_have_unit(member) && !unit.empty() && !words.contains(' ' + unit + ' ') &&
-        !member.label.contains('(' + unit + ')'))
+    if (can_have_unit(member) && !unit.empty() &&
+        !tables::is_same_currency(tables::find_currency(member.label), unit) &&
+        !words.contains(' ' + unit + ' ') && !member.label.contains('(' + unit + ')'))
         member.label = make_label(member.label + " (" + unit + ')');
 }
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string_view>
 #include <vector>
 
@@ -69,6 +70,17 @@ std::size_t find_series_width(const std::vector<SeriesItem>& items) {
     return std::ranges::max_element(counts, {}, [](const auto& one) { return one.second; })->first;
 }
 
+bool is_dense_series(const std::map<std::string, std::vector<std::int64_t>>& by_year) {
+    std::int64_t used = 0;
+    std::int64_t span = 0;
+    for (const auto& [year, numbers] : by_year) {
+        const auto [lowest, highest] = std::ranges::minmax(numbers);
+        used += std::ssize(std::set(numbers.begin(), numbers.end()));
+        span += highest - lowest + 1;
+    }
+    return used * 2 >= span;
+}
+
 }  // namespace
 
 std::optional<NumberSeries> find_series(std::span<const std::string> values, int year) {
@@ -85,10 +97,12 @@ std::optional<NumberSeries> find_series(std::span<const std::string> values, int
     const auto present = std::to_string(year);
     std::size_t fitting = 0;
     std::int64_t highest = 0;
+    std::map<std::string, std::vector<std::int64_t>> by_year;
     for (const auto& item : items) {
         const std::int64_t number = std::stoll(item.digits);
         if (number == 0 || spell(number) != item.digits) continue;
         ++fitting;
+        by_year[item.year].push_back(number);
         if (item.year.empty() || item.year == present) highest = std::max(highest, number);
     }
     const auto filled = values.size() - static_cast<std::size_t>(std::ranges::count(values, ""));
@@ -96,10 +110,29 @@ std::optional<NumberSeries> find_series(std::span<const std::string> values, int
         fill_series_field(shape, kSeriesNumberField, '{' + std::string(width, '0') + '}'),
         fill_series_field(fill_series_field(shape, kSeriesYearField, present), kSeriesNumberField,
                           spell(highest + 1)),
-        filled - fitting};
+        filled - fitting, is_dense_series(by_year)};
     if (fitting * 2 <= filled || !lang::is_number_pattern(series.pattern)) return std::nullopt;
     if (series.pattern == kSeriesNumberField && series.others == 0) series.pattern.clear();
     return series;
+}
+
+bool are_long_and_sparse(std::span<const std::string> values) {
+    constexpr std::size_t kLongDigitsMin = 7;
+    constexpr std::size_t kComparedDigitsMax = 18;
+    constexpr std::int64_t kNeighbourGapMax = 1'000;
+    std::vector<std::int64_t> numbers;
+    for (auto digits : values) {
+        std::erase_if(digits, [](char c) { return !kSeriesDigits.contains(c); });
+        if (digits.size() < kLongDigitsMin) continue;
+        digits.erase(0, digits.size() - std::min(digits.size(), kComparedDigitsMax));
+        numbers.push_back(std::stoll(digits));
+    }
+    if (numbers.size() * 2 <= values.size()) return false;
+    std::ranges::sort(numbers);
+    std::size_t neighbours = 0;
+    for (std::size_t at = 1; at < numbers.size(); ++at)
+        if (numbers[at] - numbers[at - 1] <= kNeighbourGapMax) ++neighbours;
+    return neighbours * 2 < numbers.size();
 }
 
 }  // namespace design

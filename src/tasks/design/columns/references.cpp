@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "design/blocks/sibling_sheets.hpp"
 #include "design/columns/headers.hpp"
 
 namespace design {
@@ -83,12 +84,18 @@ std::optional<PossibleType> References::find_likely(ColumnPlace place,
                                                     std::span<const PossibleType> types) const {
     std::vector<PossibleType> likely;
     for (const auto& type : types)
-        if (type.kind == Kind::ref && !type.has_list_table && seems_to_refer(place, type))
-            likely.push_back(type);
+        if (weigh(place, type) == Evidence::clear) likely.push_back(type);
     if (likely.empty()) return std::nullopt;
     return std::ranges::min(likely, {}, [&](const PossibleType& type) {
         return std::pair{type.misfits, !names_sheet(place, type.target)};
     });
+}
+
+std::optional<PossibleType> References::find_doubtful(ColumnPlace place,
+                                                      std::span<const PossibleType> types) const {
+    for (const auto& type : types)
+        if (weigh(place, type) == Evidence::doubtful && fits(place, type)) return type;
+    return std::nullopt;
 }
 
 /// A second workbook was kept apart from the register, so it can have a few mistakes.  As a text,
@@ -100,26 +107,43 @@ bool References::fits(ColumnPlace place, const PossibleType& type) const {
 
 bool References::names_sheet(ColumnPlace place, std::size_t sheet) const {
     const auto& header = survey_of(place).header;
+    // A block beside a main table can have its name from this very header.
+    if (sheet != place.sheet && !surveys_[sheet].title.empty() &&
+        are_siblings(surveys_[place.sheet], surveys_[sheet]))
+        return false;
     return names_table(header, sheets_[sheet].label) ||
            names_table(header, sheets_[sheet].singular);
 }
 
-/// Small numbers are among the keys of another table by chance, so the header must agree.
-bool References::seems_to_refer(ColumnPlace place, const PossibleType& type) const {
+/// Many tables count from 1, so small numbers are among their keys by chance.  An equal header does
+/// not change that.  One that names the other table does.
+References::Evidence References::weigh(ColumnPlace place, const PossibleType& type) const {
+    constexpr std::size_t kTellingDigitsMin = 4;
+    if (type.kind != Kind::ref || type.has_list_table) return Evidence::none;
     const auto& column = survey_of(place);
     const auto subject = find_header_subject(column.header);
-    const bool has_numbers = column.fits(Kind::decimal);
+    const bool has_numbers = column.count(Kind::decimal) * 2 > column.filled;
     // The numbers under `Member no.` mean that column of the target, even if it is not the key.
     const auto is_rival = [&](const ProposedColumn& other) {
         return !other.member.is_key && has_id_word(other.member.name) &&
                find_header_subject(other.member.name) == subject;
     };
-    if (has_numbers && std::ranges::any_of(sheets_[type.target].columns, is_rival)) return false;
+    if (has_numbers && std::ranges::any_of(sheets_[type.target].columns, is_rival))
+        return Evidence::none;
+    const bool is_sibling = are_siblings(surveys_[place.sheet], surveys_[type.target]);
+    const bool names_target = names_sheet(place, type.target);
     if (is_target(place))
-        return names_sheet(place, type.target) && !names_sheet(place, place.sheet);
+        return names_target && !names_sheet(place, place.sheet) ? Evidence::clear : Evidence::none;
+    if (names_target && !names_sheet(place, place.sheet)) return Evidence::clear;
+    if (is_sibling) return Evidence::none;
+    if (names_target || !has_numbers) return Evidence::clear;
     const auto& header = survey_of(type).header;
-    return names_sheet(place, type.target) || !has_numbers || column.header == header ||
-           (!subject.empty() && subject == find_header_subject(header));
+    if (subject.empty())
+        return column.header == header && sheets_[place.sheet].missed_key != place.column
+                   ? Evidence::doubtful
+                   : Evidence::none;
+    if (subject != find_header_subject(header)) return Evidence::none;
+    return column.shortest < kTellingDigitsMin ? Evidence::doubtful : Evidence::clear;
 }
 
 /// Sheets for several years have the same keys too, so the header must point to the target.

@@ -2,6 +2,7 @@
 // Finds the columns whose cells mean the rows of another table, by their keys or by their names.
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <vector>
@@ -34,6 +35,9 @@ class References {
     /// Returns the reference among `types` that the column is likeliest to mean.
     [[nodiscard]] std::optional<PossibleType> find_likely(
         ColumnPlace place, std::span<const PossibleType> types) const;
+    /// Returns a reference among `types` that fits, but has too little evidence.
+    [[nodiscard]] std::optional<PossibleType> find_doubtful(
+        ColumnPlace place, std::span<const PossibleType> types) const;
     /// Whether so few cells do not fit that the reference is proposed.
     [[nodiscard]] bool fits(ColumnPlace place, const PossibleType& type) const;
     /// Whether the column refers to another table although it could identify its own rows.
@@ -45,6 +49,7 @@ class References {
     void add_to_order(std::size_t sheet, std::vector<std::size_t>& order) const;
 
   private:
+    enum class Evidence : std::uint8_t { none, doubtful, clear };
     struct Target {
         std::size_t column;
         std::vector<std::size_t> hashes;  // sorted, and without names that several rows have
@@ -56,7 +61,7 @@ class References {
     [[nodiscard]] PossibleType refer(ColumnPlace place, std::size_t sheet,
                                      const Target& target) const;
     [[nodiscard]] bool names_sheet(ColumnPlace place, std::size_t sheet) const;
-    [[nodiscard]] bool seems_to_refer(ColumnPlace place, const PossibleType& type) const;
+    [[nodiscard]] Evidence weigh(ColumnPlace place, const PossibleType& type) const;
     [[nodiscard]] bool depends_on(std::size_t sheet, std::size_t other) const;
 
     std::span<const SheetSurvey> surveys_;

@@ -53,19 +53,6 @@ bool has_id_cells(const ColumnSurvey& column) {
            (column.unit.empty() || column.lettered_codes == column.filled) && !has_contacts(column);
 }
 
-/// Whether another sheet uses the values under the same name, and repeats some.
-bool is_referred_to(const ColumnSurvey& column, std::span<const SheetSurvey> all) {
-    const auto subject = find_header_subject(column.header);
-    const auto hashes = select_hashes(column, false);
-    const auto refers = [&](const ColumnSurvey& other) {
-        return find_header_subject(other.header) == subject &&
-               count_references(other, hashes) == other.filled &&
-               !select_hashes(other, true).empty();
-    };
-    return std::ranges::any_of(
-        all, [&](const SheetSurvey& sheet) { return std::ranges::any_of(sheet.columns, refers); });
-}
-
 /// Whether each row describes the thing that `id` names, and not something that has happened to it.
 bool describes_subject(const SheetSurvey& sheet, const std::string& label, const ColumnSurvey& id) {
     if (mentions_any(id.header, kDocumentWords)) return true;
@@ -81,7 +68,33 @@ bool describes_subject(const SheetSurvey& sheet, const std::string& label, const
     return has_name || std::ranges::none_of(sheet.columns, has_dates);
 }
 
+/// Later columns of plain numbers are quantities, which count up only by chance.
+std::optional<std::size_t> find_series_column(const SheetSurvey& sheet,
+                                              const SheetChoices& choices) {
+    bool is_first = true;
+    for (std::size_t index = 0; index < sheet.columns.size(); ++index) {
+        const auto& column = sheet.columns[index];
+        if (column.series && column.filled > 1 && (is_first || !column.series->empty()) &&
+            has_id_cells(column) && tells_rows_apart(sheet, choices, index))
+            return index;
+        is_first = is_first && column.filled == 0;
+    }
+    return std::nullopt;
+}
+
 }  // namespace
+
+bool is_referred_to(const ColumnSurvey& column, std::span<const SheetSurvey> all) {
+    const auto subject = find_header_subject(column.header);
+    const auto hashes = select_hashes(column, false);
+    const auto refers = [&](const ColumnSurvey& other) {
+        return find_header_subject(other.header) == subject &&
+               count_references(other, hashes) == other.filled &&
+               !select_hashes(other, true).empty();
+    };
+    return std::ranges::any_of(
+        all, [&](const SheetSurvey& sheet) { return std::ranges::any_of(sheet.columns, refers); });
+}
 
 std::optional<std::size_t> find_row_id(const SheetSurvey& sheet, const std::string& label,
                                        const SheetChoices& choices,
@@ -110,6 +123,16 @@ std::optional<std::size_t> find_row_id(const SheetSurvey& sheet, const std::stri
             likely = index;
     }
     return likely;
+}
+
+RowId choose_row_id(const SheetSurvey& sheet, const std::string& label, const SheetChoices& choices,
+                    std::span<const SheetSurvey> all, bool by_values) {
+    const auto named = find_row_id(sheet, label, choices, all);
+    if (named && (by_values ? sheet.columns[*named].series.has_value()
+                            : !sheet.columns[*named].has_sparse_numbers))
+        return {named};
+    const auto series = by_values ? find_series_column(sheet, choices) : std::nullopt;
+    return {series, series ? std::nullopt : named};
 }
 
 }  // namespace design

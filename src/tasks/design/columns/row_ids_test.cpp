@@ -11,6 +11,12 @@ namespace design {
 
 namespace {
 
+using testing::AllOf;
+using testing::ContainsRegex;
+using testing::EndsWith;
+using testing::HasSubstr;
+using testing::Not;
+
 Proposal propose_titled(const std::string& title, const std::string& file,
                         bool has_protocol_3 = true) {
     const Choices choices{
@@ -64,6 +70,57 @@ TEST(RowIds, are_not_needed_for_a_reference_by_name) {
                        {"Members", {{"Name", "Team"}, {"Ann Lee", "A"}, {"Bo Berg", "A"}}}});
     for (const char* line : {"name?: private string", "member?: ref members", "who?: ref members"})
         EXPECT_THAT(propose_titled("Club", file).source, testing::HasSubstr(line));
+}
+
+/// Returns the source, and then the codes of the questions.
+std::string propose_keys(const std::string& file, bool by_values, const SheetChoices& chosen = {}) {
+    const Choices choices{.title = "Members",
+                          .other_sheets = chosen,
+                          .has_protocol_3 = true,
+                          .finds_keys_by_values = by_values};
+    const auto proposal = propose(survey_file(file, choices, [] {}), choices);
+    auto text = proposal.source;
+    for (const auto& sheet : proposal.sheets)
+        for (const auto& question : sheet.questions) text += '?' + question.remark.code;
+    return text;
+}
+
+TEST(RowIds, are_no_long_and_sparse_numbers_unless_the_user_agrees) {
+    for (const std::string cells :
+         {"Personnummer,Name\n010100-0011,Ann\n150300-0027,Bo\n280700-0035,Cy\n",
+          "AHV-Nr.,Name\n756.0000.1111.01,Ann\n756.0000.9999.02,Bo\n",
+          "WhatsApp No,Name\n5550001234,Ann\n5550098765,Bo\n",
+          "Aadhaar No,Name\n000011112222,Ann\n"})
+        for (const bool by_values : {false, true}) {
+            EXPECT_THAT(propose_keys(cells, by_values),
+                        AllOf(HasSubstr("key no: number"), EndsWith("?personal_key")))
+                << cells;
+            EXPECT_THAT(propose_keys(cells, by_values, {.columns = {{0, {.is_key = true}}}}),
+                        AllOf(ContainsRegex("key [a-z_]+: string"), Not(HasSubstr("?personal"))));
+        }
+    EXPECT_THAT(propose_keys("ID,Name\nM-2026-0017,Ann\nM-2026-0340,Bo\n", false),
+                HasSubstr("key id: string"));
+}
+
+TEST(RowIds, are_a_dense_series_if_the_values_decide) {
+    const std::string dues =
+        "Day,Krav\n2027-03-01,RB-2041\n2027-03-01,RB-2042\n2027-03-02,RB-2044\n";
+    EXPECT_THAT(propose_keys(dues, true), HasSubstr(R"(key krav: number "RB-{0}";)"));
+    EXPECT_THAT(propose_keys(dues, false), HasSubstr("krav?: private string"));
+    EXPECT_THAT(propose_keys("Löpnr,Name\n7,Ann\n8,Bo\n", true), HasSubstr("key lopnr: number "));
+    EXPECT_THAT(propose_keys("Nr,Name\n2026/40,Ann\n2026/41,Bo\n2027/1,Cy\n", true),
+                HasSubstr(R"(key nr: number "{year}/{0}";)"));
+    EXPECT_THAT(propose_keys("Name,Boats\nAnn Lee,3\nBo Berg,4\n", true),
+                AllOf(HasSubstr("boats?: private int"), Not(HasSubstr("_key"))));
+    EXPECT_THAT(propose_keys("ID,Name\nK17,Ann\nK940,Bo\n", true),
+                AllOf(HasSubstr("id?: private string"), EndsWith("?possible_key")));
+}
+
+TEST(RowIds, need_an_answer_if_other_sheets_could_refer_to_them) {
+    const auto file =
+        make_workbook({{"Members", {{"Member no", "Name"}, {"=17", "Ann"}, {"=940", "Bo"}}},
+                       {"Dues", {{"Member no", "Fee"}, {"=17", "=5"}, {"=17", "=6"}}}});
+    EXPECT_EQ(propose_keys(file, true), "?possible_key");
 }
 
 TEST(RowIds, leave_a_doubt_where_no_running_number_is_possible) {

@@ -43,6 +43,8 @@ std::vector<PossibleType> TypeChooser::list(const std::vector<std::size_t>& key)
     };
     offer_kind(Kind::string);
     if (!sheet_.list_of.empty()) return types;
+    if (is_key && key.size() == 1 && column_.series && choices_.has_protocol_3)
+        types.push_back({Kind::number});
     for (const auto kind : {Kind::text, Kind::integer, Kind::decimal, Kind::date, Kind::boolean})
         if (!is_key || kind == Kind::date || (kind == Kind::integer && key.size() > 1))
             offer_kind(kind);
@@ -80,6 +82,8 @@ PossibleType TypeChooser::choose(std::vector<PossibleType> types) const {
         likely && may_be_public && references_.fits(place_, *likely))
         return *likely;
     for (const auto& type : types)
+        if (type.kind == Kind::number && choices_.finds_keys_by_values) return type;
+    for (const auto& type : types)
         if (type.kind == Kind::time && column_.fits(Kind::time) &&
             !column_.doubts.contains(Kind::time))
             return type;
@@ -104,12 +108,20 @@ std::optional<PossibleType> TypeChooser::find_missed(const ProposedColumn& propo
     return std::nullopt;
 }
 
+std::optional<PossibleType> TypeChooser::find_doubtful_reference(
+    const ProposedColumn& proposed) const {
+    if (!chosen_.type.empty() || chosen_.is_public == false || proposed.type.kind == Kind::ref)
+        return std::nullopt;
+    return references_.find_doubtful(place_, proposed.types);
+}
+
 std::optional<tables::RowNote> TypeChooser::find_doubt(const Member& member) const {
     auto kind = guess_value_kind(column_, column_.filled);
     if (column_.doubts.contains(Kind::time) &&
         column_.doubts.at(Kind::time).first == tables::Doubt::range)
         kind = Kind::time;
-    if (member.kind == Kind::ref || member.kind == Kind::time || !chosen_.type.empty())
+    if (member.kind == Kind::ref || member.kind == Kind::time || member.kind == Kind::number ||
+        !chosen_.type.empty())
         kind = member.kind;
     if (!kind || !column_.doubts.contains(*kind)) return std::nullopt;
     const auto [doubt, row] = column_.doubts.at(*kind);

@@ -20,6 +20,9 @@ class TypeChooser {
     [[nodiscard]] PossibleType choose(std::vector<PossibleType> types) const;
     /// Returns the type that the column would have got, if a few cells had not made it a text.
     [[nodiscard]] std::optional<PossibleType> find_missed(const ProposedColumn& proposed) const;
+    /// Returns a reference about which the user must be asked.
+    [[nodiscard]] std::optional<PossibleType> find_doubtful_reference(
+        const ProposedColumn& proposed) const;
     /// Says why a column has not got the type that its cells fit, or what its chosen type loses.
     [[nodiscard]] std::optional<tables::RowNote> find_doubt(const Member& member) const;
 

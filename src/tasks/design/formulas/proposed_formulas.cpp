@@ -14,6 +14,7 @@
 #include <utility>
 #include <vector>
 
+#include "design/columns/labels.hpp"
 #include "design/formula.hpp"
 #include "design/formula_results.hpp"
 #include "design/formulas/cell_formulas.hpp"
@@ -189,7 +190,7 @@ class FormulaProposer {
                     return type.kind == Kind::decimal || type.kind == Kind::date;
                 });
             if (column.is_left_out || (column.type.kind == Kind::string && could_be_typed))
-                labels.push_back(column.member.label);
+                labels.push_back(name_column(column.member, input.column));
         }
         if (labels.empty()) return describe_hard_formula();
         const auto inputs = fmt::format("{}", fmt::join(labels, ", "));

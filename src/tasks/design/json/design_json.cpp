@@ -121,6 +121,7 @@ Json describe_proposed_sheet(const SheetSurvey& survey, const ProposedSheet& she
                       {"rows", to_json_count(survey.rows)}});
     describe_block(survey, described);
     if (!survey.list_of.empty()) described.set("list_of", survey.list_of);
+    if (survey.is_joined) described.set("joined", true);
     if (survey.why_left_out)
         described.set("why_left_out", tables::describe_remark(*survey.why_left_out));
     if (faults.count == 0) return described;
@@ -146,10 +147,11 @@ std::set<int> parse_row_numbers(std::span<const Json> list) {
 Choices parse_choices(const Json& json, bool has_protocol_3) {
     const OptionalMembers all{json,
                               {"add_to", "drop_downs", "encoding", "erase_role", "history",
-                               "history_years", "number_label", "reasons", "role", "sheets", "sign",
-                               "time_zone", "title", "utc_offset"}};
+                               "history_years", "keys_by_values", "number_label", "reasons", "role",
+                               "sheets", "sign", "time_zone", "title", "utc_offset"}};
     Choices choices{.title = all.text("title"), .encoding = all.text("encoding")};
     choices.has_protocol_3 = has_protocol_3;
+    choices.finds_keys_by_values = all.flag("keys_by_values") == true;
     choices.takes_drop_downs = all.flag("drop_downs") == true;
     if (!make_label(all.text("number_label")).empty())
         choices.number_label = all.text("number_label");
@@ -171,7 +173,7 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
     }
     for (const Json& item : all.list("sheets")) {
         const OptionalMembers sheet{item,
-                                    {"columns", "date_order", "decimal_mark", "header_row",
+                                    {"columns", "date_order", "decimal_mark", "header_row", "join",
                                      "keep_rows", "label", "left_out", "name", "no_header",
                                      "number", "omit_rows", "range", "role"}};
         auto& chosen = choices.sheets[sheet.text("name")];
@@ -179,6 +181,7 @@ Choices parse_choices(const Json& json, bool has_protocol_3) {
                   static_cast<int>(sheet.number("header_row", kSheetRowNumberMax)),
                   sheet.text("date_order"), sheet.text("decimal_mark")};
         chosen.has_number = sheet.flag("number");
+        chosen.joins_siblings = sheet.flag("join") == true;
         chosen.role = sheet.text("role");
         chosen.range = sheet.text("range");
         chosen.lacks_header = sheet.flag("no_header") == true;

@@ -119,8 +119,13 @@ Extension extend_part(const RegisteredPart& part, const std::vector<SheetSurvey>
     for (const auto index : proposal.order) {
         auto& sheet = proposal.sheets[index];
         sheet.is_owned = model.is_owned;
-        for (auto& column : sheet.columns)
-            if (sheet.is_owned) column.member.readers = "(owner)";
+        for (auto& column : sheet.columns) {
+            if (!sheet.is_owned) continue;
+            column.member.readers = "(owner)";
+            // A running number would get the prefix of its organisation, which other sheets lack.
+            if (column.member.kind == Kind::number)
+                column.member.kind = column.type.kind = Kind::string;
+        }
         source += '\n' + write_collection(sheet, extension.choices) + '\n';
     }
     proposal.source = lang::with_version(source, extension.version);
