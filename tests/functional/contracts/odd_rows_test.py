@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`contract new --from` asks about odd rows, and the commands that it prints import exactly its records."""
+"""`contract new --from` asks about odd rows, sheets and keys, and its commands import exactly its records."""
 import os
 import pathlib
 import pty
@@ -7,6 +7,7 @@ import shlex
 import subprocess
 
 from harness import ENV, JOTCHAIN, Node, jotchain
+from workbook_files import write_xlsx
 
 DUES = """Member,Team,Paid,,Holiday,Closed on
 All teams,,175,,New Year,2027-01-01
@@ -29,6 +30,16 @@ def follow(node, printed):
         node.cli(*("founder" if word == "WALLET" else word for word in command),
                  *(["--yes"] if command[0] == "import" else []))
     return [command for command in commands if command[0] == "import"]
+
+
+def answer_at_terminal(file, answers):
+    keyboard, device = pty.openpty()
+    os.write(keyboard, answers)
+    result = subprocess.run([JOTCHAIN, "contract", "new", "--from", file], env=ENV, stdin=device,
+                            capture_output=True, text=True, timeout=120, check=True)
+    os.close(keyboard)
+    os.close(device)
+    return result
 
 
 def test_the_printed_commands_import_only_the_records():
@@ -64,12 +75,42 @@ def test_a_wrong_option_is_named():
 
 def test_a_user_at_a_terminal_decides():
     pathlib.Path("cash.csv").write_text(CASH + "Checked by Ute,,\n")
-    keyboard, device = pty.openpty()
-    os.write(keyboard, b"n\ny\ny\n")
-    result = subprocess.run([JOTCHAIN, "contract", "new", "--from", "cash.csv"], env=ENV, stdin=device,
-                            capture_output=True, text=True, timeout=120, check=True)
-    os.close(keyboard)
-    os.close(device)
+    result = answer_at_terminal("cash.csv", b"n\ny\ny\n")
     assert "Does it name the columns?" in result.stderr
     assert "Row 4: Checked by Ute" in result.stderr
     assert "4 rows of A1:C4" in result.stdout
+
+
+def write_choir():
+    singers = ["Nr", "Singer", "Dues"]
+    write_xlsx("choir.xlsx", {
+        "Altos": [singers, [1, "Uma Kest", 20], [2, "Vic Tarn", 25]],
+        "Tenors": [singers, [1, "Ben Aro", 25], [1, "Cal Dune", 30]],
+        "Carers": [["CPR no", "Name"], ["010100-0011", "Eli Fay"], ["150300-0027", "Fen Gore"]],
+        "Demands": [["Krav", "Carer", "Fee"], ["RB-2041", "Nobody", 5], ["RB-2042", "150300-0027", 7],
+                    ["RB-2043", "010100-0011", 9]]})
+
+
+def test_a_script_joins_sheets_and_continues_a_series():
+    write_choir()
+    command = ("contract", "new", "--from", "choir.xlsx", "--yes")
+    assert "no sheet whose columns another one has" in jotchain(*command, "--join", "Carers", code=2)
+    printed = jotchain(*command, "--join", "Tenors", "--key", "auto")
+    assert "does not fit the type ref:carers." in printed
+    assert "pass --key carers.cpr_no." in printed
+    node = Node("choir").create_network(key="founder").start("--alone")
+    follow(node, printed)
+    assert node.cli("export", "altos_tenors", "--columns", "sheet,singer").splitlines()[2:4] == [
+        "Altos,Vic Tarn", "Tenors,Ben Aro"]
+    node.cli("submit", "create_demand", "fee=3", "--final")
+    assert node.cli("export", "demands", "--columns", "krav,fee").endswith("RB-2044,3")
+
+
+def test_a_user_at_a_terminal_decides_on_siblings_and_keys():
+    write_choir()
+    printed = answer_at_terminal("choir.xlsx", b"y\ny\ny\n")
+    assert "Join them into one table" in printed.stderr
+    assert "They may identify people." in printed.stderr
+    source = pathlib.Path("choir.jot").read_text()
+    for line in ("collection altos_tenors", "key cpr_no: string", 'key krav: number "RB-{0}"'):
+        assert line in source

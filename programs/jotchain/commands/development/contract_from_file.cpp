@@ -21,6 +21,8 @@
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/commands/development/import_command.hpp"
+#include "programs/jotchain/commands/development/proposal_questions.hpp"
+#include "programs/jotchain/commands/development/proposal_report.hpp"
 #include "programs/jotchain/commands/records/import_report.hpp"
 #include "tables/registers/local_times.hpp"
 
@@ -29,57 +31,6 @@ namespace programs {
 using namespace client;
 
 namespace {
-
-std::string name_misfits(const design::PossibleType& type) {
-    return type.misfits == 1
-               ? fmt::format("the cell in row {} does", type.row)
-               : fmt::format("{} cells, the first in row {}, do", type.misfits, type.row);
-}
-
-std::string name_text_limit(design::Kind kind) {
-    if (kind == design::Kind::string)
-        return fmt::format(" A string is a line of at most {} characters.",
-                           design::kLineCharactersMax);
-    if (kind == design::Kind::text)
-        return fmt::format(" A text has at most {} characters.", design::kTextCharactersMax);
-    return {};
-}
-
-/// Returns the declaration, and a line about the cells that are at fault.
-std::string write_proposed_column(const design::ProposedColumn& column) {
-    auto text = fmt::format("  {:<8}{}", column.member.is_private ? "" : "PUBLIC",
-                            design::write_member(column.member));
-    if (const auto& missed = column.missed_type)
-        text += fmt::format("\n            It is a text, because {} not fit the type {}.",
-                            name_misfits(*missed), missed->name());
-    if (column.type.misfits > 0)
-        text += fmt::format("\n            But {} not fit.{}", name_misfits(column.type),
-                            name_text_limit(column.type.kind));
-    if (const auto& doubt = column.doubt) {
-        const bool is_text =
-            column.type.kind == design::Kind::string || column.type.kind == design::Kind::choice;
-        text +=
-            fmt::format("\n            {} in row {}, {}", is_text ? "It is a text, because" : "But",
-                        doubt->row, doubt->remark.message);
-    }
-    for (const auto& note : column.notes) text += "\n            " + note.remark.message;
-    if (column.formula) text += "\n            " + column.formula->message;
-    return text;
-}
-
-/// Returns a sentence about the first row without a key of its own, or nothing.
-std::string write_key_fault(const design::ProposedSheet& sheet) {
-    const auto& [count, row, same_as] = sheet.key_faults;
-    if (count == 0) return {};
-    const auto fault = same_as > 0 ? fmt::format("row {} repeats row {}", row, same_as)
-                                   : fmt::format("row {} has no valid value", row);
-    if (const auto column = sheet.missed_key) {
-        const auto& name = sheet.columns[*column].member.name;
-        return fmt::format(" The column {} is not the key, because {}.",
-                           name.empty() ? fmt::format("#{}", *column + 1) : name, fault);
-    }
-    return fmt::format(" Rows without a key of their own: {}. In the key, {}.", count, fault);
-}
 
 design::AuditChoices choose_audit(const ProposalOptions& options) {
     auto audit = options.audit;
@@ -119,6 +70,7 @@ class ProposalCommand {
         choices_.encoding = options.encoding;
         // A script that answers the question has not seen the lists that it would publish.
         choices_.takes_drop_downs = options.takes_drop_downs || is_at_terminal();
+        choices_.finds_keys_by_values = is_at_terminal();
         const int generation = choose_generation(options);
         choices_.has_protocol_3 = generation >= 3;
         choices_.has_protocol_4 = generation >= 5;
@@ -130,6 +82,8 @@ class ProposalCommand {
                                  .decimal_mark = options.decimal_mark};
         for (const auto& sheet : options.sheets)
             design::choose_block(choices_, sheet).is_left_out = false;
+        for (const auto& sheet : options.records.joined)
+            design::choose_block(choices_, sheet).joins_siblings = true;
         if (!options.sheets.empty()) choices_.other_sheets.is_left_out = true;
         apply_record_options(options.records, choices_);
     }
@@ -137,7 +91,8 @@ class ProposalCommand {
     void run() {
         survey_sheets();
         check_record_options(options_.records, choices_, surveys_);
-        for (const auto ask : {ask_about_headers, ask_about_odd_rows})
+        for (const auto ask : {ask_about_headers, ask_about_ranges, ask_about_headers,
+                               ask_about_odd_rows, ask_about_siblings})
             if (is_at_terminal() && ask(surveys_, choices_)) survey_sheets();
         if (!options_.add_to.empty()) {
             const auto asked = options_.common.node();
@@ -152,20 +107,15 @@ class ProposalCommand {
         propose();
         apply_column_options();
         check_column_options();
-        for (const auto& survey : surveys_)
-            if (survey.is_left_out)
-                print((design::names_other_block(survey.name) ? "The area " : "The sheet ") +
-                      survey.name + " is left out." +
-                      (survey.why_left_out ? ' ' + survey.why_left_out->message +
-                                                 " To use it nevertheless, pass --sheet for it and "
-                                                 "for each other table."
-                                           : ""));
+        answer_column_questions();
+        for (std::size_t index = 0; index < surveys_.size(); ++index)
+            if (surveys_[index].is_left_out) print_table(index);
         require_complete_sheets();
         const auto contracts = partition();
         std::vector<std::string> paths;
         paths.reserve(contracts.size());
         for (const auto& one : contracts) paths.push_back(choose_path(one.name));
-        for (const auto sheet : proposal_.order) print_sheet(sheet);
+        for (const auto sheet : proposal_.order) print_table(sheet);
         confirm(join(paths));
         for (std::size_t part = 0; part < paths.size(); ++part)
             write_text(paths[part], contracts[part].source);
@@ -254,7 +204,13 @@ class ProposalCommand {
         for (const auto& given : options_.public_columns) choose(given).is_public = true;
         for (const auto& given : options_.private_columns) choose(given).is_public = false;
         for (const auto& given : options_.required_columns) choose(given).is_optional = false;
-        for (const auto& given : options_.keys) choose(given).is_key = true;
+        for (const auto& given : options_.keys) {
+            // A file can have a column with this name.
+            if (given == "auto" && find_columns(given).empty())
+                choices_.finds_keys_by_values = true;
+            else
+                choose(given).is_key = true;
+        }
         for (const auto& given : options_.omitted) choose(given).is_left_out = true;
         for (const auto& given : options_.numbered)
             choose_collection(given, "--number").has_number = true;
@@ -280,6 +236,12 @@ class ProposalCommand {
                     type = design::PossibleType{design::Kind::ref, 0, index}.name();
         }
         propose();
+    }
+
+    /// A key makes references possible, so the answers can bring further questions.
+    void answer_column_questions() {
+        while (is_at_terminal() && ask_about_columns(surveys_, proposal_, choices_)) propose();
+        if (options_.yes && decline_open_keys(surveys_, proposal_, choices_)) propose();
     }
 
     void check_column_options() const {
@@ -309,11 +271,7 @@ class ProposalCommand {
                                          design::kLabelCharactersMax)};
         std::vector<std::string> names;
         names.reserve(column.types.size());
-        for (const auto& type : column.types)
-            names.push_back(type.kind == design::Kind::ref && !type.has_list_table &&
-                                    type.registered.empty()
-                                ? "ref:" + proposal_.sheets[type.target].collection
-                                : type.name());
+        for (const auto& type : column.types) names.push_back(name_type(type, proposal_));
         throw UsageError{fmt::format(
             "The type of {} can be one of: {}.{}", member.name, join(names),
             chosen.type == "choice" && member.is_private && !choices_.takes_drop_downs
@@ -373,48 +331,8 @@ class ProposalCommand {
         return std::move(*contracts);
     }
 
-    void print_sheet(std::size_t index) const {
-        const auto& sheet = proposal_.sheets[index];
-        const auto& survey = surveys_[index];
-        auto rows = survey.import.range.empty()
-                        ? fmt::format("rows below row {}", survey.header_row)
-                        : "rows of " + survey.import.range;
-        if (!survey.list_of.empty()) rows = "values of the drop-down";
-        print(fmt::format("{}: {} {} become the collection {}.", sheet.label, survey.rows, rows,
-                          sheet.collection));
-        if (sheet.number) print(write_proposed_column({*sheet.number}));
-        for (const auto& column : sheet.columns)
-            if (!column.is_left_out) print(write_proposed_column(column));
-        if (sheet.key_faults.count > 0) print(' ' + write_key_fault(sheet));
-        for (const auto& question : sheet.questions) print("  " + question.remark.message);
-        for (const auto& [row, remark] : sheet.notes) {
-            const bool names_places =
-                remark.params.find("rows") != nullptr || remark.code == "outside_table";
-            print((names_places ? "  " : fmt::format("  row {}: ", row)) + remark.message);
-            if (remark.code == "odd_rows") print_odd_rows(survey, name_for_options(index));
-        }
-    }
-
-    /// Returns false if no column has choices.
-    [[nodiscard]] bool print_choices() const {
-        std::vector<std::string> lines;
-        bool has_left_lists = false;
-        for (const auto& sheet : proposal_.sheets) {
-            for (const auto& column : sheet.columns)
-                if (column.member.kind == design::Kind::choice && !column.is_left_out)
-                    lines.push_back(fmt::format("  {}.{}: {}", sheet.collection, column.member.name,
-                                                join(column.member.choices)));
-            for (const auto& note : sheet.notes)
-                if (note.remark.code == "left_drop_downs") has_left_lists = true;
-        }
-        if (has_left_lists && !choices_.takes_drop_downs)
-            print("To take the drop-downs of private columns, pass --drop-downs. Their lists "
-                  "become public.");
-        if (lines.empty()) return false;
-        print("These lists of choices become public permanently. For a list of people, pass --type "
-              "COLUMN=table or COLUMN=string.\n" +
-              join(lines, "\n"));
-        return true;
+    void print_table(std::size_t index) const {
+        print_sheet(surveys_[index], proposal_, index, name_for_options(index));
     }
 
     void confirm(const std::string& path) const {
@@ -433,7 +351,7 @@ class ProposalCommand {
         if (!options_.protocol_version && !choices_.has_protocol_3)
             print("Running numbers, formulas and times of day need protocol version 3, which the "
                   "network does not have.");
-        const bool has_lists = print_choices();
+        const bool has_lists = print_choices(proposal_, choices_.takes_drop_downs);
         if (options_.yes) return;
         require_yes("Write " + path + " with these public columns" +
                         (has_lists ? " and lists?" : "?"),

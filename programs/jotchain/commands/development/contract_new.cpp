@@ -95,10 +95,13 @@ void add_contract_new(cli::CommandLine& line) {
     command.add_list("--private COLUMN", from.private_columns,
                      "column that must not become a key or a reference");
     command.add_list("--required COLUMN", from.required_columns, "column that must have a value");
-    command.add_list("--key COLUMN", from.keys, "column that is the key, or a part of it");
+    command.add_list(
+        "--key COLUMN", from.keys,
+        "column that is the key, or a part of it. With auto, only a dense series such as "
+        "INV-1001 to INV-1160 becomes a key, and new records continue it (default at a terminal).");
     command.add_list("--type COLUMN=TYPE", from.types,
                      "string, text, int, decimal, decimal(N), date, time, bool, choice, table, "
-                     "computed or ref:COLLECTION");
+                     "computed, ref:COLLECTION, or number for a key that is a series");
     command.add_flag("--drop-downs", from.takes_drop_downs,
                      "give private columns their choices, whose lists are public (default: only if "
                      "it asks at a terminal)");
@@ -139,8 +142,11 @@ void add_contract_new(cli::CommandLine& line) {
                      "odd rows that are records, such as 2,8-10");
     command.add_list("--omit-rows ROWS", from.records.omitted_rows,
                      "further rows that are no records");
+    command.add_list("--join SHEET", from.records.joined,
+                     "sheet that becomes one table with those that have the same columns");
     command.add_flag("--yes", from.yes,
-                     "accept the public columns, and leave out odd rows, without a question");
+                     "accept the public columns, leave out odd rows, and make no doubtful "
+                     "reference, without a question");
     add_common_options(command, from.common, {.node = true, .wallet = true, .json = false});
     command.set_action([&options] { create_contract(options); });
 }

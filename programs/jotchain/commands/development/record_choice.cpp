@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "client/client.hpp"
 #include "design/blocks/sheet_blocks.hpp"
 #include "programs/jotchain/cli/confirm.hpp"
 #include "programs/jotchain/cli/io.hpp"
@@ -54,6 +55,19 @@ std::string show_row(const design::SheetSurvey& survey, int row, std::vector<std
                        fmt::join(cells, " | "));
 }
 
+/// Returns whether a table has a question about this option.
+bool ask_each(const std::vector<design::SheetSurvey>& surveys, const char* option,
+              const std::function<void(const design::SheetSurvey&, const tables::Question&)>& ask) {
+    bool has_asked = false;
+    for (const auto& survey : surveys)
+        for (const auto& question : survey.questions) {
+            if (question.option != option) continue;
+            ask(survey, question);
+            has_asked = true;
+        }
+    return has_asked;
+}
+
 }  // namespace
 
 void apply_record_options(const RecordOptions& options, design::Choices& choices) {
@@ -74,15 +88,21 @@ void apply_record_options(const RecordOptions& options, design::Choices& choices
 void check_record_options(const RecordOptions& options, const design::Choices& choices,
                           const std::vector<design::SheetSurvey>& surveys) {
     const auto is_main = [](const design::SheetSurvey& one) {
-        return !one.is_left_out && one.name == one.sheet;
+        return (!one.is_left_out || one.is_joined_part) && one.name == one.sheet;
     };
     const bool needs_name = std::ranges::count_if(surveys, is_main) > 1;
+    for (const auto& name : options.joined)
+        if (const auto found = std::ranges::find(surveys, name, &design::SheetSurvey::name);
+            found == surveys.end() || !found->is_joined_part)
+            throw client::UsageError{fmt::format(
+                "{} is no sheet whose columns another one has too. Correct --join.", name)};
     check_named_tables("header-row", options.header_rows, false, surveys);
     check_named_tables("range", options.ranges, needs_name, surveys);
     check_named_tables("keep-rows", options.kept_rows, needs_name, surveys);
     check_named_tables("omit-rows", options.omitted_rows, needs_name, surveys);
     for (const auto& survey : surveys) {
-        if (survey.is_left_out || !(is_main(survey) || choices.sheets.contains(survey.name)))
+        if ((survey.is_left_out && !survey.is_joined_part) ||
+            !(is_main(survey) || choices.sheets.contains(survey.name)))
             continue;
         const auto& chosen = choices.of(survey.name);
         for (const int row : chosen.kept_rows)
@@ -101,19 +121,44 @@ void check_record_options(const RecordOptions& options, const design::Choices& c
 }
 
 bool ask_about_headers(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices) {
-    bool has_changed = false;
-    for (const auto& survey : surveys)
-        for (const auto& question : survey.questions) {
-            if (question.option != "header-row") continue;
-            const int row = tables::parse_header_row(question.choices[0].value);
-            print_error(show_row(survey, row, question.choices[0].examples));
-            auto& chosen = design::choose_block(choices, survey.name);
-            chosen.lacks_header = !ask_yes("The row looks like a record. Does it name the columns?",
-                                           "nothing was written");
-            chosen.header_row = chosen.lacks_header ? 0 : row;
-            has_changed = true;
-        }
-    return has_changed;
+    return ask_each(surveys, "header-row", [&](const auto& survey, const auto& question) {
+        const auto& [first, cells] = question.choices[0];
+        const auto& other = question.choices[1];
+        const int other_row = tables::parse_header_row(other.value);
+        print_error(show_row(survey, tables::parse_header_row(first), cells));
+        if (other_row != 0) print_error(show_row(survey, other_row, other.examples));
+        const bool is_first =
+            ask_yes(other_row == 0 ? "The row looks like a record. Does it name the columns?"
+                                   : fmt::format("Does row {} name the columns, and not row {}?",
+                                                 first, other_row),
+                    "nothing was written");
+        auto& chosen = design::choose_block(choices, survey.name);
+        chosen.header_row = is_first ? tables::parse_header_row(first) : other_row;
+        chosen.lacks_header = chosen.header_row == 0;
+    });
+}
+
+bool ask_about_ranges(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices) {
+    return ask_each(surveys, "range", [&](const auto& survey, const auto& question) {
+        const auto& joined = question.choices[1].value;
+        if (ask_yes(fmt::format("{}{} is read as a table of its own. Is all of {} one table?",
+                                survey.sheet.empty() ? "" : "In " + survey.sheet + ", ",
+                                question.choices[0].value, joined),
+                    "nothing was written"))
+            design::choose_block(choices, survey.name).range = joined;
+    });
+}
+
+bool ask_about_siblings(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices) {
+    return ask_each(surveys, "join", [&](const auto& survey, const auto& question) {
+        if (survey.is_joined_part) return;
+        design::choose_block(choices, survey.name).joins_siblings =
+            ask_yes(fmt::format("The sheets {} have the same columns. Join them into one table, "
+                                "with a column for the name of the sheet, and without formulas "
+                                "and drop-downs?",
+                                client::text_of(question.remark.params, "sheets")),
+                    "nothing was written");
+    });
 }
 
 bool ask_about_odd_rows(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices) {

@@ -8,8 +8,9 @@
 
 namespace programs {
 
-/// Each value can begin with `SHEET=`.
 struct RecordOptions {
+    std::vector<std::string> joined;  // names of sheets
+    // Each value of these options can begin with `SHEET=`.
     std::vector<std::string> header_rows;
     std::vector<std::string> ranges;
     std::vector<std::string> kept_rows;
@@ -22,8 +23,10 @@ void apply_record_options(const RecordOptions& options, design::Choices& choices
 void check_record_options(const RecordOptions& options, const design::Choices& choices,
                           const std::vector<design::SheetSurvey>& surveys);
 
-/// They ask at the terminal, and return true if they have changed the choices.
+/// They ask at the terminal, and return true if they may have changed the choices.
 bool ask_about_headers(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
+bool ask_about_ranges(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
+bool ask_about_siblings(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
 bool ask_about_odd_rows(const std::vector<design::SheetSurvey>& surveys, design::Choices& choices);
 
 /// Returns the questions with the values that their options take among several sheets.
