@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <expected>
+#include <iterator>
 #include <optional>
 #include <set>
 #include <string>
@@ -93,7 +94,8 @@ bool is_report(const sheets::Sheet& sheet) {
 ChosenSheet read_whole_sheet(std::string_view bytes, const ImportChoices& choices) try {
     if (auto list = read_list_sheet(bytes, choices.sheet, choices.header_row))
         return {std::move(*list)};
-    if (auto joined = read_joined_sheet(bytes, choices.sheet)) return {std::move(*joined)};
+    if (auto joined = read_joined_sheet(bytes, choices.sheet))
+        return {std::move(joined->sheet), {}, std::move(joined->notes)};
     auto read = sheets::read_sheet(bytes, {.encoding = choices.encoding, .sheet = choices.sheet});
     if (!read) refuse_unreadable(read.error());
     ChosenSheet chosen{std::move(*read)};
@@ -119,7 +121,7 @@ ChosenSheet choose_sheet(std::string_view bytes, const client::ArgumentFields& f
         }
         chosen.questions.push_back(std::move(question));
     }
-    chosen.notes = select_table(sheet, choices);
+    std::ranges::move(select_table(sheet, choices), std::back_inserter(chosen.notes));
     return chosen;
 }
 

@@ -3,8 +3,10 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <ranges>
 #include <utility>
 #include <vector>
@@ -50,56 +52,99 @@ std::vector<ImportChoices> parse_joined_name(const std::string& name) {
     return parts;
 }
 
-sheets::Sheet read_joined_part(std::string_view bytes, const ImportChoices& part) {
-    auto sheet = sheets::read_sheet(bytes, {.sheet = part.sheet});
-    if (!sheet) refuse_unreadable(sheet.error());
-    select_table(*sheet, part);
-    auto cells = kWholeSheet;
-    cells.first_row = static_cast<std::uint64_t>(part.header_row);
-    sheet->rows = copy_cells(Area{sheet->rows, cells}.grid());
-    if (sheet->rows.empty())
-        refuse_joined(part.sheet, "The header is below the range of its sheet.");
-    add_link_columns(*sheet, 0, [](const std::string&, std::size_t) { return true; });
-    return std::move(*sheet);
-}
+/// The header and the records of one sheet.
+class JoinedPart {
+  public:
+    JoinedPart(std::string_view bytes, const ImportChoices& part, std::vector<RowNote>& notes) {
+        auto read = sheets::read_sheet(bytes, {.sheet = part.sheet});
+        if (!read) refuse_unreadable(read.error());
+        sheet = std::move(*read);
+        for (auto& note : select_table(sheet, part)) {
+            note.remark.message = fmt::format("In {}: {}", sheet.name, note.remark.message);
+            notes.push_back(std::move(note));
+        }
+        auto cells = kWholeSheet;
+        cells.first_row = static_cast<std::uint64_t>(part.header_row);
+        sheet.rows = copy_cells(Area{sheet.rows, cells}.grid());
+        if (sheet.rows.empty())
+            refuse_joined(part.sheet, "The header is below the range of its sheet.");
+        const Area own{sheet.rows, kWholeSheet};
+        for (auto column = own.range.first_column; column <= own.range.last_column; ++column)
+            if (own.columns[column]) columns.push_back(column);
+        const auto width = list_column_names(sheet.rows[0]).size();
+        add_link_columns(sheet, 0, [](const std::string&, std::size_t) { return true; });
+        for (auto column = width; column < width + sheet.link_columns; ++column)
+            links[fold_header(column)] = column;
+    }
+
+    [[nodiscard]] std::vector<std::string> list_names() const {
+        std::vector<std::string> names;
+        names.reserve(columns.size());
+        for (const auto column : columns) names.push_back(fold_header(column));
+        return names;
+    }
+
+    sheets::Sheet sheet;
+    std::vector<std::size_t> columns;          // without the empty ones, and without `links`
+    std::map<std::string, std::size_t> links;  // the columns with addresses, by their names
+
+  private:
+    [[nodiscard]] std::string fold_header(std::size_t column) const {
+        return text::fold_name(sheet.rows[0][column].shown);
+    }
+};
 
 class SheetJoiner {
   public:
     explicit SheetJoiner(const std::string& name) { joined_.name = name; }
 
-    void add(const sheets::Sheet& part) {
-        const Area area{part.rows, kWholeSheet};
-        auto names = list_column_names(area.rows[0]);
-        names.resize(area.grid().end);
-        std::vector<std::size_t> columns;
-        std::vector<std::string> folded;
-        for (std::size_t column = 0; column < names.size(); ++column) {
-            if (!area.columns[column]) continue;
-            columns.push_back(column);
-            folded.push_back(text::fold_name(names[column]));
-        }
-        if (columns.size() == sheets::kColumnsMax || (rows_ > 0 && folded != names_))
+    void add(const JoinedPart& part) {
+        if (rows_ > 0 && part.list_names() != names_)
             refuse_joined(joined_.name, fmt::format("The sheet {} has other columns than the first "
                                                     "one. Correct its header, or --sheet.",
-                                                    part.name));
-        names_ = std::move(folded);
-        joined_.format = part.format;
-        if (rows_ == 0) add_row(kSheetHeader, area.rows[0], columns);
-        for (const auto row : area.grid().slice(1).rows) add_row(part.name, row, columns);
+                                                    part.sheet.name));
+        names_ = part.list_names();
+        joined_.format = part.sheet.format;
+        const auto& rows = part.sheet.rows;
+        auto columns = part.columns;
+        if (rows_ == 0) add_header(rows[0], columns);
+        // Only some sheets may have links in a column.
+        for (const auto& [name, column] : part.links) {
+            const auto known = links_.try_emplace(name, header_.size());
+            if (known.second) header_.emplace_back(rows[0][column].shown);
+            columns.resize(std::max(columns.size(), known.first->second), sheets::kColumnsMax);
+            columns[known.first->second - 1] = column;
+        }
+        if (header_.size() > sheets::kColumnsMax)
+            refuse_joined(joined_.name, "The sheets have too many columns to be joined.");
+        for (std::size_t index = 1; index < rows.size(); ++index) {
+            records_.add_cell(++rows_, 0, {part.sheet.name, part.sheet.name});
+            for (std::size_t next = 1; const auto column : columns)
+                records_.add_cell(rows_, next++, rows[index][column]);
+            records_.end_row(rows_, 0, rows[index].is_hidden());
+        }
     }
 
-    sheets::Sheet finish() && { return std::move(joined_); }
+    sheets::Sheet finish() && {
+        for (std::size_t column = 0; const auto& name : header_)
+            joined_.rows.add_cell(1, column++, {name, name});
+        joined_.rows.end_row(1, 0, false);
+        for (std::size_t index = 0; index < records_.size(); ++index)
+            copy_row(joined_.rows, {}, records_[index]);
+        return std::move(joined_);
+    }
 
   private:
-    void add_row(std::string_view sheet, sheets::Row row, const std::vector<std::size_t>& columns) {
-        joined_.rows.add_cell(++rows_, 0, {sheet, sheet});
-        for (std::size_t next = 1; const auto column : columns)
-            joined_.rows.add_cell(rows_, next++, row[column]);
-        joined_.rows.end_row(rows_, 0, row.is_hidden());
+    void add_header(sheets::Row row, const std::vector<std::size_t>& columns) {
+        for (const auto column : columns) header_.emplace_back(row[column].shown);
+        rows_ = 1;
     }
 
     sheets::Sheet joined_;
-    std::vector<std::string> names_;
+    sheets::Rows records_;
+    std::vector<std::string> header_{std::string{kSheetHeader}};
+    std::vector<std::string> names_;            // folded, and without those of `links_`
+    std::map<std::string, std::size_t> links_;  // their columns in the joined sheet
     int rows_ = 0;
 };
 
@@ -116,15 +161,15 @@ std::string name_joined_sheet(std::span<const ImportChoices> parts) {
     return fmt::format("{}", fmt::join(names, kJoinMark));
 }
 
-std::optional<sheets::Sheet> read_joined_sheet(std::string_view bytes,
-                                               const std::string& name) try {
+std::optional<JoinedSheet> read_joined_sheet(std::string_view bytes, const std::string& name) try {
     const auto parts = parse_joined_name(name);
     if (parts.size() < 2) return std::nullopt;
     if (parts.size() > kJoinedSheetsMax)
         refuse_joined(name, fmt::format("At most {} sheets can be joined.", kJoinedSheetsMax));
     SheetJoiner joiner{name};
-    for (const auto& part : parts) joiner.add(read_joined_part(bytes, part));
-    return std::move(joiner).finish();
+    std::vector<RowNote> notes;
+    for (const auto& part : parts) joiner.add(JoinedPart{bytes, part, notes});
+    return JoinedSheet{std::move(joiner).finish(), std::move(notes)};
 } catch (const sheets::Refusal& refusal) {
     refuse_unreadable(refusal);
 }

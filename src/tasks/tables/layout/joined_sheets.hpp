@@ -10,9 +10,11 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sheets/sheet.hpp"
 #include "tables/import_choices.hpp"
+#include "tables/remark.hpp"
 
 namespace tables {
 
@@ -21,9 +23,14 @@ inline constexpr std::string_view kJoinMark = "/+";
 /// Each part needs `sheet` and `range`, and can have `header_row` and `omitted_rows`.
 std::string name_joined_sheet(std::span<const ImportChoices> parts);
 
+struct JoinedSheet {
+    sheets::Sheet sheet;
+    std::vector<RowNote> notes;  // on the rows that its parts leave out
+};
+
 /// Row 1 has the names, and the records follow without a gap.  The first column has the name of
 /// their sheet.  Returns nothing if the name is that of no joined sheet.  Throws ImportError if a
 /// sheet is missing or has other columns.
-std::optional<sheets::Sheet> read_joined_sheet(std::string_view bytes, const std::string& name);
+std::optional<JoinedSheet> read_joined_sheet(std::string_view bytes, const std::string& name);
 
 }  // namespace tables

@@ -26,12 +26,6 @@ using base::Json;
                        Json::object({{"option", option}, {"value", std::string{value}}})}};
 }
 
-void copy_row(sheets::Rows& rows, const Grid& grid, sheets::Row row) {
-    for (auto column = grid.begin; column < std::min(grid.end, row.size()); ++column)
-        rows.add_cell(row.number(), column, row[column]);
-    rows.end_row(row.number(), row.size(), row.is_hidden());
-}
-
 /// Returns 0 unless the text is the number of a row.
 int parse_row_number(std::string_view text) {
     while (text.starts_with(' ')) text.remove_prefix(1);
@@ -126,6 +120,12 @@ Area::Area(const sheets::Rows& all, const sheets::CellRange& within) : range{wit
 
 void refuse_unreadable(const sheets::Refusal& refusal) {
     throw ImportError{{"unreadable", refusal.message, Json::object({{"reason", refusal.code}})}};
+}
+
+void copy_row(sheets::Rows& rows, const Grid& grid, sheets::Row row) {
+    for (auto column = grid.begin; column < std::min(grid.end, row.size()); ++column)
+        rows.add_cell(row.number(), column, row[column]);
+    rows.end_row(row.number(), row.size(), row.is_hidden());
 }
 
 sheets::Rows copy_cells(const Grid& grid) {

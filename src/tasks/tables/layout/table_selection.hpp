@@ -36,6 +36,8 @@ struct Area {
 
 /// The cells keep their addresses.
 sheets::Rows copy_cells(const Grid& grid);
+/// Appends the cells of the row that lie in the columns of the grid.
+void copy_row(sheets::Rows& rows, const Grid& grid, sheets::Row row);
 
 /// Reads `A1:D40` or `A:D`.  Throws ImportError.
 sheets::CellRange parse_range(const std::string& text);
