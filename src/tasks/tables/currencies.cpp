@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace tables {
 
@@ -51,13 +52,26 @@ std::string_view find_leading_currency(std::string_view text) {
 }  // namespace
 
 Amount split_amount(std::string_view text) {
-    const auto sign = text.substr(0, text.starts_with('-') ? 1 : 0);
-    const auto rest = text.substr(sign.size());
-    if (const auto currency = find_leading_currency(rest); !currency.empty())
-        return {std::string{sign}.append(trim_amount(rest.substr(currency.size()))), currency};
-    if (text.empty() || (text.back() >= '0' && text.back() <= '9')) return {std::string{text}, {}};
-    const auto currency = find_currency_if([text](auto name) { return text.ends_with(name); });
-    return {std::string{trim_amount(text.substr(0, text.size() - currency.size()))}, currency};
+    const bool is_enclosed = text.starts_with('(') && text.ends_with(')');
+    auto rest = is_enclosed ? text.substr(1, text.size() - 2) : text;
+    for (const std::string_view minus : {"-", "\u2212"})
+        if (!is_enclosed && text.starts_with(minus)) rest.remove_prefix(minus.size());
+    const bool is_negative = rest.size() < text.size();
+    auto currency = find_leading_currency(rest);
+    rest.remove_prefix(currency.size());
+    if (currency.empty() && !rest.empty() && (rest.back() < '0' || rest.back() > '9')) {
+        currency = find_currency_if([rest](auto name) { return rest.ends_with(name); });
+        rest.remove_suffix(currency.size());
+    }
+    if (currency.empty()) return {std::string{text}, {}};
+    std::string figure{is_negative ? "-" : ""};
+    figure += trim_amount(rest);
+    // `12,-` has no cents.
+    for (const std::string_view dash : {"--", "-", "–"})
+        for (const char mark : {',', '.'})
+            if (figure.ends_with(mark + std::string{dash}))
+                figure.replace(figure.size() - dash.size(), dash.size(), "00");
+    return {std::move(figure), currency};
 }
 
 std::string_view remove_currency(std::string_view text) {

@@ -11,7 +11,8 @@ struct Amount {
     std::string_view currency;  // empty if the text has none; `figure` is then the whole text
 };
 
-/// The currency can stand before or after the figure, and after its sign.
+/// The currency can stand before or after the figure, and after its sign.  Parentheses around
+/// both mean a negative amount.
 Amount split_amount(std::string_view text);
 /// Returns the text without a currency at its beginning.
 std::string_view remove_currency(std::string_view text);

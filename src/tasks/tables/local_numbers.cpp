@@ -233,7 +233,7 @@ std::optional<Doubt> NumberColumn::find_doubt(const sheets::Cell& cell,
                                               std::string_view written) const {
     const bool is_text = cell.type == sheets::CellType::text;
     const auto clean = is_text ? remove_own_currency(written) : std::string{written};
-    const bool has_currency = clean.size() < written.size();
+    const bool has_currency = clean != written;
     const auto unit = is_text ? "" : find_unit(clean);
     if (unit.contains('%') || is_percentage(cell))
         return counts_percent_ ? std::nullopt : std::optional{Doubt::percent};
