@@ -67,6 +67,7 @@ struct SheetSurvey {
     /// It is left out, because its records are in a joined sheet.  It keeps its notes, questions
     /// and odd rows.
     bool is_joined_part = false;
+    bool has_cells_below = false;
     bool is_joined = false;  // see tables/layout/joined_sheets.hpp
 
     /// Whether this column of the sheet is one of the block.

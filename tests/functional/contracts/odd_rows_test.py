@@ -94,13 +94,13 @@ def write_choir():
 def test_a_script_joins_sheets_and_continues_a_series():
     write_choir()
     command = ("contract", "new", "--from", "choir.xlsx", "--yes")
-    assert "no sheet whose columns another one has" in jotchain(*command, "--join", "Carers", code=2)
+    assert "no sheet Carers whose columns another one has" in jotchain(*command, "--join", "Carers", code=2)
     printed = jotchain(*command, "--join", "Tenors", "--key", "auto")
     assert "does not fit the type ref:carers." in printed
     assert "pass --key carers.cpr_no." in printed
     node = Node("choir").create_network(key="founder").start("--alone")
     follow(node, printed)
-    assert node.cli("export", "altos_tenors", "--columns", "sheet,singer").splitlines()[2:4] == [
+    assert node.cli("export", "choir", "--columns", "sheet,singer").splitlines()[2:4] == [
         "Altos,Vic Tarn", "Tenors,Ben Aro"]
     node.cli("submit", "create_demand", "fee=3", "--final")
     assert node.cli("export", "demands", "--columns", "krav,fee").endswith("RB-2044,3")
@@ -112,5 +112,5 @@ def test_a_user_at_a_terminal_decides_on_siblings_and_keys():
     assert "Join them into one table" in printed.stderr
     assert "They may identify people." in printed.stderr
     source = pathlib.Path("choir.jot").read_text()
-    for line in ("collection altos_tenors", "key cpr_no: string", 'key krav: number "RB-{0}"'):
+    for line in ("sheet?: private", "key cpr_no: string", 'key krav: number "RB-{0}"'):
         assert line in source

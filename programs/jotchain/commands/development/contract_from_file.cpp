@@ -286,8 +286,9 @@ class ProposalCommand {
                 require_complete(sheet);
             } catch (const UsageError& error) {
                 const auto& name = surveys_[sheet].name;
-                problems.push_back((surveys_.size() > 1 ? "Sheet " + name + ": " : "") +
-                                   error.what());
+                problems.push_back(
+                    (surveys_.size() > 1 && !name.empty() ? "Sheet " + name + ": " : "") +
+                    error.what());
             }
         }
         if (!problems.empty()) throw UsageError{join(problems, "\n")};
@@ -336,9 +337,9 @@ class ProposalCommand {
     }
 
     void confirm(const std::string& path) const {
-        print(
-            "The import publishes the PUBLIC columns permanently. Keys and references must be "
-            "public; --key and --private choose others. The names of all columns are public too.");
+        print("The import publishes the PUBLIC columns permanently. Keys and references must be "
+              "public; --key and --private choose others. The names of all tables and columns are "
+              "public too.");
         if (const auto& audit = (extension_ ? extension_->choices : choices_).audit;
             audit.keeps_history)
             print(fmt::format("Replaced and deleted private values stay {}until a wallet with the "

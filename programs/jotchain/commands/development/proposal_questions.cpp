@@ -29,7 +29,7 @@ void ask_for_key(const design::ProposedSheet& sheet, const tables::Question& que
 void ask_for_reference(const design::ProposedSheet& sheet, const tables::Question& question,
                        design::SheetChoices& chosen) {
     const auto& remark = question.remark;
-    const bool refers = ask_yes(fmt::format("Do the numbers under {} in {} mean the records of {}?",
+    const bool refers = ask_yes(fmt::format("Do the values under {} in {} mean the records of {}?",
                                             client::text_of(remark.params, "label"), sheet.label,
                                             client::text_of(remark.params, "table")),
                                 "nothing was written");

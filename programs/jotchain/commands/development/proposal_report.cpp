@@ -68,7 +68,8 @@ std::string explain_omission(const design::SheetSurvey& survey) {
                 survey.name + " is left out.";
     if (survey.why_left_out)
         text += ' ' + survey.why_left_out->message +
-                " To use it nevertheless, pass --sheet for it and for each other table.";
+                " To use it nevertheless, pass --sheet for it and for each other table." +
+                (survey.sheet.empty() ? " The main table of a CSV file is --sheet ''." : "");
     return text;
 }
 

@@ -95,7 +95,8 @@ void check_record_options(const RecordOptions& options, const design::Choices& c
         if (const auto found = std::ranges::find(surveys, name, &design::SheetSurvey::name);
             found == surveys.end() || !found->is_joined_part)
             throw client::UsageError{fmt::format(
-                "{} is no sheet whose columns another one has too. Correct --join.", name)};
+                "The file has no sheet {} whose columns another one has too. Correct --join.",
+                name)};
     check_named_tables("header-row", options.header_rows, false, surveys);
     check_named_tables("range", options.ranges, needs_name, surveys);
     check_named_tables("keep-rows", options.kept_rows, needs_name, surveys);

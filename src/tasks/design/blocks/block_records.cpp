@@ -191,6 +191,9 @@ void survey_records(const sheets::Sheet& sheet, const NamedBlock& named, bool is
              Json::object(
                  {{"option", "header-row"}, {"value", std::to_string(choices.header_row)}})}};
     survey.range = block.range;
+    auto below = block.range;
+    below.first_row = std::exchange(below.last_row, sheets::kRowNumberMax) + 1;
+    survey.has_cells_below = tables::Area{sheet.rows, below}.cells > 0;
     if (block.declared) survey.declared_name = block.declared->name;
     auto& import = survey.import;
     import.sheet = sheet.name;

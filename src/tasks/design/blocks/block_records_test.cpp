@@ -166,6 +166,10 @@ TEST(Readings, take_no_line_of_a_form_for_the_header) {
     EXPECT_EQ(propose_source(driver + trips), "");
     EXPECT_THAT(describe_blocks(driver + trips, {.header_row = 2}), ElementsAre("A2:C5 3-5"));
     EXPECT_THAT(propose_source(driver + trips, {.header_row = 2}), Not(HasSubstr("Roth")));
+    for (const std::string table : {"Pupil,Fee\nBo Berg,10\nCy Dahl,14\nAl Lee,11\n",
+                                    "Name,Town\nBo Berg,Ulm\nCy Dahl,Kiel\nAl Lee,Bonn\n"})
+        EXPECT_THAT(describe_blocks("Teacher,Ute Roth\nClass,5a\n" + table),
+                    ElementsAre(HasSubstr("rival_headers")));
 }
 
 TEST(Readings, keep_the_header_above_units_and_hints) {
@@ -194,6 +198,8 @@ TEST(Readings, leave_out_a_calculation_that_touches_the_table) {
                                        {"=7"}}}});
     EXPECT_THAT(describe_blocks(file), ElementsAre("A1:C7 2-4"));
     EXPECT_THAT(survey_file(file, {}, [] {})[0].notes[0].remark.message, HasSubstr("D3:E6"));
+    EXPECT_THAT(describe_blocks("Boat,Fee,,\nHeron,10,Total,60\nOtter,20,Average,20\nPike,30,,\n"),
+                ElementsAre("A1:B4 2-4"));
 }
 
 TEST(Readings, take_the_numbers_of_the_columns_for_neither_header_nor_record) {
@@ -202,6 +208,7 @@ TEST(Readings, take_the_numbers_of_the_columns_for_neither_header_nor_record) {
     EXPECT_THAT(describe_blocks(names + "1,2,3,4\n" + goods), ElementsAre("A1:D5 3-5"));
     EXPECT_THAT(describe_blocks("1,2,3,4\n" + names + goods), ElementsAre("A2:D5 3-5"));
     EXPECT_THAT(describe_blocks("Pos.,Good,Pieces,\n1,2,3,4\n" + goods), ElementsAre("A1:D5 3-5"));
+    EXPECT_THAT(describe_blocks(names + "A,B,C,D\n" + goods), ElementsAre("A1:D5 3-5"));
     EXPECT_THAT(describe_blocks("Name,1,2,3,4\nAnn Lee,5,6,2,1\nBo Berg,1,2,3,4\n"),
                 ElementsAre("A1:E3 2-3"));
 }

@@ -22,6 +22,10 @@ class DrawnSheet {
         std::vector<Line> lines(3 + below(below(3) == 0 ? 40 : 8));
         for (std::size_t index = 0; index < lines.size(); ++index)
             lines[index] = draw_record(index);
+        has_gap_ = lines.size() > 2 * kRecordsAboveGap && wants(4);
+        for (std::size_t at = 0; has_gap_ && at < columns_.size(); ++at)
+            if (columns_[at].content == Content::amount)
+                lines[kRecordsAboveGap][at] = pick({"", "to come"});
         if (wants(3)) add_above();
         has_header = !wants(12);
         if (has_header && wants(8)) add_form_lines();
@@ -57,6 +61,12 @@ class DrawnSheet {
 
     [[nodiscard]] std::size_t last_column() const { return margin_ + columns_.size() - 1; }
 
+    /// Gives the last record the first cell of the one before it.
+    void repeat_id() {
+        const auto row = static_cast<std::size_t>(records.back()) - 1;
+        table[row][margin_] = table[row - 1][margin_];
+    }
+
     Table table;
     std::vector<int> records;  // the numbers of their rows
     bool has_header = true;
@@ -64,7 +74,19 @@ class DrawnSheet {
 
   private:
     using Line = std::vector<std::string>;
-    enum class Content : std::uint8_t { code, count, day, person, team, remark, amount, doubled };
+    /// The record after the empty row has words for its amounts, as a header would.
+    static constexpr std::size_t kRecordsAboveGap = 4;
+    enum class Content : std::uint8_t {
+        code,
+        count,
+        day,
+        citizen,
+        person,
+        team,
+        remark,
+        amount,
+        doubled
+    };
     struct Column {
         Content content;
         std::string name;
@@ -91,7 +113,8 @@ class DrawnSheet {
 
     void draw_columns() {
         using enum Content;
-        const std::array<Column, 3> ids{{{code, "Card"}, {count, "No."}, {day, "Day"}}};
+        const std::array<Column, 4> ids{
+            {{code, "Card"}, {count, "No."}, {day, "Day"}, {citizen, "Citizen ID"}}};
         if (below(4) > 0) columns_.push_back(ids.at(below(ids.size())));
         columns_.push_back({person, "Member"});
         if (columns_.size() == 2 && below(4) == 0) std::swap(columns_[0], columns_[1]);
@@ -109,6 +132,10 @@ class DrawnSheet {
             case Content::day:
                 return is_csv_ ? fmt::format("2027-03-{:02}", 1 + (index / 2))
                                : fmt::format("={} day", 46'000 + (index / 2));
+            case Content::citizen: {
+                const auto born = below(900'000);
+                return fmt::format("{}-{:04}", 100'000 + born, below(10'000));
+            }
             case Content::person: {
                 const auto first = pick({"Ann", "Bo", "Ömer", "Ida", "Max", "Lea", "Jean-Luc"});
                 return first + ' ' +
@@ -116,7 +143,7 @@ class DrawnSheet {
             }
             case Content::team: return pick({"Rowing", "Sailing", "Chess"});
             case Content::remark: return pick({"", "", "", "", "paid late", "ask again (May)"});
-            case Content::amount: return write_number(11 + below(900));
+            case Content::amount: return write_number(11 + below(900)) + currency_;
             case Content::doubled: break;
         }
         return {};
@@ -148,10 +175,8 @@ class DrawnSheet {
             if (has_groups && records.size() % 4 == 0) {
                 if (!records.empty()) add({});
                 if (has_headings) add({pick({"Juniors", "Former members", "Spring 2027"})});
-            } else if (records.size() == 4 && lines.size() > 7 && wants(4)) {
+            } else if (has_gap_ && records.size() == kRecordsAboveGap) {
                 add({});
-                for (std::size_t at = 0; at < line.size(); ++at)
-                    if (columns_[at].content == Content::amount) line[at] = pick({"", "to come"});
             }
             for (std::size_t at = 0; at < line.size(); ++at)
                 if (columns_[at].content == Content::doubled)
@@ -251,7 +276,9 @@ class DrawnSheet {
 
     std::mt19937 random_;
     bool is_clean_;
+    bool has_gap_ = false;
     bool is_csv_ = below(3) == 0;
+    std::string currency_ = below(4) == 0 ? " €" : "";
     std::size_t margin_ = below(4) / 3;
     std::vector<Column> columns_;
 };

@@ -8,6 +8,7 @@
 #include "design/blocks/drawn_sheet_fixture.hpp"
 #include "design/blocks/sheet_blocks.hpp"
 #include "design/file_survey.hpp"
+#include "design/proposal.hpp"
 #include "tables/sheet_choice.hpp"
 
 namespace design {
@@ -42,6 +43,31 @@ TEST(DrawnSheets, get_no_question_if_they_are_clean) {
         EXPECT_TRUE(surveys.size() == 1 && surveys[0].questions.empty() &&
                     surveys[0].notes.empty());
     }
+}
+
+TEST(DrawnSheets, publish_only_their_own_numbers_and_do_not_refer_to_each_other) {
+    unsigned series = 0;
+    for (unsigned seed = 0; seed < kDrawnSheets / 3; ++seed) {
+        const DrawnSheet one{seed, true};
+        DrawnSheet other{seed + (seed % 2), true};
+        other.repeat_id();
+        SCOPED_TRACE(fmt::format("seed {}\n{}{}", seed, one.write_text(), other.write_text()));
+        const Choices choices{.has_protocol_3 = true, .finds_keys_by_values = seed % 3 > 0};
+        const auto file = make_workbook({{"Altos", one.table}, {"Tenors", other.table}});
+        for (const auto& sheet : propose(survey_file(file, choices, [] {}), choices).sheets)
+            for (const auto& column : sheet.columns) {
+                const auto& member = column.member;
+                if (column.is_left_out) continue;
+                if (member.label.contains("€")) EXPECT_NE(member.kind, Kind::integer);
+                // Few names are drawn, so one sheet can have only those of the other.
+                if (member.is_private || member.label == "Member") continue;
+                EXPECT_THAT(member.label, testing::AnyOf("Card", "No."));
+                EXPECT_TRUE(member.is_key && member.kind != Kind::ref);
+                EXPECT_EQ(member.kind == Kind::number, choices.finds_keys_by_values);
+                ++series;
+            }
+    }
+    EXPECT_GT(series, 10U);
 }
 
 TEST(DrawnSheets, gain_no_record_and_lose_none_without_a_note) {

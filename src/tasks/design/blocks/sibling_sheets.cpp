@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <iterator>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -22,7 +23,8 @@ using base::Json;
 
 std::vector<const ColumnSurvey*> list_used_columns(const SheetSurvey& survey) {
     std::vector<const ColumnSurvey*> used;
-    for (const auto& column : survey.columns)
+    for (const auto& column :
+         std::span{survey.columns}.first(survey.columns.size() - survey.link_columns))
         if (!column.header.empty() || column.filled > 0) used.push_back(&column);
     return used;
 }
@@ -49,17 +51,21 @@ tables::Question ask_to_join(std::span<SheetSurvey* const> group, bool is_chosen
             is_chosen ? "yes" : "no"};
 }
 
-SheetSurvey name_joined_survey(std::span<SheetSurvey* const> group) {
+/// The names of the sheets can be those of people, so the public label has none of them.
+SheetSurvey name_joined_survey(std::span<SheetSurvey* const> group, const Choices& choices) {
     std::vector<tables::ImportChoices> parts;
-    for (const auto* survey : group)
+    for (const auto* survey : group) {
+        // Users run the import again after adding rows.
+        auto range = survey->range;
+        if (!survey->has_cells_below) range.last_row = sheets::kRowNumberMax;
         parts.push_back({.sheet = survey->sheet,
                          .header_row = survey->header_row,
-                         .range = sheets::write_range(survey->range),
+                         .range = sheets::write_range(range),
                          .omitted_rows = survey->import.omitted_rows});
+    }
     return {.name = list_sheet_names(group, tables::kJoinMark),
             .sheet = tables::name_joined_sheet(parts),
-            .title = fmt::format("{} {} {}", group.front()->name, group.size() == 2 ? "+" : "–",
-                                 group.back()->name),
+            .title = choices.title.empty() ? "Joined sheets" : choices.title,
             .is_joined = true};
 }
 
@@ -84,6 +90,20 @@ bool are_siblings(const SheetSurvey& one, const SheetSurvey& other) {
            std::ranges::equal(columns, list_used_columns(other), has_same_name);
 }
 
+bool have_similar_columns(const SheetSurvey& one, const SheetSurvey& other) {
+    const auto fold = [](const SheetSurvey& survey) {
+        std::set<std::string> names;
+        for (const auto* column : list_used_columns(survey))
+            names.insert(text::fold_name(column->header));
+        return names;
+    };
+    auto all = fold(one);
+    auto shared = fold(other);
+    const auto most = std::max(all.size(), shared.size());
+    all.merge(shared);
+    return shared.size() > 1 && shared.size() * 4 >= most * 3 && !one.import.lacks_header;
+}
+
 void join_siblings(std::vector<SheetSurvey>& surveys, const Choices& choices,
                    const std::function<void(SheetSurvey&)>& survey) {
     std::vector<std::vector<SheetSurvey*>> groups;
@@ -100,7 +120,7 @@ void join_siblings(std::vector<SheetSurvey>& surveys, const Choices& choices,
             group, [&](const SheetSurvey* one) { return choices.of(one->name).joins_siblings; });
         group[0]->questions.push_back(ask_to_join(group, is_chosen));
         if (!is_chosen) continue;
-        survey(joined.emplace_back(name_joined_survey(group)));
+        survey(joined.emplace_back(name_joined_survey(group, choices)));
         for (auto* part : group) leave_out_part(*part);
     }
     std::ranges::move(joined, std::back_inserter(surveys));

@@ -10,6 +10,8 @@
 namespace design {
 
 bool are_siblings(const SheetSurvey& one, const SheetSurvey& other);
+/// Whether they share at least three quarters of their names of columns, in any order.
+bool have_similar_columns(const SheetSurvey& one, const SheetSurvey& other);
 
 /// Offers to join each group of siblings.  If the user has accepted that, it leaves them out, and
 /// appends their joined sheet.  `survey` gets that with its names, and must fill in its columns.

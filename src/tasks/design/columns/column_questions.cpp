@@ -16,22 +16,23 @@ tables::Question ask_for_key(const ProposedSheet& sheet, const ColumnSurvey& sur
                              std::size_t column, bool is_needed) {
     const auto& member = sheet.columns[column].member;
     const bool is_personal = survey.has_sparse_numbers;
-    return {{is_personal ? "personal_key" : "possible_key",
-             fmt::format("The column {0} stays private, because its values {2}. To make it the "
-                         "key, which is public permanently, pass --key {1}.{0}.",
-                         member.name, sheet.collection,
-                         is_personal ? "may identify people" : "are no dense series"),
-             base::Json::object({{"label", name_column(member, column)}}), column},
-            "key",
-            {{"no"}, {"yes", survey.examples}},
-            is_needed ? "" : "no"};
+    return {
+        {is_personal ? "personal_key" : "possible_key",
+         fmt::format("The column {0} stays private, because its values {2}. To make it the "
+                     "key, which is public permanently, pass --key {1}.{0}.",
+                     member.name, sheet.collection,
+                     is_personal ? "may identify people" : "may not be the office's own numbers"),
+         base::Json::object({{"label", name_column(member, column)}}), column},
+        "key",
+        {{"no"}, {"yes", survey.examples}},
+        is_needed ? "" : "no"};
 }
 
 tables::Question ask_for_reference(const ProposedSheet& sheet, std::size_t index,
                                    const PossibleType& type, const ProposedSheet& target) {
     const auto& column = sheet.columns[index];
     return {{"doubtful_reference",
-             fmt::format("The numbers in {0} are among the keys of {2}, perhaps by chance. If they "
+             fmt::format("The values in {0} also occur in {2}, perhaps by chance. If they "
                          "mean its records, pass --type {1}.{0}=ref:{2}.",
                          column.member.name, sheet.collection, target.collection),
              base::Json::object(

@@ -258,9 +258,12 @@ void survey_series(ColumnSurvey& survey, FilledCells cells) {
     // The mark in 1,001 is no part of a pattern.
     const bool is_spelt =
         survey.has_only_digits || survey.lettered_codes > 0 || !survey.fits(Kind::integer);
-    if (auto series = find_series(values, 0);
-        series && series->is_dense && series->others == 0 && is_spelt && !survey.has_sparse_numbers)
-        survey.series = std::move(series->pattern);
+    auto series = find_series(values, 0);
+    if (!series || !series->is_dense || series->others > (series->has_zero ? 1U : 0U) ||
+        !is_spelt || survey.has_sparse_numbers)
+        return;
+    survey.series = std::move(series->pattern);
+    survey.has_zero = series->has_zero;
 }
 
 std::size_t count_dashes(FilledCells cells) {

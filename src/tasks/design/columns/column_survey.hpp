@@ -93,6 +93,7 @@ struct ColumnSurvey {
     std::size_t shortest = 0;        // in characters
     /// The pattern, if the cells are a dense series: see number_series.hpp.
     std::optional<std::string> series = {};
+    bool has_zero = false;            // in the series, so that no contract can continue it
     bool has_sparse_numbers = false;  // they are long too, so they usually identify people
     OddCells error_values = {};       // such as #N/A; they count as blank
     OddCells stray_words = {};        // such as `tbd` among numbers or dates; they count as fitting

@@ -97,9 +97,11 @@ std::optional<NumberSeries> find_series(std::span<const std::string> values, int
     const auto present = std::to_string(year);
     std::size_t fitting = 0;
     std::int64_t highest = 0;
+    bool has_zero = false;
     std::map<std::string, std::vector<std::int64_t>> by_year;
     for (const auto& item : items) {
         const std::int64_t number = std::stoll(item.digits);
+        if (number == 0 && spell(number) == item.digits) has_zero = true;
         if (number == 0 || spell(number) != item.digits) continue;
         ++fitting;
         by_year[item.year].push_back(number);
@@ -110,7 +112,7 @@ std::optional<NumberSeries> find_series(std::span<const std::string> values, int
         fill_series_field(shape, kSeriesNumberField, '{' + std::string(width, '0') + '}'),
         fill_series_field(fill_series_field(shape, kSeriesYearField, present), kSeriesNumberField,
                           spell(highest + 1)),
-        filled - fitting, is_dense_series(by_year)};
+        filled - fitting, is_dense_series(by_year), has_zero};
     if (fitting * 2 <= filled || !lang::is_number_pattern(series.pattern)) return std::nullopt;
     if (series.pattern == kSeriesNumberField && series.others == 0) series.pattern.clear();
     return series;

@@ -14,6 +14,7 @@ struct NumberSeries {
     std::size_t others = 0;  // how many values do not have the pattern
     /// At least half of the numbers from the lowest to the highest one of each year are in use.
     bool is_dense = false;
+    bool has_zero = false;  // it is among `others`, because no contract gives that number
 };
 
 /// Returns nullopt unless more than half of the values have one pattern.  Empty values do not

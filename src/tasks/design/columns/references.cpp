@@ -8,6 +8,7 @@
 
 #include "design/blocks/sibling_sheets.hpp"
 #include "design/columns/headers.hpp"
+#include "text/spellings.hpp"
 
 namespace design {
 
@@ -130,20 +131,26 @@ References::Evidence References::weigh(ColumnPlace place, const PossibleType& ty
     };
     if (has_numbers && std::ranges::any_of(sheets_[type.target].columns, is_rival))
         return Evidence::none;
-    const bool is_sibling = are_siblings(surveys_[place.sheet], surveys_[type.target]);
     const bool names_target = names_sheet(place, type.target);
     if (is_target(place))
         return names_target && !names_sheet(place, place.sheet) ? Evidence::clear : Evidence::none;
+    const bool has_small_numbers = has_numbers && column.shortest < kTellingDigitsMin;
+    // The numbers under `Children` may count them.
+    if (has_small_numbers &&
+        text::fold_name(column.header) == text::fold_name(sheets_[type.target].label))
+        return Evidence::doubtful;
     if (names_target && !names_sheet(place, place.sheet)) return Evidence::clear;
-    if (is_sibling) return Evidence::none;
-    if (names_target || !has_numbers) return Evidence::clear;
+    if (const auto &own = surveys_[place.sheet], &other = surveys_[type.target];
+        have_similar_columns(own, other))
+        return has_numbers || are_siblings(own, other) ? Evidence::none : Evidence::doubtful;
     const auto& header = survey_of(type).header;
-    if (subject.empty())
-        return column.header == header && sheets_[place.sheet].missed_key != place.column
-                   ? Evidence::doubtful
-                   : Evidence::none;
+    // These would be the ids of its own rows, if one of them were not typed twice.
+    if (column.header == header && sheets_[place.sheet].missed_key == place.column)
+        return subject.empty() ? Evidence::none : Evidence::doubtful;
+    if (names_target || !has_numbers) return Evidence::clear;
+    if (subject.empty()) return column.header == header ? Evidence::doubtful : Evidence::none;
     if (subject != find_header_subject(header)) return Evidence::none;
-    return column.shortest < kTellingDigitsMin ? Evidence::doubtful : Evidence::clear;
+    return has_small_numbers ? Evidence::doubtful : Evidence::clear;
 }
 
 /// Sheets for several years have the same keys too, so the header must point to the target.

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <string>
+#include <utility>
 
 #include "design/columns/headers.hpp"
 #include "design/columns/keys.hpp"
@@ -68,13 +69,26 @@ bool describes_subject(const SheetSurvey& sheet, const std::string& label, const
     return has_name || std::ranges::none_of(sheet.columns, has_dates);
 }
 
+/// Years of birth, and the numbers of accounts that were opened together, can be dense too.
+bool may_be_personal(const ColumnSurvey& series) {
+    constexpr std::size_t kOwnDigitsMax = 8;
+    const auto& example = series.examples.front();
+    const bool has_years = series.has_only_digits && example.size() == 4 &&
+                           (example.starts_with("19") || example.starts_with("20"));
+    return has_years || mentions_any(series.header, kPersonalSubjects) ||
+           (series.lettered_codes == 0 && !series.series.value_or("").contains("{year}") &&
+            std::cmp_greater(
+                std::ranges::count_if(example, [](char c) { return c >= '0' && c <= '9'; }),
+                kOwnDigitsMax));
+}
+
 /// Later columns of plain numbers are quantities, which count up only by chance.
 std::optional<std::size_t> find_series_column(const SheetSurvey& sheet,
                                               const SheetChoices& choices) {
     bool is_first = true;
     for (std::size_t index = 0; index < sheet.columns.size(); ++index) {
         const auto& column = sheet.columns[index];
-        if (column.series && column.filled > 1 && (is_first || !column.series->empty()) &&
+        if (column.series && column.filled > 1 && (is_first || !column.has_only_digits) &&
             has_id_cells(column) && tells_rows_apart(sheet, choices, index))
             return index;
         is_first = is_first && column.filled == 0;
@@ -132,6 +146,7 @@ RowId choose_row_id(const SheetSurvey& sheet, const std::string& label, const Sh
                             : !sheet.columns[*named].has_sparse_numbers))
         return {named};
     const auto series = by_values ? find_series_column(sheet, choices) : std::nullopt;
+    if (series && may_be_personal(sheet.columns[*series])) return {std::nullopt, series};
     return {series, series ? std::nullopt : named};
 }
 

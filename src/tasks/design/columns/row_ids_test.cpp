@@ -112,6 +112,10 @@ TEST(RowIds, are_a_dense_series_if_the_values_decide) {
                 HasSubstr(R"(key nr: number "{year}/{0}";)"));
     EXPECT_THAT(propose_keys("Name,Boats\nAnn Lee,3\nBo Berg,4\n", true),
                 AllOf(HasSubstr("boats?: private int"), Not(HasSubstr("_key"))));
+    for (const char* file :
+         {"Born,Name\n2011,Ann\n2012,Bo\n", "SSN,Name\n900-00-0001,Ann\n900-00-0002,Bo\n"})
+        EXPECT_THAT(propose_keys(file, true), EndsWith("?possible_key")) << file;
+    EXPECT_THAT(propose_keys("ID,Name\nK0,Ann\nK1,Bo\nK2,Cy\n", true), HasSubstr("key id: string"));
     EXPECT_THAT(propose_keys("ID,Name\nK17,Ann\nK940,Bo\n", true),
                 AllOf(HasSubstr("id?: private string"), EndsWith("?possible_key")));
 }

@@ -104,6 +104,37 @@ TEST(Siblings, become_one_table_of_their_records_on_request) {
         testing::ThrowsMessage<tables::ImportError>(HasSubstr("5b has other columns")));
 }
 
+TEST(Siblings, keep_their_links_and_get_the_rows_that_are_added_later) {
+    const auto make_file = [](const Table& later) {
+        Table first{{"Invoice", "Payer"}, {"R-1", "Ann Lee"}, {"R-2", "Bo Berg"}};
+        first.insert(first.end(), later.begin(), later.end());
+        const Table second{{"Invoice", "Payer"},
+                           {"R-3", R"x(HYPERLINK("https://example.org/cy","Cy")=>Cy)x"}};
+        return make_workbook({{"2026", first}, {"2027", second}});
+    };
+    const Choices choices{.other_sheets = {.joins_siblings = true}, .finds_keys_by_values = true};
+    const ProposedClub club{make_file({}), choices};
+    const auto& joined = club.proposal.sheets.at(2);
+    club.clerk().import_table(joined.collection, make_file({{"R-4", "Ida Pohl"}}), {},
+                              {.sheet = joined.import.sheet});
+    EXPECT_EQ(club.clerk().export_table(joined.collection, {"invoice", "payer_url"}),
+              "invoice,payer_url\nR-1,\nR-2,\nR-3,https://example.org/cy\nR-4,\n");
+}
+
+TEST(DoubtfulReference, may_be_a_count_or_the_same_people_in_another_month) {
+    const Table rooms{{"No", "Floor"}, {"=1", "top"}, {"=2", "ground"}};
+    const Table guests{{"Name", "Rooms"}, {"Ann Lee", "=1"}, {"Bo Berg", "=2"}, {"Cy Dahl", "=1"}};
+    const Table april{
+        {"Name", "Hours", "Team", "Note"}, {"Ann Lee", "=1", "A", "x"}, {"Bo Berg", "=2", "A"}};
+    const Table may{{"Name", "Team", "Hours"}, {"Ann Lee", "A", "=4"}, {"Ann Lee", "A", "=2"}};
+    for (const auto& file : {make_workbook({{"Rooms", rooms}, {"Guests", guests}}),
+                             make_workbook({{"April", april}, {"May", may}})}) {
+        const auto proposal = propose_club(file, {});
+        EXPECT_THAT(proposal.source, AllOf(HasSubstr("name?: private"), Not(HasSubstr("ref "))));
+        EXPECT_THAT(list_question_codes(proposal), ElementsAre("doubtful_reference"));
+    }
+}
+
 TEST(DoubtfulReference, is_a_question_whose_answer_is_no) {
     const auto make_file = [](const std::string& header, int first) {
         const auto number = [first](int at) { return fmt::format("={}", first + at); };
@@ -163,6 +194,8 @@ TEST(Amounts, keep_their_currency_in_the_label_and_take_decimals) {
     const auto rows = club.clerk().import_table(name, "no;worth\n1;$12.50\n2;12,50 EUR\n");
     EXPECT_TRUE(rows.at(0).fault.has_value()) << "dollars are no euros";
     EXPECT_FALSE(rows.at(1).fault.has_value());
+    const ProposedClub signs{"Item;Worth\nBench;($3.50)\nShelf;\u2212$2\nDesk;$ 12.-\n"};
+    EXPECT_EQ(signs.clerk().export_table(name, {"worth"}), "worth\n-3.50\n-2.00\n12.00\n");
     EXPECT_THAT(propose_club("Item,Worth\nBench,$5\nDesk,£7\nLamp,$9\n", {}).source,
                 HasSubstr("worth?: private string"));
 }

@@ -154,15 +154,19 @@ class BlockFinder {
     }
 
     void cut_calculation(Block& table) {
-        const Area area{sheet_.rows, table.range};
-        if (table.has_doubtful_header || std::cmp_less(table.range.first_row, table.header_row))
+        if ((table.has_doubtful_header && table.rival_header_row == 0) ||
+            std::cmp_less(table.range.first_row, table.header_row))
             return;
+        auto cells = table.range;
+        cells.first_row =
+            static_cast<std::uint64_t>(std::max(table.header_row, table.rival_header_row));
+        const Area area{sheet_.rows, cells};
         const auto end = choose_table_end(area.grid());
         if (end.column > area.range.last_column) return;
-        auto rest = area.range;
+        auto rest = table.range;
         rest.first_column = end.column;
         blocks_.push_back({.range = Area{sheet_.rows, rest}.range, .is_titles = true});
-        if (end.is_doubtful) table.joined = JoinedRange{area.range};
+        if (end.is_doubtful) table.joined = JoinedRange{table.range};
         table.range.last_column = end.column - 1;
         table.range = Area{sheet_.rows, table.range}.range;
     }

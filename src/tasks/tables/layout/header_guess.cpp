@@ -16,6 +16,8 @@ namespace {
 
 constexpr std::size_t kRowsBelowHeaderMax = 60;
 constexpr std::size_t kNameBytesMax = 80;
+constexpr std::array kUsualNames{"name",   "nom",  "title", "type",    "description", "category",
+                                 "status", "note", "item",  "address", "date"};
 
 struct HeaderEvidence {
     int names = 0;
@@ -69,17 +71,6 @@ HeaderEvidence compare_with_columns(const Grid& grid, sheets::Row row,
         ++(is_value ? evidence.values : evidence.names);
     }
     return evidence;
-}
-
-bool has_usual_name(const Grid& grid, sheets::Row row) {
-    constexpr std::array kNames{"name",   "nom",  "title", "type",    "description", "category",
-                                "status", "note", "item",  "address", "date"};
-    return std::ranges::any_of(grid.list_filled(row), [&](std::size_t column) {
-        const auto name = text::fold_name(row[column].shown);
-        return std::ranges::any_of(kNames, [&](const char* word) {
-            return name.starts_with(word) || name.ends_with(word);
-        });
-    });
 }
 
 /// In a table of texts, only a value that returns, a long sentence or a full name shows that a row
@@ -144,6 +135,19 @@ HeaderGuess guess_header(const Grid& grid) {
     return {best, evidence.names, is_doubtful};
 }
 
+bool is_usual_name(std::string_view cell) {
+    return std::ranges::count(kUsualNames, text::fold_name(cell)) > 0;
+}
+
+bool has_usual_name(const Grid& grid, sheets::Row row) {
+    return std::ranges::any_of(grid.list_filled(row), [&](std::size_t column) {
+        const auto name = text::fold_name(row[column].shown);
+        return std::ranges::any_of(kUsualNames, [&](const char* word) {
+            return name.starts_with(word) || name.ends_with(word);
+        });
+    });
+}
+
 bool numbers_columns(const Grid& grid, sheets::Row row) {
     constexpr std::size_t kNumberedColumnsMin = 3;
     std::size_t count = 0;
@@ -154,7 +158,8 @@ bool numbers_columns(const Grid& grid, sheets::Row row) {
         // A column can explain itself, as in `5=3x4`.
         if (shown.substr(first, shown.find_first_of(" )-=", first) - first) !=
                 std::to_string(++count) &&
-            shown != std::to_string(count) + '.')
+            shown != std::to_string(count) + '.' &&
+            (count > 26 || shown != std::string(1, static_cast<char>('A' + count - 1))))
             return false;
     }
     return count >= kNumberedColumnsMin;

@@ -3,6 +3,7 @@
 // dates and codes.
 #pragma once
 #include <cstddef>
+#include <string_view>
 #include <vector>
 
 #include "tables/layout/usual_row.hpp"
@@ -20,7 +21,12 @@ struct HeaderGuess {
 /// Requires: there is a row.
 HeaderGuess guess_header(const Grid& grid);
 
-/// Whether the cells of a row are 1, 2, 3 and so on, as in printed forms.
+/// Returns true for `Name` and `Date`.
+bool is_usual_name(std::string_view cell);
+/// Whether a cell of the row begins or ends with such a name.
+bool has_usual_name(const Grid& grid, sheets::Row row);
+
+/// Whether the cells of a row are 1, 2, 3 or A, B, C and so on, as in printed forms.
 bool numbers_columns(const Grid& grid, sheets::Row row);
 
 /// Beside `Ann Lee`, the word `absent` is hardly the name of a column.  Requires: the row has a

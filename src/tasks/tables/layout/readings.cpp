@@ -2,6 +2,7 @@
 #include "tables/layout/readings.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -54,6 +55,7 @@ class HeaderReading {
         : header_{grid.rows[index]}, body_{grid.slice(index + 1, kWeighedRowsMax)} {
         std::set<int> odd;
         std::size_t strange = 0;
+        bool has_figures = false;  // a record so far
         for (const auto& [row, oddity] : find_odd_rows(body_, header_, {})) {
             odd.insert(row.number());
             if (oddity == Oddity::other) ++strange;
@@ -61,10 +63,13 @@ class HeaderReading {
         for (std::size_t at = 0; at < body_.rows.size(); ++at) {
             const auto row = body_.rows[at];
             const bool is_odd = odd.contains(row.number());
-            if (at < kRivalRowsMax && (is_odd || records_.empty()) && could_be_header(row))
+            if (at < kRivalRowsMax && (is_odd || !has_figures) && could_be_header(row)) {
                 signs_ += kSign;
-            else if (!is_odd && at < 2 * kRivalRowsMax)
-                records_.push_back(row.number());
+            } else if (!is_odd && at < 2 * kRivalRowsMax) {
+                const bool is_certain = !has_only_words(body_, row);
+                has_figures = has_figures || is_certain;
+                records_[row.number()] = is_certain ? kSign : kHint;
+            }
         }
         signs_ += weigh_if(strange * 2 > body_.rows.size(), kProof);
         signs_ += weigh_if(numbers_columns(body_, header_), kProof);
@@ -72,10 +77,12 @@ class HeaderReading {
 
     [[nodiscard]] bool has_signs() const { return signs_ > 0; }
     [[nodiscard]] int weigh() const { return signs_ + weigh_names(); }
-    /// Counts the records down to the header of the other reading, which has none of them.
-    [[nodiscard]] int count_records_above(const HeaderReading& other) const {
-        return static_cast<int>(std::ranges::upper_bound(records_, other.header_.number()) -
-                                records_.begin());
+    /// Weighs the records down to the header of the other reading, which has none of them.
+    [[nodiscard]] int weigh_records_above(const HeaderReading& other) const {
+        int weight = 0;
+        for (const auto& [number, one] : records_)
+            weight += weigh_if(number <= other.header_.number(), one);
+        return weight;
     }
 
   private:
@@ -84,8 +91,10 @@ class HeaderReading {
         return has_only_words(body_, row) && !repeats_names(body_, row, header_) &&
                std::ranges::none_of(filled,
                                     [&](auto at) { return usual_[at].confirms(row[at]); }) &&
-               std::ranges::any_of(
-                   filled, [&](auto at) { return usual_[at].contradicts(find_look(row[at])); });
+               std::ranges::any_of(filled, [&](auto at) {
+                   return usual_[at].contradicts(find_look(row[at])) ||
+                          (is_usual_name(row[at].shown) && !has_usual_name(body_, header_));
+               });
     }
 
     /// Units, hints, labels of a form and the cells of a record make poor names.
@@ -112,7 +121,7 @@ class HeaderReading {
     sheets::Row header_;
     Grid body_;
     std::vector<UsualCell> usual_ = learn_usual_row(skip_word_rows(body_));
-    std::vector<int> records_;  // the numbers of the first ones
+    std::map<int, int> records_;  // the weights of the first ones, by their numbers
     int signs_ = 0;
 };
 
@@ -173,8 +182,8 @@ HeaderChoice choose_header(const Grid& grid, std::size_t guess) {
             repeats_names(grid, grid.rows[index], grid.rows[guess]))
             continue;
         const HeaderReading other{grid, index};
-        const int changed = first.count_records_above(other) + other.count_records_above(first);
-        others.emplace_back(other.weigh() + kHint + (kSign * changed), index);
+        const int changed = first.weigh_records_above(other) + other.weigh_records_above(first);
+        others.emplace_back(other.weigh() + kHint + changed, index);
     }
     if (others.empty()) return {guess};
     const auto [weight, index] = std::ranges::min(others);
@@ -187,7 +196,9 @@ Relation relate_rows(const Grid& upper, const Grid& lower, const HeaderGuess& gu
                      bool has_groups) {
     const auto header = lower.rows[0];
     const auto names = lower.list_filled(header);
-    if (names.size() < 2 || lower.rows.size() < 2 || upper.rows.size() < 2 ||
+    const bool is_title =
+        upper.rows.size() < (upper.list_filled(upper.rows[0]).size() == 1 ? 3U : 2U);
+    if (names.size() < 2 || lower.rows.size() < 2 || is_title ||
         repeats_names(upper, header, upper.rows[0]))
         return Relation::same_table;
     const auto above = learn_usual_row(upper.slice(1));
@@ -233,7 +244,9 @@ TableEnd choose_table_end(const Grid& table) {
                    (column == table.begin && find_look(row[column]) == CellLook::number);
         });
         const bool has_summary = std::ranges::any_of(cells, [row](std::size_t column) {
-            return row[column].origin == sheets::CellOrigin::summary;
+            return row[column].origin == sheets::CellOrigin::summary ||
+                   (names_statistic(row[column].shown) &&
+                    find_look(row[column + 1]) == CellLook::number);
         });
         if (inputs.empty() || has_summary)
             as_part += kSign;
