@@ -22,6 +22,10 @@ def list_proposals() -> list[str]:
 def propose() -> None:
     page.click("New register")
     page.choose_file(WORKBOOK)
+    for site in SHEETS:  # their ids are no series
+        wait_for(f"the key of {site}", lambda name=site: page.run(
+            f"""(document.querySelectorAll('[name="{name} key 0"]')[1]?.click(),
+                 document.querySelector('.published-columns')?.innerText.includes('{name}: ID'))"""))
     page.click("Adjust: Rights and history")
     page.click("Require a reason for each correction and deletion")
     page.click("Let a person sign each record")

@@ -144,25 +144,25 @@ test.describe(() => {
 
     const stranger = await openAsStranger(browser, form);
     await sendForm(stranger, {Name: NAME, District: "Harbour"});
-    await acceptEntry(office, await readEntryNumber(stranger), {"Holder ID": "H900"});
-    await goTo(office, "records/holders/H900");
+    await acceptEntry(office, await readEntryNumber(stranger));
+    await goTo(office, "records/holders/H101");
     await click(office, "Add licence");
     const dialog = office.getByRole("dialog");
-    await fillFields(dialog, {"Licence no.": "L900", Trade: "Taxi", Status: "Applied"});
+    await fillFields(dialog, {Trade: "Taxi", Status: "Applied"});
     await dialog.locator("footer .main").click();
-    await showOnly(office, "Licences", "L900");
+    await showOnly(office, "Licences", "L201");
     await stranger.goto(`${list}?q=quist`);
     await expect(stranger.locator("main")).toContainText("No entries were found.");
-    await typeInto(office, "L900", "Status", "Granted");
-    await expectCell(office, "L900", "Status", "Granted");
+    await typeInto(office, "L201", "Status", "Granted");
+    await expectCell(office, "L201", "Status", "Granted");
 
     // prettier-ignore
-    await issueAndPrint(office, "Licences", "L900", [
+    await issueAndPrint(office, "Licences", "L201", [
       {press: "Heading"}, "Licence ", {field: "Licence no."}, "\n", {field: "Holder → Name"},
       " may carry on this trade: ", {field: "Trade"},
     ]);
     await stranger.reload();
-    await expect(stranger.locator("tbody td")).toHaveText(["L900", "H900", NAME]);
+    await expect(stranger.locator("tbody td")).toHaveText(["L201", "H101", NAME]);
     await takePicture(stranger, "public_licences");
     await expectWarningsOfChanges(office);
   });

@@ -77,7 +77,6 @@ test.describe(() => {
       await dialog.getByLabel("Type").selectOption("E-mail address");
       await applyChange(office, /Mail/, /E-mail address/);
       await click(main, "Add depot audit");
-      await dialog.getByLabel("ID").fill("K49-4");
       await dialog.getByLabel("Mail").fill("ada");
       await click(dialog, "Save");
       await expect(dialog.getByLabel("Mail")).toHaveAttribute("aria-invalid", "true");

@@ -76,6 +76,7 @@ test.describe(() => {
 
     await test.step("a further row can be left out", async () => {
       await click(dues, "Adjust: Dues");
+      await dues.getByLabel("Type: ID").selectOption("string"); // so that any text can be an id
       const field = dues.getByLabel("Rows to leave out");
       await field.fill("the last");
       await field.blur();

@@ -234,6 +234,15 @@ test("each person sees and changes what their job needs", async ({
   await test.step("an admin makes the register and its rights", async () => {
     await office.locator("nav.side").getByRole("link", {name: "New register"}).click();
     await office.locator("input[type=file]").setInputFiles(`${node.folder}/Licensing.xlsx`);
+    // This office types its keys, so the contract does not continue them.
+    for (const [table, key] of [
+      ["Holders", "Holder ID"],
+      ["Licences", "Licence no."],
+    ]) {
+      await click(office, `Adjust: ${table}`);
+      await office.getByLabel(`Type: ${key}`).selectOption("string");
+    }
+    await expect(office.locator(".table-preview", {hasText: /Holder ID\s*Text/})).toBeVisible();
     await office.getByLabel("may be public permanently").check();
     await click(office, "Create and import");
     await expect(office.getByText("The register is ready.")).toBeVisible();

@@ -171,7 +171,7 @@ const STEPS = {
 
   async "the entry becomes a licence, which its receipt finds"({office, receipt}) {
     await openEntry(office, receipt);
-    await fillEntry(office, {"Holder ID": "H007", "Licence no": "L009"});
+    await fillEntry(office);
     await takePicture(office, "accept");
     await confirmEntry(office, receipt);
     await expect(await searchReceipt(office, receipt)).toHaveText([

@@ -189,7 +189,7 @@ test.describe("an office from setup", () => {
 
     await test.step("the requests work as copied, and the history names the account", async () => {
       await runRequests(office, "Invoices", first.key, {isNumbered: true});
-      const licence = await runRequests(office, "Licences", first.key);
+      const licence = await runRequests(office, "Licences", first.key, {isNumbered: true});
       expect(licence.trade).toBe(TRADE);
       await office.goto(`${node.url}/#records/licences/${licence._key}`);
       await expect(office.locator(".history li", {hasText: SHOP})).toContainText([

@@ -203,6 +203,7 @@ export function DesignStep(props: Props): JSX.Element {
     title: file.name.replace(/\.[^.]*$/, ""),
     sheets: [],
     drop_downs: true,
+    keys_by_values: true,
     utc_offset: -new Date().getTimezoneOffset(),
     time_zone: findOwnZone(),
     number_label: t.designer.numberLabel,

@@ -6,7 +6,7 @@ import {Examples} from "../import/questions";
 import {t} from "../texts";
 import {hasProtocol3} from "./columns";
 import {TextField, Tick, listDecimals} from "./controls";
-import type {SheetProps} from "./proposal/choices";
+import {type SheetProps, changeColumn} from "./proposal/choices";
 import {PlaceFields} from "./proposal/place_fields";
 import {
   describeFormula,
@@ -15,21 +15,13 @@ import {
   nameColumn,
   nameProposedType,
 } from "./proposal/wording";
-import type {ColumnChoices, SheetChoices} from "./requests";
+import type {ColumnChoices} from "./requests";
 
 export const Formula = ({remark}: {remark: NodeRemark}): JSX.Element => (
   <>
     <code>={remark.params.formula}</code> {describeFormula(remark)}
   </>
 );
-
-function changeColumn(chosen: SheetChoices, change: ColumnChoices): SheetChoices {
-  const before = chosen.columns.find(({index}) => index === change.index);
-  return {
-    ...chosen,
-    columns: [...chosen.columns.filter((one) => one !== before), {...before, ...change}],
-  };
-}
 
 function ColumnRow({
   sheet,
@@ -166,7 +158,7 @@ export function SheetForm(props: SheetProps): JSX.Element {
         value={chosen.label ?? sheet.label}
         onChange={(label) => onChange({...chosen, label})}
       />
-      <PlaceFields {...props} />
+      {!sheet.joined && <PlaceFields {...props} />}
       {hasProtocol3() && (
         <Tick
           label={designer.number}

@@ -200,6 +200,27 @@ const texts: PageTexts = {
       doubtful_header: ({row}) =>
         `Zeile ${row} sieht wie ein Eintrag aus. Enthält sie die Namen der Spalten?`,
       side_by_side: ({range}) => `Gehören die Spalten neben ${range} zu dieser Tabelle?`,
+      stacked_tables: ({range}) =>
+        `Eine leere Zeile trennt ${range} von weiteren Zeilen. Sind sie eine Tabelle?`,
+      rival_headers: () => "Welche Zeile benennt die Spalten? Diese Namen werden öffentlich.",
+      odd_numbering: () => "Die Zeile nummeriert die Spalten.",
+      numbering_rows: ({rows}) =>
+        `Diese Zeilen nummerieren die Spalten und werden weggelassen: ${rows}.`,
+      possible_key: ({label}) =>
+        `Soll ${label} der Schlüssel sein? Die Spalte ist dann dauerhaft öffentlich. ` +
+        "Sonst bleibt sie privat, und die Einträge erhalten laufende Nummern.",
+      personal_key: ({label}) =>
+        `Die Nummern in ${label} können Personen identifizieren. Sollen sie trotzdem der ` +
+        "Schlüssel sein? Sie sind dann dauerhaft öffentlich.",
+      doubtful_reference: ({label, table}) =>
+        `Meinen die Werte in ${label} die Einträge von ${table}? ` +
+        "Sie sind dann dauerhaft öffentlich.",
+      sibling_sheets: ({sheets}) =>
+        `Die Blätter ${sheets} haben dieselben Spalten. Sollen sie eine Tabelle werden? ` +
+        "Sie erhält eine Spalte für den Namen des Blatts, aber keine Formeln und Auswahllisten.",
+      joined: () => "Seine Einträge stehen unten in der zusammengeführten Tabelle.",
+      joined_rows_of: ({rows}) =>
+        `In Hinweisen zu dieser Tabelle sind die Zeilen durchgezählt: ${rows}.`,
       side_block: () =>
         "Diese Zellen sind vielleicht eine Notiz, eine Auswahlliste oder eine Rechnung.",
       further_rows: ({count}) =>

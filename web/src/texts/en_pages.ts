@@ -182,6 +182,26 @@ const texts = {
       doubtful_header: ({row}: Values) =>
         `Row ${row} looks like a record. Does it name the columns?`,
       side_by_side: ({range}: Values) => `Do the columns beside ${range} belong to this table?`,
+      stacked_tables: ({range}: Values) =>
+        `An empty row parts ${range} from other rows. Are they one table?`,
+      rival_headers: () => "Which row names the columns? These names become public.",
+      odd_numbering: () => "The row numbers the columns.",
+      numbering_rows: ({rows}: Values) =>
+        `These rows number the columns, and are left out: ${rows}.`,
+      possible_key: ({label}: Values) =>
+        `Shall ${label} be the key? It then is public permanently. ` +
+        "Otherwise it stays private, and the records get running numbers.",
+      personal_key: ({label}: Values) =>
+        `The numbers in ${label} may identify people. Shall they be the key nevertheless? ` +
+        "They then are public permanently.",
+      doubtful_reference: ({label, table}: Values) =>
+        `Do the values in ${label} mean the records of ${table}? They then are public permanently.`,
+      sibling_sheets: ({sheets}: Values) =>
+        `The sheets ${sheets} have the same columns. Shall they become one table? ` +
+        "It gets a column for the name of the sheet, and no formulas or drop-downs.",
+      joined: () => "Its records are in the joined table below.",
+      joined_rows_of: ({rows}: Values) =>
+        `In notes on this table, the rows count through: ${rows}.`,
       side_block: () => "These cells may be a note, a list of choices or a calculation.",
       further_rows: ({count}: Values) =>
         `${count} further rows are skipped or faulty. The import names them.`,

@@ -3,7 +3,7 @@
 import {hasRole} from "../../state/network";
 import {type Roles, listGivenRole} from "../access";
 import {hasProtocol3} from "../columns";
-import type {Choices, Proposal, Sheet, SheetChoices} from "../requests";
+import type {Choices, ColumnChoices, Proposal, Sheet, SheetChoices} from "../requests";
 import {listTakenColumns} from "./wording";
 
 export type SheetProps = {
@@ -23,6 +23,14 @@ export const chooseHeader = (chosen: SheetChoices, row: string): SheetChoices =>
   header_row: Number(row) || undefined,
   no_header: row === "none",
 });
+
+export function changeColumn(chosen: SheetChoices, change: ColumnChoices): SheetChoices {
+  const before = chosen.columns.find(({index}) => index === change.index);
+  return {
+    ...chosen,
+    columns: [...chosen.columns.filter((one) => one !== before), {...before, ...change}],
+  };
+}
 
 export const findSheetChoices = ({sheets}: Choices, name: string): SheetChoices =>
   sheets.find((one) => one.name === name) ?? {name, columns: []};

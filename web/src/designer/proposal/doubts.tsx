@@ -1,18 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the user must decide or know about a sheet.  A clean sheet has none of this.
 import type {JSX} from "preact";
-import {useRef} from "preact/hooks";
 import type {NodeRemark} from "../../import/preview";
-import {QuestionField} from "../../import/questions";
-import {describeRemark} from "../../import/remarks";
-import type {Asked} from "../../import/source";
 import {t} from "../../texts";
 import {formatNumber} from "../../texts/format";
 import {Note} from "../../ui/basics";
 import type {Column, Sheet} from "../requests";
 import {Formula} from "../sheet_form";
-import {type SheetProps, chooseHeader} from "./choices";
+import type {SheetProps} from "./choices";
 import {OddRows} from "./odd_rows";
+import {Questions} from "./questions";
 import {describeMisfits, describeNote, listTakenColumns, nameColumn} from "./wording";
 
 /** These notes are about nothing that a record would have. */
@@ -20,6 +17,8 @@ const HARMLESS = new Set([
   "title_row",
   "repeated_header",
   "omitted_rows",
+  "numbering_rows",
+  "joined_rows_of",
   "left_formats",
   "left_validations",
   "left_drop_downs",
@@ -28,47 +27,6 @@ const HARMLESS = new Set([
 /** Single cells outside a table are titles or remarks. */
 const isHarmless = ({code, params}: NodeRemark): boolean =>
   HARMLESS.has(code) || (code === "outside_table" && !String(params.cells).includes(":"));
-
-function nameAnswer({option, remark}: Asked, value: string): string {
-  const names: Record<string, string> = t.import.choices;
-  if (option === "range") return value === remark.params.range ? t.common.no : t.common.yes;
-  if (option !== "header-row") return names[value] ?? value;
-  return value === "none" ? t.designer.isRecord : t.designer.isHeader;
-}
-
-/** The node no longer asks what is answered, but the user may change an answer. */
-function Questions({sheet, chosen, onChange, onEncoding}: SheetProps): JSX.Element {
-  const asked = useRef(new Map<string, Asked>()).current;
-  for (const question of sheet.questions)
-    asked.set(question.option, {...question, answer: asked.get(question.option)?.answer});
-  // The form under "Adjust" can answer these two questions too.
-  const header = asked.get("header-row");
-  if (header) header.answer = chosen.no_header ? "none" : chosen.header_row?.toString();
-  const range = asked.get("range");
-  if (range) range.answer = chosen.range;
-  for (const [option, {answer}] of asked)
-    if (!answer && !sheet.questions.some((one) => one.option === option)) asked.delete(option);
-  function choose(question: Asked, value: string): void {
-    question.answer = value;
-    if (question.option === "encoding") onEncoding(value);
-    else if (question === header) onChange(chooseHeader(chosen, value));
-    else onChange({...chosen, [question.option.replace("-", "_")]: value});
-  }
-  return (
-    <>
-      {[...asked.values()].map((question) => (
-        <QuestionField
-          key={question.option}
-          question={question}
-          name={`${sheet.name} ${question.option}`}
-          legend={describeRemark(question.remark)}
-          nameOf={(value) => nameAnswer(question, value)}
-          onChoose={(value) => choose(question, value)}
-        />
-      ))}
-    </>
-  );
-}
 
 function KeyNote({sheet}: {sheet: Sheet}): JSX.Element | null {
   const {columns, key_fault: fault, key_faults: count} = sheet;
@@ -143,7 +101,7 @@ export const Doubts = (props: SheetProps): JSX.Element => (
   <>
     <Questions {...props} />
     <OddRows {...props} />
-    <KeyNote sheet={props.sheet} />
+    {!props.sheet.left_out && <KeyNote sheet={props.sheet} />}
     <Losses {...props} />
   </>
 );

@@ -19,6 +19,7 @@ export function SheetSection(props: SheetProps): JSX.Element {
   const isLeftOut = chosen.left_out ?? sheet.left_out;
   // The node may not have answered yet, or may refuse the sheet.
   const isTable = !isLeftOut && !sheet.left_out;
+  const isJoinedPart = sheet.why_left_out?.code === "joined";
   const name = isTable ? sheet.label : (sheet.list_of ?? sheet.name);
   const verb = isLeftOut ? t.import.include : t.designer.leaveTableOut;
   function toggle(): void {
@@ -37,16 +38,17 @@ export function SheetSection(props: SheetProps): JSX.Element {
         <h2 ref={heading} tabIndex={-1}>
           <bdi>{name}</bdi>{" "}
           <small>
-            {isTable ? t.import.rows(formatNumber(sheet.rows)) : isLeftOut && t.designer.isLeftOut}
+            {isTable && t.import.rows(formatNumber(sheet.rows))}
+            {isLeftOut && !isJoinedPart && t.designer.isLeftOut}
           </small>
         </h2>
         {isTable ? (
           <AdjustButton subject={name} isOpen={isOpen} onToggle={setOpen} />
         ) : (
-          toggleButton
+          !isJoinedPart && toggleButton
         )}
       </header>
-      {isLeftOut && sheet.why_left_out && (
+      {(isLeftOut || isJoinedPart) && sheet.why_left_out && (
         <p class="under">{describeOmission(sheet.why_left_out)}</p>
       )}
       {isTable && (
@@ -58,9 +60,10 @@ export function SheetSection(props: SheetProps): JSX.Element {
               {sheets.length > 1 && <p class="after">{toggleButton}</p>}
             </div>
           )}
-          {sheet.list_of ? <p class="under">{t.designer.listTable}</p> : <Doubts {...props} />}
+          {sheet.list_of && <p class="under">{t.designer.listTable}</p>}
         </>
       )}
+      {((isTable && !sheet.list_of) || isJoinedPart) && <Doubts {...props} />}
     </section>
   );
 }
