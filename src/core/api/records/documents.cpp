@@ -14,6 +14,7 @@
 #include "api/request.hpp"
 #include "chain/follow_up.hpp"
 #include "chain/genesis.hpp"
+#include "ledger/contracts/ownership.hpp"
 #include "ledger/organisations/held_keys.hpp"
 #include "registers/role_guards.hpp"
 
@@ -51,6 +52,11 @@ std::optional<Json> payload_of(std::string_view token) {
     auto payload = base::parse_json(jws->payload);
     if (!payload) return std::nullopt;
     return std::move(*payload);
+}
+
+bool is_known_collection(const ledger::State& state, const std::string& name) {
+    // A large register has thousands of functions, and each list asks this.
+    return ledger::find_collection_owner(state, name) || known_collections(state).contains(name);
 }
 
 std::set<std::string> known_collections(const ledger::State& state) {

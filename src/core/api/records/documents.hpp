@@ -27,6 +27,7 @@ base::Json transaction_document(const engine::View& view, const base::EntryId& i
 base::Json chain_document(const engine::View& view);
 /// The collections that any version of a registered function declares.
 std::set<std::string> known_collections(const ledger::State& state);
+bool is_known_collection(const ledger::State& state, const std::string& name);
 /// The records of a collection of the protocol, by key.
 base::Json collection_document(const ledger::State& state, std::string_view name);
 inline constexpr std::size_t kJwksKeysMax = 4'096;  // a client must read the whole set at once

@@ -307,8 +307,8 @@ std::optional<Response> refuse_unknown_collection(const std::string& name,
                                                   const ledger::State& state) {
     if (contract::is_protocol_collection(name)) return std::nullopt;
     if (!contract::is_name(name)) return problem(404, "Not Found", "There is no such collection.");
+    if (is_known_collection(state, name)) return std::nullopt;
     const auto known = known_collections(state);
-    if (known.contains(name)) return std::nullopt;
     const auto meant = base::closest_match(name, {known.begin(), known.end()});
     return problem(404, "Not Found",
                    "There is no collection called " + name + '.' +
