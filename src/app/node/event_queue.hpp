@@ -71,6 +71,11 @@ class EventQueue {
         const std::scoped_lock lock{mutex_};
         return events_.size();
     }
+    [[nodiscard]] bool begins_with_token() const {
+        const std::scoped_lock lock{mutex_};
+        const auto* command = events_.empty() ? nullptr : std::get_if<ApiCommand>(&events_.front());
+        return command != nullptr && std::holds_alternative<api::SubmitToken>(command->command);
+    }
     /// Returns the tokens of the next commands that submit one, up to about this many bytes.
     [[nodiscard]] std::vector<std::string> peek_tokens(std::size_t bytes_max) const {
         const std::scoped_lock lock{mutex_};

@@ -400,12 +400,13 @@ void Loop::handle_queue(milliseconds timeout) {
     if (const auto wait = driver_.wait_ms()) timeout = std::min(timeout, milliseconds{*wait});
     auto left = node_.queue.size();
     if (left == 0 && timeout > milliseconds{0}) left = 1;
-    for (; left > 0 && !is_ending(); --left) {
+    while ((left > 0 || driver_.holds_effects()) && !is_ending()) {
+        left -= std::min<std::size_t>(left, 1);
         auto event = draft_timer_.wait([&] { return node_.queue.pop(std::exchange(timeout, {})); });
         if (!event) break;
         const bool is_command = std::holds_alternative<ApiCommand>(*event);
         std::visit([this](auto& what) { handle(std::move(what)); }, *event);
-        if (is_command) handle_messages_of_members();
+        if (is_command && !driver_.holds_effects()) handle_messages_of_members();
         note_progress();
     }
     handle_message(engine::Scheduler::From::anyone);
@@ -451,7 +452,8 @@ void Loop::handle(ApiCommand command) {
     }
     const auto ticket = next_ticket_++;
     tickets_.emplace(ticket, std::move(command.respond));
-    driver_.handle(to_event(ticket, std::move(command.command)));
+    driver_.handle_command(to_event(ticket, std::move(command.command)),
+                           node_.queue.begins_with_token());
 }
 
 void Loop::handle(const miner::Solution& solution) {

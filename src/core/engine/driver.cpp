@@ -20,6 +20,21 @@ namespace {
 /// For a shorter message, waking a verifier saves too little, and would delay a lone transaction.
 constexpr std::size_t kPreparedBytesMin = 4'096;
 
+/// That many transactions of a batch share a sync.  Peers wait meanwhile.
+constexpr std::size_t kHeldTransactionsMax = 16;
+
+/// A refusal must not wait, because it cancels the rest of its batch.
+bool may_wait_for_sync(const Effects& effects) {
+    const auto is_refusal = [](const Effect& effect) {
+        const auto* reply = std::get_if<Reply>(&effect);
+        return reply != nullptr && !std::holds_alternative<Acceptance>(reply->answer);
+    };
+    const auto is_write = [](const Effect& effect) {
+        return std::holds_alternative<StorePrivate>(effect);
+    };
+    return std::ranges::any_of(effects, is_write) && std::ranges::none_of(effects, is_refusal);
+}
+
 /// Returns true if neither a peer nor a client can learn of a block through this effect.
 bool is_internal(const Effect& effect) {
     return std::holds_alternative<LogLine>(effect) || std::holds_alternative<StopMining>(effect) ||
@@ -49,12 +64,28 @@ void move_votes_to_end(Effects& effects) {
 }  // namespace
 
 void Driver::handle(Event event) {
+    apply_held();
     apply(step(std::move(event)));
     if (engine_.has_forwarded_block()) handle(BlockForwarded{});
     send_due_gossip();
 }
 
+void Driver::handle_command(Event event, bool has_next_transaction) {
+    if (!std::holds_alternative<TokenSubmitted>(event)) return handle(std::move(event));
+    auto effects = step(std::move(event));
+    const bool may_wait = has_next_transaction && may_wait_for_sync(effects);
+    std::ranges::move(effects, std::back_inserter(held_));
+    if (++held_count_ < kHeldTransactionsMax && may_wait) return;
+    apply_held();
+    send_due_gossip();
+}
+
+void Driver::apply_held() {
+    if (std::exchange(held_count_, 0) > 0) apply(std::exchange(held_, {}));
+}
+
 void Driver::handle_all(std::vector<Event> events) {
+    apply_held();
     Effects all;
     for (auto& event : events) {
         if (!all.empty() && std::holds_alternative<PublishView>(all.back())) all.pop_back();
@@ -105,6 +136,7 @@ std::int64_t Driver::finish_verifying(PreparedMessage& prepared) {
 }
 
 std::optional<Driver::MessageReport> Driver::handle_message(Scheduler::From from) {
+    apply_held();
     send_due_gossip();
     if (held_draft_) request_draft(*held_draft_);
     const auto received = scheduler_.pop(from, host_.steady_ms());

@@ -72,6 +72,12 @@ class Driver {
         : engine_{std::move(options), std::move(genesis)}, host_{host} {}
 
     void handle(Event event);
+    /// Handles the command of a client.  If another transaction follows at once, and this one has
+    /// private values, its effects wait.  So a batch needs one sync, and no answer precedes that.
+    /// The next call of `handle` or `handle_message` performs them too.
+    void handle_command(Event event, bool has_next_transaction);
+    /// Whether effects wait for the next transaction.
+    [[nodiscard]] bool holds_effects() const { return held_count_ > 0; }
     /// Handles all events before it performs their effects, and publishes only the last view.  So
     /// the blocks of a file need only one sync.  Requires: no event is a request of a client.
     void handle_all(std::vector<Event> events);
@@ -106,6 +112,7 @@ class Driver {
         return engine_.step(std::move(event), host_.now(), host_.uptime());
     }
     void apply(Effects effects);
+    void apply_held();
     void enqueue(wire::MessageReceived received);
     /// Returns the number of signatures that the verifiers have checked for this message.
     std::int64_t finish_verifying(PreparedMessage& prepared);
@@ -122,6 +129,8 @@ class Driver {
     FollowUpPace pace_;
     std::int64_t pace_ms_ = 0;  // of the last request
     std::optional<RequestDraft> held_draft_;
+    Effects held_;
+    std::size_t held_count_ = 0;      // of their transactions
     std::vector<std::string> votes_;  // signed, but not yet given to the engine
 };
 

@@ -6,6 +6,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -54,6 +55,17 @@ TEST_F(CountedWork, a_row_is_executed_for_the_preview_the_pool_and_its_block) {
     const auto correction = node.count_work([this] { correct_streets(); });
     EXPECT_EQ(correction.executions, 3 * kRows);
     EXPECT_LT(correction.decryptions, kValues) << "the other cells are in memory";
+}
+
+TEST_F(CountedWork, the_transactions_of_a_batch_share_one_sync) {
+    constexpr int kManyRows = 250;
+    std::set<std::string> transactions;
+    const auto work = node.count_work([&] {
+        for (const auto& row : clerk.import_table("people", make_people_csv(kManyRows)))
+            transactions.insert(row.receipt.transaction);
+    });
+    EXPECT_GT(transactions.size(), 6U);
+    EXPECT_EQ(work.private_syncs, 1);
 }
 
 TEST_F(CountedWork, only_earlier_values_are_searched_and_decrypted) {

@@ -47,6 +47,7 @@ class LocalApi {
     [[nodiscard]] std::int64_t count_executions() const {
         return host_.count_contract_calls() + tried_actions_;
     }
+    [[nodiscard]] std::int64_t count_private_syncs() const { return host_.count_private_syncs(); }
 
   private:
     void publish(std::shared_ptr<const engine::View> next);

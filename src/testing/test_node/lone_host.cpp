@@ -73,7 +73,8 @@ void LoneHost::run() {
     while (auto event = queue_.pop({})) {
         auto& command = std::get<node::ApiCommand>(*event);
         tickets_.emplace(next_ticket_, std::move(command.respond));
-        driver_.handle(node::to_event(next_ticket_++, std::move(command.command)));
+        driver_.handle_command(node::to_event(next_ticket_++, std::move(command.command)),
+                               queue_.begins_with_token());
     }
     driver_.handle_message();  // requests a follow-up block whose time has come
     while (const auto request = std::exchange(draft_request_, std::nullopt)) {
@@ -83,7 +84,15 @@ void LoneHost::run() {
     }
 }
 
+void LoneHost::apply(engine::StorePrivate) {
+    if (store_.has_new_lines()) ++private_syncs_;
+    store_.write();
+}
+
 void LoneHost::apply(engine::Reply reply) {
+    // No client may learn of a value that a power cut could take away.
+    JOT_ASSERT(!std::holds_alternative<engine::Acceptance>(reply.answer) ||
+               !store_.has_new_lines());
     tickets_.at(reply.ticket)(std::move(reply.answer));
     tickets_.erase(reply.ticket);
 }

@@ -39,6 +39,7 @@ class LoneHost final : public client::Clock, private engine::Host {
     [[nodiscard]] std::int64_t count_contract_calls() const {
         return driver_.engine().count_contract_calls();
     }
+    [[nodiscard]] std::int64_t count_private_syncs() const { return private_syncs_; }
     [[nodiscard]] bool is_idle() const { return is_idle_; }
     [[nodiscard]] std::shared_ptr<const jose::DataKeys> data_keys() const { return data_keys_; }
 
@@ -51,7 +52,7 @@ class LoneHost final : public client::Clock, private engine::Host {
     void apply(const engine::RequestDraft& request) override { draft_request_ = request; }
     void apply(engine::StartMining start) override;
     void apply(const engine::StopMining&) override;
-    void apply(engine::StorePrivate) override { store_.write(); }
+    void apply(engine::StorePrivate) override;
     void apply(engine::PublishView published) override;
     std::string sign(const engine::SignVote& vote) override;
 
@@ -76,6 +77,7 @@ class LoneHost final : public client::Clock, private engine::Host {
     engine::Ticket next_ticket_ = 1;
     std::optional<engine::RequestDraft> draft_request_;
     std::optional<chain::Draft> draft_;
+    std::int64_t private_syncs_ = 0;
     bool is_idle_ = false;  // all transactions are final
     engine::Driver driver_;
 };

@@ -220,13 +220,14 @@ Work TestNode::count_work(const std::function<void()>& task) const {
         const auto view = parts_->server.view();
         const auto& store = view->private_values->values.work();
         return Work{view->tip->digests.count_searches() + store.searches.count(),
-                    store.decryptions.count(), parts_->server.count_executions()};
+                    store.decryptions.count(), parts_->server.count_executions(),
+                    parts_->server.count_private_syncs()};
     };
     const auto before = count();
     task();
     const auto after = count();
     return {after.searches - before.searches, after.decryptions - before.decryptions,
-            after.executions - before.executions};
+            after.executions - before.executions, after.private_syncs - before.private_syncs};
 }
 
 void TestNode::lose(Loss what, std::string_view method, std::string_view path) {

@@ -24,6 +24,7 @@ struct Work {
     std::int64_t searches = 0;  // in the indexes of digests and of private values
     std::int64_t decryptions = 0;
     std::int64_t executions = 0;  // of actions
+    std::int64_t private_syncs = 0;
 };
 
 /// The only node of a closed network, inside the process of a test.
