@@ -5,6 +5,7 @@ references are an older program, and PostgreSQL with a history table and a trigg
 The correction imports the file again, with one changed cell in each row.  The edit, the list and the totals use the
 Python library, and the download is a CSV file of the plain API.  The other steps are commands, and an import includes
 opening the wallet.  Writes count until they are final.  The processor time is that of the node and the command.
+The restart is the first such list after a start, with the retries of the library.
 
 Then the register gets a second version, for two more downloads: one is sorted by a derived column, and one is by a
 reader whose right opens two columns of an eighth of the rows.
@@ -21,8 +22,8 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 
-STEPS = ("correction", "edit", "list", "totals", "export", "download", "changes", "statement", "sorted", "partial",
-         "idle")
+STEPS = ("correction", "edit", "list", "totals", "export", "download", "changes", "statement", "restart", "sorted",
+         "partial", "idle")
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("program", help="a release build of jotchain; it must be the first argument")
 parser.add_argument("--before", help="an older jotchain")
@@ -87,6 +88,7 @@ def measure(name: str, program: str | None, rows: int) -> Figures:
         "download": lambda: system.download_rows(folder / "download.csv"),
         "changes": lambda: system.export_changes(folder / "changes.csv"),
         "statement": lambda: system.make_statement(folder / "statement.zip"),
+        "restart": lambda: system.list_after_start(TOWNS[0]),
         "sorted": lambda: system.download_rows(folder / "sorted.csv", "&sort=-twice"),
         "partial": lambda: system.download_rows(folder / "partial.csv", roles=["coach"])}
     figures: Figures = {}

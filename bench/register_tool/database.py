@@ -53,6 +53,9 @@ class Database:
     def download_rows(self, file: pathlib.Path, query: str = "", roles: Sequence[str] = ()) -> None:
         """PostgreSQL has no HTTP API."""
 
+    def list_after_start(self, town: str) -> None:
+        """PostgreSQL reads no values into memory first."""
+
     def export_changes(self, file: pathlib.Path) -> Cost:
         return self.time_statements(rf"\copy history TO '{file}' (FORMAT csv, HEADER)")
 

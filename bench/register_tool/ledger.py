@@ -94,6 +94,13 @@ class Ledger:
     def list_page(self, town: str) -> Cost:
         return self.time_request(lambda client: request_page(client, town))
 
+    def list_after_start(self, town: str) -> Cost:
+        self.stop()
+        self.node.start("--alone")
+        client = Client(self.node.api, network=self.node.network)
+        client.sign_in(Key(self.key))
+        return self.time_call(lambda: request_page(client, town))
+
     def add_up(self, town: str) -> Cost:
         return self.time_request(lambda client: len(TARIFFS) == len(
             client.totals("members", private=True, group="tariff", of=["fee"], **{"ne.town": town})["groups"]))

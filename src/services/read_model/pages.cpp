@@ -170,7 +170,7 @@ class PageReader {
     RecordPage sort_private_terms() {
         PrivateOrder records;
         for (auto id = collection_.first_record();
-             const auto& terms : collection_.private_terms->records()) {
+             const auto& terms : collection_.private_terms->with_sort_keys(member_)) {
             if (terms.exists && is_selected(id))
                 records.emplace_back(collection_.visible(id, terms, member_).sort_key(member_), id);
             ++id;

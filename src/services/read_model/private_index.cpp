@@ -53,7 +53,8 @@ struct PrivateLoader {
 
     /// Notes the records that either branch has changed, and those that lacked a value.
     void note_changes_above(base::Height fork) {
-        auto& [loaded, outdated, is_complete, values] = records;
+        const auto& loaded = records.loaded;
+        auto& outdated = records.outdated;
         for (std::uint32_t number = 0; const auto& terms : loaded) {
             if (terms.height > fork || terms.lacks_values) outdated.push_back(number);
             ++number;
@@ -69,8 +70,9 @@ struct PrivateLoader {
 
     /// Lowers `budget` by the number of records that it reads.
     void load(std::size_t& budget) {
-        auto& [loaded, outdated, is_complete, values] = records;
-        is_complete = false;
+        auto& loaded = records.loaded;
+        auto& outdated = records.outdated;
+        records.is_complete = false;
         for (; !outdated.empty(); outdated.pop_back(), --budget) {
             if (budget == 0) return;
             loaded[outdated.back()] = read(first + outdated.back());
@@ -82,7 +84,7 @@ struct PrivateLoader {
             if (budget == 0) return;
             loaded.push_back(read(row.integer(0)));
         }
-        is_complete = true;
+        records.is_complete = true;
     }
 
     PrivateTerms read(std::int64_t number) {
@@ -97,7 +99,7 @@ struct PrivateLoader {
         terms.height = {row.integer(2)};
         terms.exists = !row.view(1).empty();
         if (!terms.exists) return terms;
-        const auto stored = parse_members(row.view(1), description);
+        const auto stored = keep_wanted(parse_members(row.view(1), description));
         const auto revealed = columns.reads.empty() && columns.in_conditions.empty()
                                   ? open_all(record, stored, terms, terms.text, [](const auto*) {})
                                   : open_columns(record, stored, terms);
@@ -116,6 +118,18 @@ struct PrivateLoader {
         }
         terms.text.shrink_to_fit();
         return terms;
+    }
+
+    [[nodiscard]] base::Json keep_wanted(base::Json stored) const {
+        if (!records.only) return stored;
+        auto wanted = base::Json::object();
+        for (const auto& [member, value] : *stored.members()) {
+            const auto column = columns.find_number(member);
+            if (records.only->contains(member) ||
+                (column && columns.in_conditions.contains(*column)))
+                wanted.set(member, value);
+        }
+        return wanted;
     }
 
     /// Each column has its own limit of words, so that a hidden value cannot crowd out others.
@@ -149,7 +163,7 @@ struct PrivateLoader {
             note(opened ? &opened->first : nullptr);
             if (!opened) return std::optional{base::Json{}};
             auto& value = opened->second;
-            append_words(value, words);
+            if (!records.only) append_words(value, words);
             if (value.is_null()) value = base::Json::Array{};
             return std::optional{std::move(value)};
         });
@@ -175,7 +189,7 @@ struct PrivateLoader {
         terms.has_own |= !readers.empty();
         if (!readers.empty() && !found.first_collections.contains(name)) terms.moved.push_front(id);
         auto value = contract::parse_disclosed_value(*stored).value();
-        if (private_data::OpenedValue::can_keep(found))
+        if (!records.only && private_data::OpenedValue::can_keep(found))
             record.kept.push_back({digest, std::move(*stored), found.transaction, period->first});
         return std::pair{std::move(found), std::move(value)};
     }
@@ -259,26 +273,51 @@ void PrivateIndex::update(Database& database, const chain::ValidBlock& tip, base
                                    "WHERE is_private GROUP BY collection");
          row.next();)
         members += row.view(0);
-    if (members != private_members_) collections_.clear();  // the records have other terms now
+    if (members != private_members_) {  // the records have other terms now
+        collections_.clear();
+        preferred_.clear();
+    }
     private_members_ = std::move(members);
     const auto wallet = ledger::find_wallet_by_key(view.tip->state, values->key);
-    for (auto row = database.query("SELECT id, name FROM collections"); row.next();) {
-        const auto id = row.integer(0);
-        if (!wallet || !(may_read(*wallet, row.view(1)) || may_read_own(*wallet, row.view(1)))) {
-            collections_.erase(id);
-            continue;
-        }
-        auto& records = collections_[id];
+    const auto load = [&](std::int64_t id, const std::string& name, PrivateCollection& records,
+                          std::size_t& budget) {
+        records.id = id;
         const auto room = kValueBytesMax - count_value_bytes() + records.values.count_bytes();
-        PrivateLoader loader{database, tip,         height,  view,
-                             id,       row.text(1), records, std::string{wallet->organisation()},
+        PrivateLoader loader{database, tip,  height,  view,
+                             id,       name, records, std::string{wallet->organisation()},
                              room};
         if (block_ && has_changed) loader.note_changes_above(continues ? block_->height : final_);
-        loader.load(records_max);
+        loader.load(budget);
+    };
+    std::map<std::int64_t, std::string> readable;
+    for (auto row = database.query("SELECT id, name, count FROM collections"); row.next();) {
+        const auto id = row.integer(0);
+        if (wallet && (may_read(*wallet, row.view(1)) || may_read_own(*wallet, row.view(1))))
+            readable[id] = row.text(1);
+        else
+            collections_.erase(id);
+        // The remaining records need less time than some members of all would.
+        if (const auto first = preferred_.find(id);
+            first != preferred_.end() && first->second.loaded.empty() && readable.contains(id) &&
+            std::ssize(collections_[id].loaded) * 2 > row.integer(2))
+            preferred_.erase(first);
     }
+    std::erase_if(preferred_, [&](const auto& one) { return !readable.contains(one.first); });
+    for (auto& [id, records] : preferred_) load(id, readable.at(id), records, records_max);
+    for (const auto& [id, name] : readable) load(id, name, collections_[id], records_max);
+    std::erase_if(preferred_,
+                  [this](const auto& one) { return collections_.at(one.first).is_complete; });
     block_ = block;
     final_ = std::min(height, tip.finality.final);
     values_ = counts;
+}
+
+void PrivateIndex::prefer(const PrivateTermsMissing& missing) {
+    if (missing.members.empty() || !collections_.contains(missing.collection)) return;
+    auto& records = preferred_[missing.collection];
+    auto members = records.only.value_or(std::set<std::string>{});
+    members.insert(missing.members.begin(), missing.members.end());
+    if (members != records.only) records = {.only = std::move(members)};
 }
 
 std::size_t PrivateIndex::count_value_bytes() const {
@@ -293,6 +332,9 @@ bool PrivateIndex::is_complete() const {
 }
 
 const PrivateCollection* PrivateIndex::find(std::int64_t collection) const {
+    if (const auto first = preferred_.find(collection);
+        first != preferred_.end() && first->second.is_complete)
+        return &first->second;
     const auto found = collections_.find(collection);
     return found == collections_.end() ? nullptr : &found->second;
 }

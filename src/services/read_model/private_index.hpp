@@ -7,6 +7,9 @@
 #include <functional>
 #include <map>
 #include <memory>
+#include <optional>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "api/rights/record_origins.hpp"
@@ -67,18 +70,37 @@ struct PrivateTerms {
 };
 
 /// A query has needed private terms that are not all in memory yet.
-struct PrivateTermsMissing {};
+struct PrivateTermsMissing {
+    std::int64_t collection = 0;
+    std::set<std::string> members = {};  // empty if it needs the words, or names no member
+};
 
 struct PrivateCollection {
     /// By the number of the record within its collection.
-    std::deque<PrivateTerms> loaded;
-    std::vector<std::uint32_t> outdated;  // the numbers of those that must be loaded again
+    std::deque<PrivateTerms> loaded = {};
+    std::vector<std::uint32_t> outdated = {};  // the numbers of those that must be loaded again
     bool is_complete = false;
     private_data::OpenedValues values = {};  // they are valid while no record is outdated
+    std::int64_t id = 0;
+    /// If it is set, the terms have no words, and only the sort keys and facts of these members and
+    /// of those in the conditions of rights.
+    std::optional<std::set<std::string>> only = {};
 
-    /// Throws PrivateTermsMissing.
-    [[nodiscard]] const std::deque<PrivateTerms>& records() const {
-        if (!is_complete) throw PrivateTermsMissing{};
+    [[nodiscard]] bool has(const std::string& member) const {
+        return is_complete && (!only || only->contains(member));
+    }
+    // These three throw PrivateTermsMissing.
+    [[nodiscard]] const std::deque<PrivateTerms>& with_sort_keys(const std::string& member) const {
+        if (!has(member)) throw PrivateTermsMissing{id, {member}};
+        return loaded;
+    }
+    [[nodiscard]] const std::deque<PrivateTerms>& with_words() const {
+        if (!is_complete || only) throw PrivateTermsMissing{id};
+        return loaded;
+    }
+    /// Only the facts about the conditions of rights may be used.
+    [[nodiscard]] const std::deque<PrivateTerms>& with_facts() const {
+        if (!is_complete) throw PrivateTermsMissing{id};
         return loaded;
     }
 };
@@ -94,6 +116,9 @@ class PrivateIndex {
     /// `database` is the one at `height` in the chain of `tip`.
     void update(Database& database, const chain::ValidBlock& tip, base::Height height,
                 const engine::View& view, std::size_t records_max = 2'000);
+    /// Lets `update` read these members of all records first, if most records are still unread.
+    /// So the first sorted list after a start does not wait for all other columns.
+    void prefer(const PrivateTermsMissing& missing);
     /// Returns false if `update` has more to read.
     [[nodiscard]] bool is_complete() const;
     /// Returns null if the node may not read the collection.
@@ -103,6 +128,7 @@ class PrivateIndex {
     [[nodiscard]] std::size_t count_value_bytes() const;
 
     std::map<std::int64_t, PrivateCollection> collections_;
+    std::map<std::int64_t, PrivateCollection> preferred_;  // until their collections are complete
     std::string private_members_;  // of all collections, with the descriptions of these
     std::optional<ledger::Checkpoint> block_;
     base::Height final_;  // no reorganisation replaces this ancestor of `block_`

@@ -18,6 +18,7 @@ namespace {
 constexpr std::size_t kClientsMax = 128;
 constexpr std::size_t kJobsPerClientMax = 32;
 constexpr seconds kWaitForWriter{5};
+constexpr seconds kWaitForPrivateTerms{120};
 
 /// What a kind of clients gets of the processor.
 struct ProcessorShare {
@@ -72,9 +73,24 @@ QueryThread::QueryThread(Follower& follower, Clients clients, SharedPrivateIndex
 void QueryThread::push(const std::string& client, api::Query query, Respond respond) {
     const auto height = query.may_be_stale ? base::Height{0} : follower_.view()->tip->height();
     const auto ticket = query.may_be_stale ? 0 : follower_.last_ticket();
-    const auto job = std::make_shared<Job>(Job{std::move(query), std::move(respond), ticket, height,
-                                               steady_clock::now() + kWaitForWriter});
-    const auto run = [this, job](const std::stop_token& stop) { job->respond(answer(*job, stop)); };
+    const auto now = steady_clock::now();
+    enqueue(client, std::make_shared<Job>(Job{std::move(query), std::move(respond), ticket, height,
+                                              now + kWaitForWriter, now + kWaitForPrivateTerms}));
+}
+
+/// Each attempt loads more private terms.  Between two of them, other queries have their turn.
+void QueryThread::enqueue(const std::string& client, const std::shared_ptr<Job>& job) {
+    const auto run = [this, client, job](const std::stop_token& stop) {
+        try {
+            job->respond(answer(*job, stop));
+        } catch (const PrivateTermsMissing&) {
+            const auto now = steady_clock::now();
+            job->deadline = now + kWaitForWriter;
+            if (now < job->last_attempt && !stop.stop_requested()) return enqueue(client, job);
+            job->respond(try_later(
+                job->query, "The node is still reading the private values for search and order."));
+        }
+    };
     if (!queue_.push(run, client))
         job->respond(try_later(job->query, "Too many requests for lists are waiting."));
 }
@@ -92,13 +108,7 @@ std::chrono::milliseconds QueryThread::take_idle_time() {
 
 api::Response QueryThread::answer(Job& job, const std::stop_token& stop) {
     while (follower_.wait(job.ticket, job.deadline, stop)) {
-        try {
-            if (auto response = try_query(job.query, job.height)) return std::move(*response);
-        } catch (const PrivateTermsMissing&) {  // Each attempt loads more of them.
-            if (steady_clock::now() < job.deadline && !stop.stop_requested()) continue;
-            return try_later(job.query,
-                             "The node is still reading the private values for search and order.");
-        }
+        if (auto response = try_query(job.query, job.height)) return std::move(*response);
         const auto newest = follower_.last_ticket();
         if (std::exchange(job.ticket, newest) == newest) break;
     }
@@ -118,6 +128,9 @@ std::optional<api::Response> QueryThread::try_query(const api::Query& query, bas
         }
     } catch (const SortKeysMissing& missing) {
         follower_.add_sorting(missing);
+    } catch (const PrivateTermsMissing& missing) {
+        if (lock) shared_.index.prefer(missing);
+        throw;
     } catch (const TimeExceeded&) {
         return api::problem(400, "Bad Request",
                             "This request needs too much time. Search for longer words, use "

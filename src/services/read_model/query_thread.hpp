@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <memory>
 #include <mutex>
 
 #include "os/job_queue.hpp"
@@ -32,11 +33,14 @@ class QueryThread {
         api::Query query;
         Respond respond;
         Follower::Ticket ticket;
-        base::Height height;                             // of the tip when it arrived
-        std::chrono::steady_clock::time_point deadline;  // for waiting for the writer
+        base::Height height;                                 // of the tip when it arrived
+        std::chrono::steady_clock::time_point deadline;      // for waiting for the writer
+        std::chrono::steady_clock::time_point last_attempt;  // if it lacks private terms
     };
+    void enqueue(const std::string& client, const std::shared_ptr<Job>& job);
     void update_private_index();
     std::chrono::milliseconds take_idle_time();
+    /// Throws PrivateTermsMissing.
     api::Response answer(Job& job, const std::stop_token& stop);
     /// Returns nullopt if the file has no block at this height, or the writer has more to do first.
     std::optional<api::Response> try_query(const api::Query& query, base::Height height);

@@ -413,6 +413,27 @@ TEST_F(Lists, answer_other_queries_while_private_values_are_still_read) {
     EXPECT_EQ(count_attempts("zoe", {"b", "c"}), 2);
 }
 
+TEST_F(Lists, sort_by_a_private_column_before_all_values_are_read) {
+    records_per_update = 1;
+    mine({{put("a", "Oslo", 1, "Zoe"), put("b", "Oslo", 1, "Yan"), put("c", "Oslo", 1, "Xia"),
+           put("d", "Oslo", 1, "Wen"), put("e", "Oslo", 1, "Vic"), put("f", "Oslo", 1, "Uma")}});
+    const auto sort_by_name = [this] {
+        while (true) try {
+                return list({.collection = "people", .sort = "name", .reads_private = true});
+            } catch (const PrivateTermsMissing& missing) {
+                EXPECT_TRUE(missing.members.contains("name"));
+                index.prefer(missing);
+            }
+    };
+    EXPECT_EQ(sort_by_name(), (Texts{"f", "e", "d", "c", "b", "a"}));
+    EXPECT_THROW(search_privately("zoe"), PrivateTermsMissing) << "these terms have no words";
+    mine({{put("a", "Oslo", 1, "Ada")}});
+    EXPECT_EQ(sort_by_name(), (Texts{"a", "f", "e", "d", "c", "b"}));
+    EXPECT_FALSE(index.is_complete());
+    records_per_update = SIZE_MAX;
+    EXPECT_EQ(search_privately("ada"), Texts{"a"});
+}
+
 // Threat: costly-query
 TEST(Database, stops_a_query_that_takes_too_long) {
     Database database{":memory:", Database::Mode::write};

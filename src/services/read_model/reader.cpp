@@ -38,6 +38,14 @@ const ledger::Receipt* find_receipt(const chain::ExecutedBlock& block, std::int6
     return index < block.receipts.size() ? &block.receipts[index] : nullptr;
 }
 
+/// Names all members at once, so that the index reads each record only one more time.
+void name_needed_members(const api::RecordQuery& query, PrivateTermsMissing& missing) {
+    missing.members.insert(query.sort);
+    for (const auto& filter : query.filters)
+        missing.members.insert(filter.column.substr(0, filter.column.find('.')));
+    if (!query.search.empty()) missing.members.clear();
+}
+
 }  // namespace
 
 std::optional<base::BlockId> begin_reading(Database& database) {
@@ -120,6 +128,9 @@ Result Reader::read_linked(const api::RecordQuery& query,
     if (!query.links.empty()) collection.links = &links.emplace(tables, query);
     try {
         return read(collection);
+    } catch (PrivateTermsMissing& missing) {
+        if (missing.collection == collection.id) name_needed_members(query, missing);
+        throw;
     } catch (const TooManyCells&) {
         return std::unexpected{api::QueryRefusal{
             "This request needs more than " + std::to_string(CellBudget::kCellsMax) +
@@ -257,9 +268,17 @@ std::expected<api::Totals, api::QueryRefusal> Reader::compute_totals(
     const auto release = [this] {
         if (std::exchange(private_index_, nullptr) != nullptr && release_index_) release_index_();
     };
-    return read_linked<std::expected<api::Totals, api::QueryRefusal>>(
-        query.records,
-        [&](const Collection& collection) { return read_totals(collection, query, release); });
+    const auto read = [&](const Collection& collection) {
+        try {
+            return read_totals(collection, query, release);
+        } catch (PrivateTermsMissing& missing) {
+            if (missing.collection != collection.id) throw;
+            missing.members.insert(query.of.begin(), query.of.end());
+            if (query.group) missing.members.insert(query.group->member);
+            throw;
+        }
+    };
+    return read_linked<std::expected<api::Totals, api::QueryRefusal>>(query.records, read);
 }
 
 std::vector<api::SimilarKey> Reader::find_similar_keys(const std::string& text) {

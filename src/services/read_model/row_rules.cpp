@@ -64,7 +64,7 @@ RecordIds RowRules::select(const std::optional<RecordIds>& selected) {
         const api::RecordFacts* testable = nullptr;  // neighbours share their facts
         if (rule.is_private)
             std::erase_if(ids, [&](std::int64_t record) {
-                const auto* facts = collection_.private_terms->records()
+                const auto* facts = collection_.private_terms->with_facts()
                                         .at(number_of(record))
                                         .find_facts(rights_.columns());
                 if (facts == nullptr) return true;

@@ -2,6 +2,7 @@
 #include "read_model/selection.hpp"
 
 #include <algorithm>
+#include <deque>
 #include <iterator>
 #include <span>
 
@@ -35,9 +36,8 @@ bool role_opens_all(const Collection& collection, const PrivateTerms& terms) {
 /// nullopt means all records.
 using Selection = std::optional<RecordIds>;
 
-RecordIds scan_private(const Collection& collection, const Selection& selected,
-                       const auto& matches) {
-    const auto& records = collection.private_terms->records();
+RecordIds scan_private(const Collection& collection, const std::deque<PrivateTerms>& records,
+                       const Selection& selected, const auto& matches) {
     const auto first = collection.first_record();
     RecordIds ids;
     if (selected) {
@@ -97,11 +97,13 @@ RecordIds test_values(const Collection& collection, Selection selected, const So
         return selected ? *selected : collection.list_records();
     }
     if (collection.is_private(filter.member))
-        return scan_private(collection, selected, [&](std::int64_t record, const auto& terms) {
-            const auto verdict = test_private_cell(collection, record, terms, filter);
-            if (verdict == Verdict::undecided) undecided.push_back(record);
-            return verdict != Verdict::fails;
-        });
+        return scan_private(collection, collection.private_terms->with_sort_keys(filter.member),
+                            selected, [&](std::int64_t record, const auto& terms) {
+                                const auto verdict =
+                                    test_private_cell(collection, record, terms, filter);
+                                if (verdict == Verdict::undecided) undecided.push_back(record);
+                                return verdict != Verdict::fails;
+                            });
     if (!selected || std::ssize(*selected) * kSortKeysPerRecord >= count)
         return intersect(selected, collection.list_in_ranges(filter));
     std::erase_if(*selected, [&](std::int64_t record) {
@@ -186,7 +188,8 @@ RecordIds find_word(const Collection& collection, const Selection& selected,
         return collection.rules ? collection.rules->shows_text(record, terms, wanted)
                                 : role_opens_all(collection, terms);
     };
-    return unite(ids, scan_private(collection, selected, has_word));
+    return unite(
+        ids, scan_private(collection, collection.private_terms->with_words(), selected, has_word));
 }
 
 std::optional<api::QueryRefusal> refuse_member(const Collection& collection,

@@ -33,7 +33,7 @@ class PrivateColumn {
     PrivateColumn(const Collection& collection, const std::string& member) {
         if (collection.private_terms == nullptr) return;
         for (auto record = collection.first_record();
-             const auto& terms : collection.private_terms->records()) {
+             const auto& terms : collection.private_terms->with_sort_keys(member)) {
             bytes_ += collection.visible(record++, terms, member).sort_key(member);
             starts_.push_back(bytes_.size());
         }

@@ -161,8 +161,8 @@ std::optional<Cell> CellReader::read_sort_key(std::int64_t record, const std::st
     // A page waits neither for the private terms after a start, nor for rules to test all records.
     if (const auto* terms = collection_.private_terms;
         type.is_private && terms != nullptr &&
-        ((terms->is_complete && !collection_.rules) || prefers_passes())) {
-        const auto& all = terms->records().at(number_of(record));
+        ((terms->has(member) && !collection_.rules) || prefers_passes())) {
+        const auto& all = terms->with_sort_keys(member).at(number_of(record));
         const auto& visible = collection_.visible(record, all, member);
         is_withheld |= collection_.rules && !visible.exists;
         if (auto value = restore_value(visible.sort_key(member), type))

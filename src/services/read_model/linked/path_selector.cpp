@@ -104,7 +104,8 @@ bool PathSelector::may_follow(const api::ReadRule& rule, const api::ReachedColum
     if (!rule.is_restricted && !column.is_private()) return true;
     if (table.private_terms != nullptr && table.description->has_private()) {
         const auto number = static_cast<std::size_t>(record - table.first_record());
-        if (const auto* facts = table.private_terms->records().at(number).find_facts(*column.table))
+        if (const auto* facts =
+                table.private_terms->with_facts().at(number).find_facts(*column.table))
             return rights_.may_follow(rule, column, *facts);
     }
     if (column.is_private()) return false;
