@@ -208,6 +208,7 @@ TEST(Readings, take_the_numbers_of_the_columns_for_neither_header_nor_record) {
     EXPECT_THAT(describe_blocks(names + "1,2,3,4\n" + goods), ElementsAre("A1:D5 3-5"));
     EXPECT_THAT(describe_blocks("1,2,3,4\n" + names + goods), ElementsAre("A2:D5 3-5"));
     EXPECT_THAT(describe_blocks("Pos.,Good,Pieces,\n1,2,3,4\n" + goods), ElementsAre("A1:D5 3-5"));
+    EXPECT_THAT(describe_blocks(names + "1,2,5,3\n" + goods), ElementsAre("A1:D5 3-5 odd 2"));
     EXPECT_THAT(describe_blocks(names + "A,B,C,D\n" + goods), ElementsAre("A1:D5 3-5"));
     EXPECT_THAT(describe_blocks("Name,1,2,3,4\nAnn Lee,5,6,2,1\nBo Berg,1,2,3,4\n"),
                 ElementsAre("A1:E3 2-3"));

@@ -69,13 +69,15 @@ bool describes_subject(const SheetSurvey& sheet, const std::string& label, const
     return has_name || std::ranges::none_of(sheet.columns, has_dates);
 }
 
-/// Years of birth, and the numbers of accounts that were opened together, can be dense too.
+/// Years of birth, days as numbers, and the numbers of accounts that were opened together, can be
+/// dense too.
 bool may_be_personal(const ColumnSurvey& series) {
     constexpr std::size_t kOwnDigitsMax = 8;
     const auto& example = series.examples.front();
     const bool has_years = series.has_only_digits && example.size() == 4 &&
                            (example.starts_with("19") || example.starts_with("20"));
-    return has_years || mentions_any(series.header, kPersonalSubjects) ||
+    const bool has_days = mentions_any(series.header, std::array{"_date_", "datum_"});
+    return has_years || has_days || mentions_any(series.header, kPersonalSubjects) ||
            (series.lettered_codes == 0 && !series.series.value_or("").contains("{year}") &&
             std::cmp_greater(
                 std::ranges::count_if(example, [](char c) { return c >= '0' && c <= '9'; }),

@@ -7,9 +7,11 @@
 #include <string>
 #include <utility>
 
+#include "tables/cell_checks.hpp"
 #include "tables/layout/column_sums.hpp"
 #include "tables/layout/header_guess.hpp"
 #include "tables/layout/total_words.hpp"
+#include "text/spellings.hpp"
 
 namespace tables {
 
@@ -224,11 +226,27 @@ class OddRowFinder {
                usual.outlines.size() * 2 <= usual.count + 1 + own;
     }
 
+    /// The numbers of the columns lose their order when somebody moves or removes a column.
+    [[nodiscard]] bool may_number_columns(sheets::Row row) const {
+        const auto filled = body_.list_filled(row);
+        const auto is_small = [&](std::size_t column) {
+            const auto digits = text::to_ascii_numerals(row[column].shown);
+            return has_only_digits(digits) && digits.size() < 3 &&
+                   std::stoul(digits) <= 2 * filled.size();
+        };
+        const auto replaces_words = [&](std::size_t column) {
+            return is_small(column) && usual_[column].look == CellLook::words;
+        };
+        return filled.size() > 2 && std::ranges::any_of(filled, replaces_words) &&
+               std::cmp_greater(std::ranges::count_if(filled, is_small) * 2, filled.size());
+    }
+
     std::optional<Oddity> classify(std::size_t index) {
         const auto& row = compared_[index];
         // In a table of numbers alone, such a row can be a record.
         if (numbers_columns(body_, body_.rows[index]) && (row.contradictions > 0 || index == 0))
             return row.contradictions > 0 ? Oddity::numbering : Oddity::other;
+        if (index == 0 && may_number_columns(body_.rows[0])) return Oddity::other;
         if (is_total(index)) return Oddity::total;
         // A code or a date says more than a running number, so the user decides.
         if (is_prepared(index))
