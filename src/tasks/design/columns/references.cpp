@@ -140,10 +140,11 @@ References::Evidence References::weigh(ColumnPlace place, const PossibleType& ty
         text::fold_name(column.header) == text::fold_name(sheets_[type.target].label))
         return Evidence::doubtful;
     if (names_target && !names_sheet(place, place.sheet)) return Evidence::clear;
+    const auto& header = survey_of(type).header;
     if (const auto &own = surveys_[place.sheet], &other = surveys_[type.target];
+        text::fold_name(column.header) == text::fold_name(header) &&
         have_similar_columns(own, other))
         return has_numbers || are_siblings(own, other) ? Evidence::none : Evidence::doubtful;
-    const auto& header = survey_of(type).header;
     // These would be the ids of its own rows, if one of them were not typed twice.
     if (column.header == header && sheets_[place.sheet].missed_key == place.column)
         return subject.empty() ? Evidence::none : Evidence::doubtful;

@@ -104,6 +104,13 @@ TEST(Siblings, become_one_table_of_their_records_on_request) {
         testing::ThrowsMessage<tables::ImportError>(HasSubstr("5b has other columns")));
 }
 
+TEST(Siblings, can_refer_to_each_other_by_another_column) {
+    const auto file =
+        make_workbook({{"Plans", {{"ID", "Follows"}, {"P-1"}, {"P-2"}}},
+                       {"Works", {{"ID", "Follows"}, {"W-1", "P-2"}, {"W-2", "P-2"}}}});
+    EXPECT_THAT(propose_club(file, {}).source, HasSubstr("follows?: ref plans"));
+}
+
 TEST(Siblings, keep_their_links_and_get_the_rows_that_are_added_later) {
     const auto make_file = [](const Table& later) {
         Table first{{"Invoice", "Payer"}, {"R-1", "Ann Lee"}, {"R-2", "Bo Berg"}};
