@@ -18,7 +18,7 @@
 #include "design/source_edits.hpp"
 #include "design/text_length.hpp"
 #include "design/upgrading/corrections.hpp"
-#include "tables/field_reader.hpp"
+#include "tables/fields/field_reader.hpp"
 #include "text/normal_form.hpp"
 
 namespace design {

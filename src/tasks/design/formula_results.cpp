@@ -13,9 +13,9 @@
 #include "registers/derived/fraction.hpp"
 #include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
-#include "tables/local_numbers.hpp"
+#include "tables/fields/local_numbers.hpp"
+#include "tables/fields/truth_values.hpp"
 #include "tables/record_comparison.hpp"
-#include "tables/truth_values.hpp"
 #include "text/normal_form.hpp"
 
 namespace design {

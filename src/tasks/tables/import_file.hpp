@@ -15,7 +15,7 @@
 #include "client/clock.hpp"
 #include "client/normal_texts.hpp"
 #include "client/organisations/party_names.hpp"
-#include "tables/field_reader.hpp"
+#include "tables/fields/field_reader.hpp"
 #include "tables/registers/computed_columns.hpp"
 #include "tables/sheet_choice.hpp"
 #include "tables/sheet_layout.hpp"

@@ -14,7 +14,7 @@
 #include "client/errors.hpp"
 #include "client/similar_keys.hpp"
 #include "registers/cell.hpp"
-#include "tables/field_reader.hpp"
+#include "tables/fields/field_reader.hpp"
 #include "text/normal_form.hpp"
 
 namespace tables {

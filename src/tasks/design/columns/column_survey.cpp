@@ -10,9 +10,9 @@
 #include "design/names.hpp"
 #include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
+#include "tables/fields/truth_values.hpp"
 #include "tables/registers/local_times.hpp"
-#include "tables/truth_values.hpp"
 #include "text/latin_name.hpp"
 #include "text/normal_form.hpp"
 

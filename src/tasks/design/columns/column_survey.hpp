@@ -17,8 +17,8 @@
 #include "sheets/references.hpp"
 #include "sheets/rows.hpp"
 #include "sheets/sheet.hpp"
-#include "tables/local_dates.hpp"
-#include "tables/local_numbers.hpp"
+#include "tables/fields/local_dates.hpp"
+#include "tables/fields/local_numbers.hpp"
 
 namespace design {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "design/columns/keys.hpp"
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 
 namespace design {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "design/names.hpp"
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 
 namespace design {
 

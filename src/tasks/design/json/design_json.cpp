@@ -11,7 +11,7 @@
 #include "design/json/optional_members.hpp"
 #include "design/names.hpp"
 #include "lang/registers/parse_register.hpp"
-#include "tables/field_reader.hpp"
+#include "tables/fields/field_reader.hpp"
 #include "tables/preview_json.hpp"
 #include "text/normal_form.hpp"
 

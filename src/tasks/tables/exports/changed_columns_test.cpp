@@ -15,7 +15,7 @@
 #include "tables/exports/labelled_log.hpp"
 #include "tables/exports/list_report.hpp"
 #include "tables/exports/log_sheet.hpp"
-#include "tables/field_reader.hpp"
+#include "tables/fields/field_reader.hpp"
 #include "test_node/test_node.hpp"
 
 namespace tables {

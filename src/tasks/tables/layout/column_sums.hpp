@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "tables/fields/local_numbers.hpp"
 #include "tables/layout/usual_row.hpp"
-#include "tables/local_numbers.hpp"
 
 namespace tables {
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 #include "tables/layout/odd_rows.hpp"
 #include "tables/layout/total_words.hpp"
 

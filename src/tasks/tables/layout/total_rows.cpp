@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 #include "tables/layout/total_words.hpp"
 
 namespace tables {

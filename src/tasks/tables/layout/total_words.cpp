@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {

@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "sheets/rows.hpp"
-#include "tables/local_numbers.hpp"
+#include "tables/fields/local_numbers.hpp"
 
 namespace tables {
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "tables/cell_checks.hpp"
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 #include "tables/layout/total_words.hpp"
 #include "text/normal_form.hpp"
 

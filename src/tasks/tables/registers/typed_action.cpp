@@ -14,7 +14,7 @@
 #include "ledger/actions.hpp"
 #include "log/notes.hpp"
 #include "registers/action_description.hpp"
-#include "tables/field_reader.hpp"
+#include "tables/fields/field_reader.hpp"
 #include "tables/registers/correction.hpp"
 
 namespace tables {

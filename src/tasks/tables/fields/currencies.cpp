@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 
 #include <algorithm>
 #include <array>

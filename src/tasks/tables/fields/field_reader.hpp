@@ -13,8 +13,8 @@
 #include "registers/types/kind.hpp"
 #include "sheets/rows.hpp"
 #include "tables/cell_checks.hpp"
-#include "tables/local_dates.hpp"
-#include "tables/local_numbers.hpp"
+#include "tables/fields/local_dates.hpp"
+#include "tables/fields/local_numbers.hpp"
 #include "text/time_zones.hpp"
 
 namespace tables {

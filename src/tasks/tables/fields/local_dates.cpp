@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/local_dates.hpp"
+#include "tables/fields/local_dates.hpp"
 
 #include <fmt/core.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/local_numbers.hpp"
+#include "tables/fields/local_numbers.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -9,7 +9,7 @@
 
 #include "sheets/cell_values.hpp"
 #include "tables/cell_checks.hpp"
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/field_reader.hpp"
+#include "tables/fields/field_reader.hpp"
 
 #include <algorithm>
 
@@ -7,9 +7,9 @@
 #include "client/clock.hpp"
 #include "registers/read_value.hpp"
 #include "registers/types/value_type.hpp"
-#include "tables/currencies.hpp"
+#include "tables/fields/currencies.hpp"
+#include "tables/fields/truth_values.hpp"
 #include "tables/registers/local_times.hpp"
-#include "tables/truth_values.hpp"
 #include "templates/catalog.hpp"
 #include "text/damaged_text.hpp"
 #include "text/normal_form.hpp"

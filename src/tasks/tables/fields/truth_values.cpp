@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "tables/truth_values.hpp"
+#include "tables/fields/truth_values.hpp"
 
 #include <algorithm>
 #include <array>
 #include <string>
 #include <utility>
 
-#include "tables/local_numbers.hpp"
+#include "tables/fields/local_numbers.hpp"
 #include "text/spellings.hpp"
 
 namespace tables {
