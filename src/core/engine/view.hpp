@@ -58,6 +58,10 @@ struct FailedLeader {
     bool is_distrusted = false;    // this node prefers other leaders
 };
 
+/// A service leaves a new block alone for this long, unless a request needs it.  The blocks and
+/// votes that make it final then have the processor, and the service reads them all in one round.
+inline constexpr std::int64_t kFinalityHeadStartMs = 50;
+
 /// A snapshot of the engine.  It is immutable, so all threads may read it.
 struct View {
     base::Time now;               // when the snapshot was made

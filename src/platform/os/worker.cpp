@@ -14,9 +14,13 @@ void Worker::start(Task task) {
         [this, task = std::move(task)](const std::stop_token& stop) { run(task, stop); }};
 }
 
-void Worker::wake() {
+void Worker::wake() { wake_after({}); }
+
+void Worker::wake_after(std::chrono::milliseconds delay) {
+    const auto time = Clock::now() + delay;
     const std::scoped_lock lock{mutex_};
-    is_woken_ = true;
+    if (time >= wake_time_) return;
+    wake_time_ = time;
     changed_.notify_one();
 }
 
@@ -34,8 +38,10 @@ void Worker::run(const Task& task, const std::stop_token& stop) {
         std::unique_lock lock{mutex_};
         if (pause.least.count() > 0)
             changed_.wait_for(lock, stop, pause.least, [] { return false; });
-        changed_.wait_for(lock, stop, pause.most - pause.least, [this] { return is_woken_; });
-        is_woken_ = false;
+        auto end = Clock::now() + (pause.most - pause.least);
+        while (changed_.wait_until(lock, stop, end, [&] { return wake_time_ < end; }))
+            end = wake_time_;
+        wake_time_ = Clock::time_point::max();
     }
     if (task.finish) task.finish();
 }

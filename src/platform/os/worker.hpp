@@ -32,16 +32,21 @@ class Worker {
     void start(Task task);
     /// Any thread may call it, also before `start` and after `stop`.
     void wake();
+    /// Calls `wake` after this time, unless a round begins before.  So the work that arrives
+    /// meanwhile is done in one round.
+    void wake_after(std::chrono::milliseconds delay);
     void request_stop() { thread_.request_stop(); }
     /// Waits for the end of the round.  The destructor does so too.
     void stop() { thread_ = {}; }
 
   private:
+    using Clock = std::chrono::steady_clock;
+
     void run(const Task& task, const std::stop_token& stop);
 
     std::mutex mutex_;
     std::condition_variable_any changed_;
-    bool is_woken_ = false;
+    Clock::time_point wake_time_ = Clock::time_point::max();
     std::jthread thread_;
 };
 

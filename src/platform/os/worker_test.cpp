@@ -29,6 +29,25 @@ TEST(Worker, ends_its_pause_when_it_is_woken_or_stopped) {
     EXPECT_FALSE(rounds.try_acquire());
 }
 
+TEST(Worker, takes_the_earliest_time_to_wake) {
+    std::counting_semaphore<> rounds{0};
+    Worker worker;
+    worker.start({"test", [&](const std::stop_token&) {
+                      rounds.release();
+                      return Worker::Pause{{}, hours{24}};
+                  }});
+    rounds.acquire();
+    worker.wake_after(hours{12});
+    worker.wake_after(std::chrono::milliseconds{1});
+    rounds.acquire();
+    worker.wake_after(hours{12});
+    worker.wake();
+    rounds.acquire();
+    worker.wake_after(hours{12});
+    worker.stop();
+    EXPECT_FALSE(rounds.try_acquire());
+}
+
 TEST(Worker, tries_again_and_reports_a_lasting_problem_once) {
     const std::vector<std::string> outcomes{"full", "full", "gone", "", "gone"};
     std::vector<std::string> reported;

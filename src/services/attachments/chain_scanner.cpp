@@ -9,6 +9,8 @@ namespace {
 constexpr std::int64_t kScanWork = 20'000;
 constexpr std::int64_t kWorkOfBlock = 20;
 constexpr std::int64_t kWorkOfFile = 40;
+// The blocks that a start reads again stay in the cache of decoded blocks.
+constexpr std::int64_t kUnsavedWorkMax = 2'000;
 
 bool has_block(const chain::ValidBlock& tip, base::Height height, const base::BlockId& id) {
     return height <= tip.height() && tip.id_at(height) == id;
@@ -50,6 +52,7 @@ Findings ChainScanner::scan(const chain::ValidBlock& tip, const chain::ValidBloc
         scan_block(tip, height, !is_after_snapshot_, findings);
     }
     position_ = {height, tip.id_at(height)};
+    unsaved_work_ += kScanWork - work_left_;
 
     later_blocks_.erase(later_blocks_.begin(), later_blocks_.upper_bound(height));
     while (!later_blocks_.empty() &&
@@ -62,6 +65,8 @@ Findings ChainScanner::scan(const chain::ValidBlock& tip, const chain::ValidBloc
         later_blocks_[height] = tip.id_at(height);
     }
     is_current_ = !snapshot_ && height == tip.height();
+    findings.must_save_position = !findings.namings.empty() || unsaved_work_ >= kUnsavedWorkMax;
+    if (findings.must_save_position) unsaved_work_ = 0;
     return findings;
 }
 

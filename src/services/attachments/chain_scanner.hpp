@@ -23,6 +23,8 @@ struct Findings {
     std::vector<std::string> removed_digests;  // by final blocks
     /// The chain lacks a final block that was read.  The scanner begins again.
     bool has_left_chain = false;
+    /// Reading a block again does no harm, so blocks without files rarely cause a write.
+    bool must_save_position = false;
 };
 
 /// Finds the files in a chain, a batch at a time.  It is pure.
@@ -56,6 +58,7 @@ class ChainScanner {
     std::optional<ledger::State> snapshot_;  // while it is read
     ledger::RecordKey next_record_;
     std::int64_t work_left_ = 0;
+    std::int64_t unsaved_work_ = 0;  // that a start would repeat
     bool is_current_ = false;
 };
 

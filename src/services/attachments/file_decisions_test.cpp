@@ -91,6 +91,29 @@ TEST_F(Scanning, reports_a_file_at_once_and_again_when_its_block_is_final) {
     EXPECT_THAT(scan(tip, tip), IsEmpty());
 }
 
+TEST_F(Scanning, lets_a_start_read_no_file_and_few_records_again) {
+    const auto add_records = [&](const chain::ValidBlockPtr& parent, int count) {
+        const auto empty = net.add(net.block_on(parent, {})).value();
+        const auto body = std::make_shared<chain::BlockBody>(*empty->body);
+        auto& changes = body->receipts.emplace_back().changes;
+        for (int key = 0; key < count; ++key) changes[{"notes", std::to_string(key)}] = "{}";
+        return std::make_shared<chain::ValidBlock>(chain::ExecutedBlock{*empty, body}, parent,
+                                                   empty->state);
+    };
+    const auto must_save_after = [&](const chain::ValidBlockPtr& final) {
+        scan(final, final);
+        return findings.must_save_position;
+    };
+    const auto with_file = attach_on(start, "bob", 7);
+    EXPECT_FALSE(must_save_after(start));
+    EXPECT_TRUE(must_save_after(with_file));
+    const auto first = add_records(with_file, 1'200);
+    EXPECT_FALSE(must_save_after(first));
+    const auto second = add_records(first, 1'200);
+    EXPECT_TRUE(must_save_after(second));
+    EXPECT_FALSE(must_save_after(second));
+}
+
 TEST_F(Scanning, follows_a_reorganisation_and_a_pin_of_another_chain) {
     const auto one = attach_on(start, "bob", 7);
     const auto other = attach_on(start, "bob", 8);

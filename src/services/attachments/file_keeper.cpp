@@ -13,7 +13,6 @@ using std::chrono::milliseconds;
 constexpr milliseconds kTickInterval{1'000};
 constexpr milliseconds kBusyPause{5};        // in which requests can use the index
 constexpr milliseconds kReviewInterval{50};  // so that the inboxes of members do not overflow
-constexpr std::int64_t kUnsavedBlocksMax = 256;
 constexpr std::int64_t kHandOverSeconds = 60;
 constexpr std::int64_t kRescanSeconds = std::int64_t{24} * 60 * 60;
 
@@ -59,8 +58,12 @@ void FileKeeper::follow(std::shared_ptr<const engine::View> view) {
     const auto before = view_.get();
     const bool has_new_blocks =
         view->tip->id() != before->tip->id() || view->final->id() != before->final->id();
+    const bool has_new_transactions = view->tip->last_transaction != before->tip->last_transaction;
     view_.set(std::move(view));
-    if (has_new_blocks) wake();
+    if (has_new_transactions)
+        wake();
+    else if (has_new_blocks)
+        worker_.wake_after(milliseconds{engine::kFinalityHeadStartMs});
 }
 
 void FileKeeper::set_listener(std::function<void()> listener) {
@@ -81,7 +84,7 @@ bool FileKeeper::use_parts(const std::function<void(const Parts&)>& use, bool ma
     if (!lock.owns_lock()) return false;
     try {
         use({index_, inventory_, members_, seeds_, fetches_, copies_,
-             scanned_tip_ == view_.get()->tip->id()});
+             scanned_transactions_ == view_.get()->tip->last_transaction});
         return true;
     } catch (const read_model::DamagedFile& error) {
         damage_ = error.what();
@@ -141,7 +144,8 @@ void FileKeeper::open_index(base::Time now) {
     index_.open(folder().index_path());
     members_.load();
     scanner_ = ChainScanner{read_scan_position(index_)};
-    checked_tip_ = scanned_tip_ = {};
+    checked_tip_ = {};
+    scanned_transactions_.reset();
 }
 
 /// Returns true if more work is due.
@@ -158,7 +162,8 @@ bool FileKeeper::step(const engine::View& view) {
     index_.begin();
     add_findings(findings);
     bool is_busy = inventory_.list_folder() || !scanner_.is_current();
-    scanned_tip_ = scanner_.is_current() ? view.tip->id() : base::BlockId{};
+    scanned_transactions_ =
+        scanner_.is_current() ? std::optional{view.tip->last_transaction} : std::nullopt;
     if (!is_busy && view.tip->first_height().value == 0)
         is_busy =
             inventory_.erase_private(*view.tip, *view.final) || inventory_.expire(*view.final);
@@ -208,12 +213,8 @@ void FileKeeper::add_findings(const Findings& findings) {
                                           ? options_.key.has_value()
                                           : organisation_ && naming.organisation == organisation_);
     for (const auto& digest : findings.removed_digests) index_.note_removal(digest);
-    // Reading a block again does no harm, so blocks without files rarely cause a write.
     const auto position = scanner_.position();
-    if (!position || (findings.namings.empty() &&
-                      position->height.value < saved_height_.value + kUnsavedBlocksMax))
-        return;
-    saved_height_ = position->height;
+    if (!position || !findings.must_save_position) return;
     index_.set("height", std::to_string(position->height.value));
     index_.set("block", position->id.hex());
 }

@@ -84,7 +84,6 @@ class FileKeeper {
     ChainScanner scanner_{std::nullopt};
     std::optional<std::string> organisation_;  // of the node's wallet, if it matters and is known
     base::BlockId checked_tip_;                // for the policy and for revocations
-    base::Height saved_height_;
     Clock::time_point next_tick_;
     Clock::time_point next_review_;
     bool is_prepared_ = false;
@@ -92,7 +91,7 @@ class FileKeeper {
 
     std::mutex mutex_;  // guards the parts and the next two members
     std::string damage_;
-    base::BlockId scanned_tip_;
+    std::optional<base::Height> scanned_transactions_;  // `last_transaction` of the scanned tip
     FileIndex index_;
     Workers workers_{[this] { wake(); }};
     Inventory inventory_;

@@ -22,7 +22,10 @@ void Follower::add_task() {
 
 void Follower::follow(ViewPtr view) {
     const std::scoped_lock lock{mutex_};
-    if (view->tip->id() != view_->tip->id()) add_task();
+    if (view->tip->id() != view_->tip->id()) {
+        ++last_ticket_;
+        worker_.wake_after(std::chrono::milliseconds{engine::kFinalityHeadStartMs});
+    }
     view_.swap(view);
 }
 
