@@ -6,8 +6,8 @@ jot_module(backup
     USES base disk jose text chain chain_store api store wallet log attachments client os private_data read_log
     TESTS_USE testnet)
 jot_module(tables
-    USES base jose text csv sheets contract registers ledger api read_model log http client templates lang os archive
-        statements
+    USES base jose text csv sheets contract registers ledger engine api read_model log http client templates lang os
+        archive statements
     TESTS_USE test_node)
 jot_module(plain_api
     USES base jose text csv contract ledger lang registers api store wallet http os client tables

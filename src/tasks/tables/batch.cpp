@@ -31,6 +31,11 @@ bool fits_into_transaction(std::size_t action_bytes, std::size_t disclosure_byte
            token_bytes + disclosure_bytes <= api::kHttpBodyBytesMax;
 }
 
+std::int64_t estimate_token_gas(std::size_t action_bytes) {
+    const auto token_bytes = static_cast<std::int64_t>(estimate_token_bytes(action_bytes));
+    return ledger::kTxGas + (ledger::kTokenByteGas * token_bytes);
+}
+
 }  // namespace
 
 std::expected<SealedAction, std::string> SealedAction::seal(const contract::Schema& schema,
@@ -60,10 +65,8 @@ std::expected<SealedAction, std::string> SealedAction::seal(const contract::Sche
 bool ActionBatch::add(SealedAction sealed, std::int64_t gas) {
     const auto action_bytes = action_bytes_ + sealed.action_bytes;
     const auto disclosure_bytes = disclosure_bytes_ + sealed.disclosure_bytes;
-    const auto token_bytes = static_cast<std::int64_t>(estimate_token_bytes(action_bytes));
-    const auto token_gas = ledger::kTxGas + ledger::kTokenByteGas * token_bytes;
     if (is_full() || !fits_into_transaction(action_bytes, disclosure_bytes) ||
-        (!actions_.empty() && gas > gas_max_ - token_gas - gas_))
+        (!actions_.empty() && gas > gas_max_ - estimate_token_gas(action_bytes) - gas_))
         return false;
     actions_.push_back(std::move(sealed.action));
     std::ranges::move(sealed.disclosures, std::back_inserter(disclosures_));
@@ -72,6 +75,8 @@ bool ActionBatch::add(SealedAction sealed, std::int64_t gas) {
     gas_ += gas;
     return true;
 }
+
+std::int64_t ActionBatch::gas() const { return gas_ + estimate_token_gas(action_bytes_); }
 
 bool is_busy(const http::HttpReply& reply) { return reply.status == 429 || reply.status == 503; }
 

@@ -38,6 +38,8 @@ class ActionBatch {
     /// Returns false if the action does not fit.  The first result of `seal` always fits.
     bool add(SealedAction sealed, std::int64_t gas);
     [[nodiscard]] bool is_full() const { return actions_.size() == ledger::kActionsMax; }
+    /// Estimates the gas of the whole transaction.
+    [[nodiscard]] std::int64_t gas() const;
 
     [[nodiscard]] const base::Json::Array& actions() const { return actions_; }
     [[nodiscard]] const std::vector<contract::Disclosure>& disclosures() const {

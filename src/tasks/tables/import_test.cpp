@@ -180,6 +180,23 @@ TEST_F(UsualTable, says_once_what_it_waits_for_if_the_disk_fills_after_the_last_
     EXPECT_THAT(notes, ElementsAre(HasSubstr("The disk of the node is full.")));
 }
 
+TEST_F(UsualTable, names_the_parameter_for_which_its_rows_wait) {
+    static std::vector<std::string> notes;
+    notes.clear();
+    WatchedTransport transport{clerk, [](const std::string& target, http::HttpReply& reply) {
+                                   if (target != "/v1/network") return;
+                                   auto network = *base::parse_json(reply.body);
+                                   network.find_mutable("params")->set("block_gas_max", 100'000);
+                                   reply.body = base::write_json(network);
+                               }};
+    logging::set_note_handler([](std::string_view note) { notes.emplace_back(note); });
+    transport.import_people(make_people_csv(2));
+    EXPECT_THAT(notes, ElementsAre());
+    transport.import_people(make_people_csv(70));
+    logging::set_note_handler(nullptr);
+    EXPECT_THAT(notes, ElementsAre(HasSubstr("The parameter block_gas_max lets the network")));
+}
+
 TEST_F(UsualTable, exports_its_empty_columns) {
     import_people("id,section,name\nP0001,rowing,Ida\n");
     EXPECT_THAT(clerk.export_table("people"), HasSubstr(",town,"));

@@ -15,6 +15,7 @@
 #include "client/transactions.hpp"
 #include "contract/contract.hpp"
 #include "log/notes.hpp"
+#include "tables/rate_notice.hpp"
 #include "tables/wait_notice.hpp"
 
 namespace tables {
@@ -42,7 +43,8 @@ RowSender::RowSender(Settings settings, const RowSealer& sealer, jose::Signer& s
       batch_size_{kTransactionsPerBatch} {
     const auto network = settings_.node.get("/v1/network");
     network_ = parse_network_id(text_of(network, "id"));
-    gas_max_ = number_of(member_of(network, "params"), "tx_gas_max");
+    params_ = member_of(network, "params");
+    gas_max_ = number_of(params_, "tx_gas_max");
 }
 
 void RowSender::send(const RowList& rows, const RowProgress& progress) {
@@ -83,6 +85,12 @@ void RowSender::sign_next() {
     }
     const auto seq = settings_.seq + std::ssize(pending_) + std::ssize(signed_);
     auto token = sign_unique(signer_, network_, seq, batch.actions(), settings_.node.clock().now());
+    if (std::exchange(is_first_, false))
+        if (const auto note = describe_limiting_parameter(
+                params_, {std::ssize(next.rows), batch.gas(), std::ssize(token)},
+                std::ssize(queue_));
+            !note.empty())
+            logging::write_note(note);
     next.id = id_of_transaction(token);
     next.text = contract::write_sd_jwt({std::move(token), batch.disclosures()});
     journal_.add(next.id, next.rows);

@@ -74,7 +74,9 @@ class RowSender {
     client::BatchSender batches_;
     std::size_t batch_size_;  // in transactions
     base::NetworkId network_;
+    base::Json params_;
     std::int64_t gas_max_ = 0;
+    bool is_first_ = true;  // it has signed no transaction yet
     std::deque<ImportRow*> queue_;
     std::deque<Submission> signed_;
     std::deque<Submission> pending_;
