@@ -11,7 +11,7 @@ import tempfile
 
 from peers_tool import LoadError, disk_use, etcd_cluster
 from peers_tool.figures import Throughput
-from peers_tool.networks import DEFAULT, TUNED, Network
+from peers_tool.networks import DEFAULT, NEWEST, TUNED, Network
 
 GET_ETCD = ("etcd is not in the PATH. `scripts/bench --peers` gets it without installing a service:\n"
             "  apt-get download etcd-server && dpkg-deb -x etcd-server_*.deb etcd && PATH=$PATH:$PWD/etcd/usr/bin")
@@ -38,15 +38,16 @@ class Comparison:
         for_disk = max(DISK_TARGETS) * disk_seconds if "disk" in options.figures else options.writes
         for_rate = options.transactions if "default-rate" in options.figures else 0
         self._default = {version: Network(options.program, folder / f"default{version}", version, DEFAULT, count)
-                         for version, count in ((1, for_disk), (2, max(for_disk, for_rate)))}
+                         for version, count in ((1, for_disk), (NEWEST, max(for_disk, for_rate)))}
         self._tuned = {version: Network(options.program, folder / f"tuned{version}", version, TUNED,
-                                        options.transactions) for version in (1, 2)}
-        self._before = {parameters: Network(options.before, folder / f"before{number}", 2, parameters, count)
+                                        options.transactions) for version in (1, NEWEST)}
+        self._before = {parameters: Network(options.before, folder / f"before{number}", NEWEST, parameters, count)
                         for number, (parameters, count) in enumerate(((DEFAULT, for_rate), (TUNED, 0)))
                         if options.before}
-        self._lone = functools.cache(lambda: self._default[2].measure_lone(options.writes))
+        self._lone = functools.cache(lambda: self._default[NEWEST].measure_lone(options.writes))
         self._etcd_rate = functools.cache(lambda: etcd_cluster.measure_throughput(folder, options.transactions))
-        self._tuned_rate = functools.cache(lambda: self._tuned[2].measure_throughput(options.transactions, "off"))
+        self._tuned_rate = functools.cache(
+            lambda: self._tuned[NEWEST].measure_throughput(options.transactions, "off"))
         self.rows: list[str] = []
         self.notes: list[str] = []
 
@@ -94,18 +95,21 @@ class Comparison:
 
     def _compare_default_rate(self) -> None:
         self._compare_rate("defaults with the read model",
-                           self._default[2].measure_throughput(self._options.transactions, "on"), 0.45, DEFAULT, "on")
+                           self._default[NEWEST].measure_throughput(self._options.transactions, "on"), 0.45, DEFAULT,
+                           "on")
 
     def _compare_load(self) -> None:
         rate = round(0.8 * self._tuned_rate().per_second)
-        new, old = (self._tuned[version].measure_steady_load(rate, self._options.transactions) for version in (2, 1))
+        new, old = (self._tuned[version].measure_steady_load(rate, self._options.transactions)
+                    for version in (NEWEST, 1))
         self._add_row(f"time to final at {rate:,} per second, tuned, p99, ms",
                       (1e3 * new.p99_seconds, 1e3 * old.p99_seconds), "version 1", 0.1)
         self._add_row("most heap of a node under that load, MiB", (new.heap_mib, old.heap_mib), "version 1", 0.5)
 
     def _compare_disk(self) -> None:
         for rate, target in DISK_TARGETS.items():
-            new, old = (self._default[version].measure_disk(rate, self._options.disk_seconds) for version in (2, 1))
+            new, old = (self._default[version].measure_disk(rate, self._options.disk_seconds)
+                        for version in (NEWEST, 1))
             self._add_row(f"disk per transaction at {rate:,} per second, bytes", (new.total, old.total),
                           "version 1", target)
             self.notes.append(f"At {rate:,} per second, the log of the state has {new.state_log:,.0f} of these bytes, "
@@ -150,7 +154,7 @@ def main() -> int:
                 comparison.measure(figure)
             except (LoadError, OSError) as error:
                 failures.append(f"FAILED: {figure}: {error}")
-    print(ROW.format("", "version 2", "reference", "", "ratio", "target"), *comparison.rows, "",
+    print(ROW.format("", "program", "reference", "", "ratio", "target"), *comparison.rows, "",
           *dict.fromkeys(comparison.notes), *failures, sep="\n")
     return 1 if failures else 0
 

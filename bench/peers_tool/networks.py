@@ -18,6 +18,7 @@ from load_tool.nodes import TIMEOUT_SECONDS
 from . import disk_use
 from .figures import NODES, OPEN_REQUESTS, VALUE_BYTES, LoneWrites, Throughput, measure_lone_writes
 
+NEWEST = 0  # in place of a protocol version: the one that the program gives a new network
 DEFAULT = "--interval=2", "--difficulty=0"
 TUNED = ("--interval=1", "--difficulty=256", "--set=block_entries_max=14000", "--set=block_bytes_max=16777216",
          "--set=block_gas_max=1000000000")
