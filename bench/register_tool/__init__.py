@@ -1,1 +1,1 @@
-"""The parts of usual_register.py."""
+"""The parts of usual_register.py and year.py."""

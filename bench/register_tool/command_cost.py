@@ -1,4 +1,5 @@
 """Runs a command of jotchain, and measures it."""
+import ctypes
 import pathlib
 import re
 import resource
@@ -23,12 +24,18 @@ def read_memory(pid: int, name: str) -> int:
     return 1024 * int(found[1]) if found else 0
 
 
+def read_cpu_seconds(pid: int) -> float:
+    clock = ctypes.c_int()  # /proc counts in steps of 10 ms, which is too coarse for one request
+    assert ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) == 0
+    return time.clock_gettime(clock.value)
+
+
 def measure_command(*arguments: object) -> CommandCost:
-    def read_cpu_seconds() -> float:
+    def read_child_seconds() -> float:
         usage = resource.getrusage(resource.RUSAGE_CHILDREN)
         return usage.ru_utime + usage.ru_stime
 
-    begin, cpu_before, peak = time.monotonic(), read_cpu_seconds(), 0
+    begin, cpu_before, peak = time.monotonic(), read_child_seconds(), 0
     with tempfile.TemporaryFile("w+") as output:
         process = subprocess.Popen([harness.JOTCHAIN, *map(str, arguments)], env=harness.ENV, stdout=output,
                                    stderr=output)
@@ -36,6 +43,6 @@ def measure_command(*arguments: object) -> CommandCost:
             peak = read_memory(process.pid, "VmHWM") or peak
             time.sleep(0.01)
         output.seek(0)
-        cost = CommandCost(time.monotonic() - begin, read_cpu_seconds() - cpu_before, peak, output.read())
+        cost = CommandCost(time.monotonic() - begin, read_child_seconds() - cpu_before, peak, output.read())
     assert process.returncode == 0, cost.output
     return cost

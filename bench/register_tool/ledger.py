@@ -1,6 +1,5 @@
 """The register on the only node of a closed network, with the default settings and the proposed contract."""
 import contextlib
-import ctypes
 import pathlib
 import signal
 import time
@@ -14,7 +13,7 @@ from jotchain import Client
 from service_accounts import add_account
 from wallets import Key
 
-from .command_cost import measure_command, read_memory
+from .command_cost import measure_command, read_cpu_seconds, read_memory
 from .workload import PAGE_ROWS, TARIFFS, Cost
 
 KEY_BY_BITS = {2048: "founder", 3072: "heidi"}  # in tests/keys
@@ -31,12 +30,13 @@ def request_page(client: Any, town: str) -> bool:
 
 
 class Ledger:
-    def __init__(self, program: str, folder: pathlib.Path, file: pathlib.Path, key_bits: int = 2048) -> None:
+    def __init__(self, program: str, folder: pathlib.Path, file: pathlib.Path, key_bits: int = 2048,
+                 difficulty: int | None = None) -> None:
         self.key = KEY_BY_BITS[key_bits]
         harness.JOTCHAIN = program
         self.node = node = harness.Node(str(folder / "node"))
         node.create_network("Club", key=self.key, founder="Anna", template="none", closed=True,
-                            organisation="club=Club", difficulty=None, key_bits=key_bits).start("--alone")
+                            organisation="club=Club", difficulty=difficulty, key_bits=key_bits).start("--alone")
         with contextlib.chdir(folder):
             harness.jotchain("contract", "new", "--from", file, "--protocol-version", 3, "--key", "id", "--history",
                              "--yes")
@@ -56,9 +56,7 @@ class Ledger:
         harness.wait_for("the node to be idle", is_idle)
 
     def read_cpu_seconds(self) -> float:
-        clock = ctypes.c_int()  # /proc counts in steps of 10 ms, which is too coarse for one request
-        assert ctypes.CDLL(None).clock_getcpuclockid(self.node.process.pid, ctypes.byref(clock)) == 0
-        return time.clock_gettime(clock.value)
+        return read_cpu_seconds(self.node.process.pid)
 
     def time_command(self, *arguments: object) -> Cost:
         before = self.read_cpu_seconds()
