@@ -48,14 +48,15 @@ PrivateValues PrivateValues::from_answer(const Json& answer) {
         if (item.find("organisations") != nullptr)
             values.readers_[digest] = texts_of(item, "organisations");
         if (auto missing = Missing::from_item(item)) {
-            values.missing_.emplace(digest, std::move(*missing));
+            MissingValue value{digest, std::move(*missing)};
+            values.missing_.try_add(value);
             continue;
         }
         values.add_checked(digest, text_of(item, "disclosure"));
     }
     const auto& compact =
         base::loose::items_or_none(base::loose::member_or_null(answer, "disclosures"));
-    values.disclosures_.reserve(values.disclosures_.size() + compact.size());
+    values.disclosures_.reserve(values.disclosures_.entries().size() + compact.size());
     for (const Json& item : compact) {
         const auto text = item.string() != nullptr ? *item.string() : std::string_view{};
         values.add_checked(text.substr(0, text.find('~')), text.substr(text.find('~') + 1));
@@ -67,18 +68,17 @@ void PrivateValues::add_checked(std::string_view digest, std::string_view text) 
     auto disclosure = contract::parse_disclosure(text);
     if (!disclosure || disclosure->digest != digest)
         throw RefusedError{"The node sent a private value that does not match its digest."};
-    disclosures_.emplace(digest, std::move(*disclosure));
+    disclosures_.try_add(*disclosure);
 }
 
 const contract::Disclosure* PrivateValues::find(const std::string& digest) const {
-    const auto found = disclosures_.find(digest);
-    return found == disclosures_.end() ? nullptr : &found->second;
+    return disclosures_.find(digest);
 }
 
 registers::Cell PrivateValues::open(const std::string& digest) const {
     if (const auto* disclosure = find(digest)) return disclosure->value;
-    const auto found = missing_.find(digest);
-    return std::unexpected{found == missing_.end() ? Missing{Cause::withheld} : found->second};
+    const auto* found = missing_.find(digest);
+    return std::unexpected{found == nullptr ? Missing{Cause::withheld} : found->missing};
 }
 
 Json PrivateValues::reveal(const Json& value) const {
@@ -101,13 +101,14 @@ std::optional<std::vector<std::string>> PrivateValues::find_readers(const Json& 
     return common;
 }
 
-bool PrivateValues::has_undelivered() const {
-    return std::ranges::count(missing_ | std::views::values, Cause::not_delivered,
-                              &Missing::cause) > 0;
+bool PrivateValues::has_missing(Cause cause) const {
+    return std::ranges::any_of(missing_.entries(), [cause](const MissingValue& value) {
+        return value.missing.cause == cause;
+    });
 }
 
-bool PrivateValues::has_withheld() const {
-    return std::ranges::count(missing_ | std::views::values, Cause::withheld, &Missing::cause) > 0;
-}
+bool PrivateValues::has_undelivered() const { return has_missing(Cause::not_delivered); }
+
+bool PrivateValues::has_withheld() const { return has_missing(Cause::withheld); }
 
 }  // namespace client

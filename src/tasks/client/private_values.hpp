@@ -5,9 +5,9 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <unordered_map>
 #include <vector>
 
+#include "base/indexed_list.hpp"
 #include "client/node.hpp"
 #include "contract/disclosure.hpp"
 #include "jose/jws.hpp"
@@ -55,12 +55,18 @@ class PrivateValues {
     [[nodiscard]] bool has_withheld() const;
 
   private:
+    struct MissingValue {
+        std::string digest;
+        registers::Missing missing;
+    };
+
     /// Throws RefusedError.
     void add_checked(std::string_view digest, std::string_view text);
+    [[nodiscard]] bool has_missing(registers::Cause cause) const;
 
-    std::unordered_map<std::string, contract::Disclosure> disclosures_;  // by digest
-    std::map<std::string, registers::Missing> missing_;                  // by digest
-    std::map<std::string, std::vector<std::string>> readers_;            // by digest
+    base::IndexedList<contract::Disclosure, &contract::Disclosure::digest> disclosures_;
+    base::IndexedList<MissingValue, &MissingValue::digest> missing_;
+    std::map<std::string, std::vector<std::string>> readers_;  // by digest
 };
 
 }  // namespace client

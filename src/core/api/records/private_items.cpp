@@ -20,21 +20,19 @@ Json PrivateItem::to_json() && {
 }
 
 void PrivateItems::add(std::string digest, PrivateItem item) {
-    auto& [name, added] = items_.emplace_back(std::move(digest), std::move(item));
-    const auto [known, is_new] = by_digest_.try_emplace(name, &added);
-    if (is_new) return;
-    if (added.has_value()) *known->second = std::move(added);
-    items_.pop_back();
+    Entry added{std::move(digest), std::move(item)};
+    if (auto* known = items_.try_add(added); known != nullptr && added.item.has_value())
+        known->item = std::move(added.item);
 }
 
 void PrivateItems::add_all(PrivateItems others) {
-    if (items_.empty()) std::swap(*this, others);
-    for (auto& [digest, item] : others.items_) add(digest, std::move(item));
+    if (items_.entries().empty()) std::swap(*this, others);
+    for (auto& [digest, item] : others.items_.take_entries()) add(digest, std::move(item));
 }
 
 const PrivateItem* PrivateItems::find(std::string_view digest) const {
-    const auto found = by_digest_.find(digest);
-    return found == by_digest_.end() ? nullptr : found->second;
+    const auto* found = items_.find(digest);
+    return found == nullptr ? nullptr : &found->item;
 }
 
 bool PrivateItems::has_value(std::string_view digest) const {
@@ -52,8 +50,9 @@ Json PrivateItems::reveal(const Json& record) const {
 void PrivateItems::write(Json& answer, bool is_compact) && {
     Json::Object whole;
     Json::Array compact;
-    is_compact ? compact.reserve(items_.size()) : whole.reserve(items_.size());
-    for (auto& [digest, item] : items_) {
+    auto items = items_.take_entries();
+    is_compact ? compact.reserve(items.size()) : whole.reserve(items.size());
+    for (auto& [digest, item] : items) {
         if (is_compact && item.details.members()->empty())
             compact.emplace_back(std::move(digest) + '~' + item.disclosure);
         else

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // What an answer says about the digests in it.  Only a PrivateReader makes items.
 #pragma once
-#include <deque>
 #include <string>
 #include <string_view>
-#include <unordered_map>
-#include <utility>
 
+#include "base/indexed_list.hpp"
 #include "base/json.hpp"
 
 namespace api {
@@ -21,11 +19,6 @@ struct PrivateItem {
 
 class PrivateItems {
   public:
-    PrivateItems() = default;
-    // A copy would point into the original.
-    PrivateItems(PrivateItems&&) = default;
-    PrivateItems& operator=(PrivateItems&&) = default;
-
     /// Another record can have a copy of the digest, and a value that has moved is missing in one
     /// collection.  So an item with a value replaces one without.
     void add(std::string digest, PrivateItem item);
@@ -42,9 +35,12 @@ class PrivateItems {
     void write(base::Json& answer, bool is_compact = false) &&;
 
   private:
-    // The values of a record stay together, which saves cache misses in the node and the client.
-    std::deque<std::pair<std::string, PrivateItem>> items_;  // as they were added
-    std::unordered_map<std::string_view, PrivateItem*> by_digest_;
+    struct Entry {
+        std::string digest;
+        PrivateItem item;
+    };
+
+    base::IndexedList<Entry, &Entry::digest> items_;
 };
 
 }  // namespace api
