@@ -132,32 +132,34 @@ std::string RecordReader::write_query(const RecordSelection& selection) const {
 }
 
 std::string RecordReader::note() const {
-    if (undecided_ == 0) return note_;
+    const auto& note = note_.empty() ? missing_note_ : note_;
+    if (undecided_ == 0) return note;
     return fmt::format("{}{}{} left out, because a condition needs a value that is missing there.",
-                       note_, note_.empty() ? "" : " ",
+                       note, note.empty() ? "" : " ",
                        undecided_ == 1 ? "1 record is" : fmt::format("{} records are", undecided_));
 }
 
-RowsAnswer RecordReader::request(NewerParameters& newer, const std::string& private_path,
-                                 const std::string& public_path) {
+Json RecordReader::request(NewerParameters& newer, const std::string& private_path,
+                           const std::string& public_path) {
     return newer.ask([&](const std::string& parameter) {
         return request_either(private_path + parameter, public_path + parameter);
     });
 }
 
-RowsAnswer RecordReader::request_either(const std::string& private_path,
-                                        const std::string& public_path) {
+Json RecordReader::request_either(const std::string& private_path, const std::string& public_path) {
     if (!collection_->has_private() || !can_read_private()) {
         // A record without members can be a private value itself.
         auto answer = request_public(public_path);
-        if (!has_digests(answer) || !can_read_private()) return RowsAnswer{std::move(answer)};
+        if (!has_digests(answer) || !can_read_private()) return answer;
     }
-    RowsAnswer page{node_.get_signed_in(private_path, wallet_)};
-    if (page.values.has_withheld() && note_.empty())
-        note_ = "Some private values are not shown. They belong to other organisations, or need a "
-                "role that you lack. `jotchain rights show` says what you may read.";
-    if (page.values.has_undelivered()) note_ = kUndeliveredValuesNote;
-    return page;
+    return node_.get_signed_in(private_path, wallet_);
+}
+
+void RecordReader::note_missing(const PrivateValues& values) {
+    if (values.has_withheld() && missing_note_.empty())
+        missing_note_ = "Some private values are not shown. They belong to other organisations, or "
+                        "need a role that you lack. `jotchain rights show` says what you may read.";
+    if (values.has_undelivered()) missing_note_ = kUndeliveredValuesNote;
 }
 
 std::int64_t RecordReader::count_records() const {
@@ -220,7 +222,12 @@ void RecordReader::read(const RecordSelection& selection,
         const auto rest = base::percent_encode(collection_->name) + '?' + query.substr(1);
         return request(list_parameters_, "/v1/private/" + rest, "/v1/records/" + rest);
     };
-    Rows rows{collection_, request_page, visit, selection.limit.value_or(INT64_MAX)};
+    Rows rows{collection_,
+              request_page,
+              visit,
+              {.limit = selection.limit.value_or(INT64_MAX),
+               .reads_ahead = selection.reads_ahead && node_.transport().is_thread_safe(),
+               .note_values = std::bind_front(&RecordReader::note_missing, this)}};
     const std::set<std::string> sorted{selection.keys.begin(), selection.keys.end()};
     for (const auto& keys : write_key_queries({sorted.begin(), sorted.end()}))
         rows.read_all(write_query(selection) + keys,
@@ -235,8 +242,9 @@ std::int64_t RecordReader::read_history(const std::string& key,
     const auto record = base::percent_encode(collection_->name) + '/' + base::percent_encode(key);
     for_each_page([&](const std::string& after) {
         const auto query = "?limit=50" + after;
-        auto page = request(history_parameters_, "/v1/private/" + record + "/history" + query,
-                            "/v1/history/" + record + query);
+        RowsAnswer page{request(history_parameters_, "/v1/private/" + record + "/history" + query,
+                                "/v1/history/" + record + query)};
+        note_missing(page.values);
         for (const Json& item : list_of(page.document, "versions")) {
             auto version = skips_private_ ? item : page.read_version(*collection_, item);
             version.erase("emptied");

@@ -37,6 +37,9 @@ struct RecordSelection {
     bool with_earlier = false;               // not for totals; older nodes refuse it
     bool with_derived = false;               // the reader signs in if derived columns need that
     bool searches_titles = false;            // also those that references show
+    /// The next page is requested while the records of one are visited.  The visitor must then
+    /// neither use the reader nor print.
+    bool reads_ahead = false;
 };
 
 inline constexpr const char* kWhereForms =
@@ -85,10 +88,11 @@ class RecordReader {
 
   private:
     /// These two request `private_path` if the reader can, and otherwise `public_path`.
-    RowsAnswer request(NewerParameters& newer, const std::string& private_path,
+    base::Json request(NewerParameters& newer, const std::string& private_path,
                        const std::string& public_path);
-    RowsAnswer request_either(const std::string& private_path, const std::string& public_path);
+    base::Json request_either(const std::string& private_path, const std::string& public_path);
     base::Json request_public(const std::string& path);
+    void note_missing(const PrivateValues& values);
     [[nodiscard]] std::string write_query(const RecordSelection& selection) const;
     void check_column(const std::string& name);
     /// Checks the columns of the conditions, and returns the view.
@@ -103,7 +107,8 @@ class RecordReader {
     bool needs_caller_ = false;       // for the view that is being read
     bool reads_linked_ = false;       // the selection needs private values of other collections
     std::optional<bool> has_access_;  // to private values; nullopt until the node was asked
-    std::string note_;
+    std::string note_;                // why there is no access
+    std::string missing_note_;
     std::int64_t undecided_ = 0;
 };
 

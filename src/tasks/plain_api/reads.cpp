@@ -51,7 +51,7 @@ Json request_list(const Call& call, const Table& table, const std::string& query
 
 client::Rows open_rows(const Call& call, const Table& table, client::Rows::Visit visit) {
     const auto request = [&call, &table](const std::string& query) {
-        return client::RowsAnswer{request_list(call, table, query)};
+        return request_list(call, table, query);
     };
     return {client::make_bare_table(table.name), request, std::move(visit)};
 }

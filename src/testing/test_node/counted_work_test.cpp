@@ -109,8 +109,8 @@ TEST_F(CountedWork, a_list_computes_the_order_of_a_derived_column_once) {
         orders = 0;
         const auto request = [&](const std::string& query) {
             if (!query.contains("&key=")) ++orders;
-            return client::RowsAnswer{clerk.node.get("/v1/private/people?limit=7" +
-                                                     api::omit_query_parameter(query, "limit"))};
+            return clerk.node.get("/v1/private/people?limit=7" +
+                                  api::omit_query_parameter(query, "limit"));
         };
         const auto visit = [&](const client::ListedRecord& record) { keys.push_back(record.key); };
         client::Rows{client::make_bare_table("people"), request, visit}.read_all(

@@ -48,9 +48,12 @@ class ChangeLogPages {
             collections_[collection->name] = collection;
     }
 
-    RowsAnswer request(const std::string& query) {
-        RowsAnswer answer{
-            newer_.ask([&](const std::string& more) { return request_either(query + more); })};
+    /// It shares no member with `add_notes` and `reveal`, so it may run beside them.
+    Json request(const std::string& query) {
+        return newer_.ask([&](const std::string& more) { return request_either(query + more); });
+    }
+
+    void add_notes(const RowsAnswer& answer) {
         const Json& page = answer.document;
         summary.zone = read_zone(page);
         if (answer.values.has_undelivered()) summary.notes.insert(kUndeliveredValuesNote);
@@ -63,7 +66,6 @@ class ChangeLogPages {
                 fmt::format("The changes up to block {} are missing. The node has "
                             "started from a snapshot and is still validating them.",
                             number_of(page, "begins_at")));
-        return answer;
     }
 
     Json reveal(const RowsAnswer& page, const Json& item) {
@@ -84,6 +86,7 @@ class ChangeLogPages {
     }
 
     ChangeLogSummary summary;
+    std::string login_note;  // why it could not sign in
 
   private:
     Json request_either(const std::string& query) {
@@ -94,10 +97,9 @@ class ChangeLogPages {
         const auto sealed = std::ranges::find_if(changes, has_digests);
         if (sealed == changes.end() || keeps_digests_ || std::exchange(has_tried_, true))
             return page;
-        const auto note = try_private_request(text_of(*sealed, "collection"),
-                                              [&] { page = node_.get_signed_in(private_path); });
-        is_signed_in_ = note.empty();
-        if (!note.empty()) summary.notes.insert(note);
+        login_note = try_private_request(text_of(*sealed, "collection"),
+                                         [&] { page = node_.get_signed_in(private_path); });
+        is_signed_in_ = login_note.empty();
         return page;
     }
 
@@ -116,14 +118,22 @@ ChangeLogSummary read_change_log(
     const std::function<void(Json change, lang::UtcOffset zone)>& visit) {
     ChangeLogPages pages{node, selection};
     auto left = selection.limit.value_or(INT64_MAX);
-    for_each_page([&](const std::string& after) {
-        auto page = pages.request(write_change_log_query(selection) + after);
+    const auto request = [&](const std::string& after) {
+        return pages.request(write_change_log_query(selection) + after);
+    };
+    const auto use = [&](Json& answer) {
+        RowsAnswer page{std::move(answer)};
+        pages.add_notes(page);
         for (const auto& change : list_of(page.document, "changes")) {
             visit(pages.reveal(page, change), pages.summary.zone);
-            if (--left == 0) return Json{};
+            if (--left == 0) break;
         }
-        return std::move(page.document);
-    });
+        answer = std::move(page.document);
+        return left != 0;
+    };
+    for_each_page(request, use,
+                  selection.reads_ahead && !selection.limit && node.transport().is_thread_safe());
+    if (!pages.login_note.empty()) pages.summary.notes.insert(pages.login_note);
     return pages.summary;
 }
 

@@ -26,6 +26,9 @@ struct ChangeLogSelection {
     std::optional<std::int64_t> limit;  // for all pages together
     bool keeps_digests = false;
     bool needs_unchanged = true;  // otherwise `before` and `after` may lack such members
+    /// Without a limit, the next page is requested while the changes of one are visited.  The
+    /// visitor must then not print.
+    bool reads_ahead = false;
 };
 
 struct ChangeLogSummary {

@@ -9,7 +9,6 @@
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/client.hpp"
-#include "client/errors.hpp"
 
 namespace client {
 
@@ -21,35 +20,6 @@ namespace {
 constexpr std::int64_t kRecordsPerRequest = 1'000;
 constexpr std::size_t kKeysPerRequest = 200;
 constexpr std::size_t kKeyBytesPerRequest = 3'000;  // the node limits the size of a request
-
-/// Notices that a node repeats itself, so that its list would never end.
-class PagingProgress {
-  public:
-    /// Throws RefusedError.
-    void check(const Json& page, const std::string& cursor) {
-        const auto known = items_.size();
-        for (const auto& member : members_of(page))
-            if (const auto* items = member.value.array())
-                for (const Json& item : *items) items_.insert(identify(item));
-        idle_pages_ = items_.size() == known ? idle_pages_ + 1 : 0;
-        if (!cursors_.insert(cursor).second || idle_pages_ == kIdlePagesMax)
-            throw RefusedError{"The node repeats its pages, so the list would never end. Try "
-                               "again, or use another node."};
-    }
-
-  private:
-    /// An honest node sends an empty page only after it has searched 10,000 records.
-    static constexpr int kIdlePagesMax = 1'000;
-
-    static std::size_t identify(const Json& item) {
-        const Json* key = item.find(item.find("id") ? "id" : "key");
-        return std::hash<std::string>{}(base::write_json(key ? *key : item));
-    }
-
-    std::set<std::string> cursors_;
-    std::unordered_set<std::size_t> items_;
-    int idle_pages_ = 0;  // consecutive pages without a new item
-};
 
 /// Reads the states of a record from an item of the API.  A node of an earlier release, or one
 /// without a read model, does not say them all.  Each private gap then counts as erased.
@@ -90,11 +60,11 @@ Json RowsAnswer::read_version(const registers::Table& collection, Json version) 
     return version;
 }
 
-Rows::Rows(registers::SharedTable collection, Request request, Visit visit, std::int64_t limit)
+Rows::Rows(registers::SharedTable collection, Request request, Visit visit, RowsOptions options)
     : collection_{std::move(collection)},
       request_{std::move(request)},
       visit_{std::move(visit)},
-      limit_{limit} {}
+      options_{std::move(options)} {}
 
 ListedRecord Rows::read_record(const RowsAnswer& page, Json& item) const {
     const Json& stored = member_of(item, "value");
@@ -115,12 +85,19 @@ ListedRecord Rows::read_record(const RowsAnswer& page, Json& item) const {
     return record;
 }
 
-Json Rows::read_page(const std::string& query) {
-    auto page = request_(query);
+void Rows::use_page(Json& answer) {
+    RowsAnswer page{std::move(answer)};
+    if (options_.note_values) options_.note_values(page.values);
     for (Json& item : mutable_list_of(page.document, "records"))
         if (!is_full() && visited_.insert(text_of(item, "key")).second)
             visit_(read_record(page, item));
-    return std::move(page.document);
+    answer = std::move(page.document);
+}
+
+Json Rows::read_page(const std::string& query) {
+    auto page = request_(query);
+    use_page(page);
+    return page;
 }
 
 void Rows::read_all(const std::string& query, bool is_sorted) {
@@ -135,11 +112,17 @@ Rows::Pass Rows::read_pages(const std::string& query) {
     std::set<std::int64_t> heights;
     std::int64_t total = 0;
     std::int64_t undecided = 0;
-    const auto size = std::min(visited_.empty() ? limit_ : INT64_MAX, kRecordsPerRequest);
+    const auto size = std::min(visited_.empty() ? options_.limit : INT64_MAX, kRecordsPerRequest);
     const auto sized_query = "&limit=" + std::to_string(size) + query;
     std::vector<std::string> following;
-    for_each_page([&](const std::string& after) {
-        auto page = read_page(sized_query + after);
+    const auto request = [&](const std::string& after) {
+        auto page = request_(sized_query + after);
+        if (!api::query_value(query, "key")) following = loose::list_texts(page, "following");
+        if (!following.empty()) page.erase("next");
+        return page;
+    };
+    const auto use = [&](Json& page) {
+        use_page(page);
         // The pages of an earlier height have no total, and each counts only its own records.
         if (page.find("total") != nullptr) {
             heights.insert(number_of(page, "height"));
@@ -147,9 +130,9 @@ Rows::Pass Rows::read_pages(const std::string& query) {
             undecided = 0;
         }
         undecided += loose::number_or(page, "undecided", 0);
-        if (!api::query_value(query, "key")) following = loose::list_texts(page, "following");
-        return is_full() || !following.empty() ? Json{} : std::move(page);
-    });
+        return !is_full();
+    };
+    for_each_page(request, use, options_.reads_ahead);
     for (const auto& keys : write_key_queries(following))
         if (!keys.empty() && !is_full())
             for_each_page([&](const std::string& after) {
@@ -172,18 +155,6 @@ std::vector<std::string> write_key_queries(const std::vector<std::string>& keys)
         ++count;
     }
     return queries;
-}
-
-void for_each_page(const std::function<Json(const std::string&)>& request) {
-    PagingProgress progress;
-    for (std::string after;;) {
-        const auto page = request(after);
-        const Json* next = page.find("next");
-        if (next == nullptr) return;
-        after = "&after=" +
-                base::percent_encode(next->string() ? *next->string() : base::write_json(*next));
-        progress.check(page, after);
-    }
 }
 
 }  // namespace client

@@ -11,6 +11,7 @@
 
 #include "base/json.hpp"
 #include "client/lists/collections.hpp"
+#include "client/lists/pages.hpp"
 #include "client/private_values.hpp"
 #include "registers/row.hpp"
 
@@ -45,16 +46,22 @@ struct RowsAnswer {
     PrivateValues values;
 };
 
+struct RowsOptions {
+    std::int64_t limit = INT64_MAX;  // of the records that are visited
+    bool reads_ahead = false;        // see for_each_page
+    /// Gets the values of each page, before its records are visited.
+    std::function<void(const PrivateValues&)> note_values = {};
+};
+
 /// Reads lists of one collection, and visits each record only once.
 class Rows {
   public:
     /// Each parameter of a query begins with `&`.
-    using Request = std::function<RowsAnswer(const std::string& query)>;
+    using Request = std::function<base::Json(const std::string& query)>;
     using Visit = std::function<void(ListedRecord)>;
 
-    /// `collection` says which columns are private.  It visits at most `limit` records.
-    Rows(registers::SharedTable collection, Request request, Visit visit,
-         std::int64_t limit = INT64_MAX);
+    /// `collection` says which columns are private.
+    Rows(registers::SharedTable collection, Request request, Visit visit, RowsOptions options = {});
 
     /// Returns the answer of the node, without the values of its records.
     base::Json read_page(const std::string& query);
@@ -71,21 +78,19 @@ class Rows {
         std::int64_t undecided = 0;
     };
     Pass read_pages(const std::string& query);
+    void use_page(base::Json& answer);
     [[nodiscard]] ListedRecord read_record(const RowsAnswer& page, base::Json& item) const;
-    [[nodiscard]] bool is_full() const { return std::ssize(visited_) >= limit_; }
+    [[nodiscard]] bool is_full() const { return std::ssize(visited_) >= options_.limit; }
 
     registers::SharedTable collection_;
     Request request_;
     Visit visit_;
-    std::int64_t limit_;
+    RowsOptions options_;
     std::unordered_set<std::string> visited_;  // the keys
     std::int64_t undecided_ = 0;
 };
 
 /// Returns the parameters `key` for each request.  Without keys, there is one request.
 std::vector<std::string> write_key_queries(const std::vector<std::string>& keys);
-
-/// Calls `request` with "" and then with "&after=NEXT", as long as it returns a page with `next`.
-void for_each_page(const std::function<base::Json(const std::string& after)>& request);
 
 }  // namespace client

@@ -83,7 +83,8 @@ ExportTable read_export_table(const Node& node, const ExportSelection& options,
                               .conditions = parse_where_options(options.where),
                               .view = options.view,
                               .today = options.at ? options.at->day() : std::nullopt,
-                              .with_derived = true};
+                              .with_derived = true,
+                              .reads_ahead = true};
     if (!options.in.empty()) {
         selection.keys = read_linked_keys(node, options, selection);
         if (selection.keys.empty()) return table;

@@ -119,6 +119,7 @@ LogEntry LogWording::describe(const Json& change) {
 LogSheet read_log_sheet(const client::Node& node, client::ChangeLogSelection selection,
                         LogWording& wording, const ExportLimit& limit) {
     selection.needs_unchanged = wording.has_titles();
+    selection.reads_ahead = true;
     LogSheet log{{"changes", ScratchRows{Json::Array(1)}}};
     auto& rows = log.sheet.rows;
     ColumnJoiner columns{node};
