@@ -136,7 +136,8 @@ Json Table::converted_form(const Json& stored, const Lineage& conversions) const
 }
 
 std::optional<Json> read_in_type(const Json& value, const ColumnType& type) {
-    const auto text = value.string() != nullptr ? *value.string() : base::write_json(value);
+    const auto written = value.string() != nullptr ? "" : base::write_json(value);
+    const auto& text = value.string() != nullptr ? *value.string() : written;
     if (type.is(kDecimalType)) return respell_decimal(text, type.decimals);
     if (type.is(kDateType) && !contract::parse_date(text)) return std::nullopt;
     if (type.is(kInstantType) && !contract::parse_instant(text)) return std::nullopt;

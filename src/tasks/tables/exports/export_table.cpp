@@ -121,11 +121,21 @@ std::vector<std::string> ExportSheet::find_columns(bool (*matches)(std::string_v
     return found;
 }
 
+ExportTable::UsedColumn& ExportTable::use_column(const std::string& name) {
+    const auto [place, is_new] = columns_.try_emplace(name);
+    if (is_new) place->second.type = description_.type_of(name);
+    return place->second;
+}
+
+bool ExportTable::is_unreadable(const std::string& column) const {
+    const auto found = columns_.find(column);
+    return found != columns_.end() && found->second.is_unreadable();
+}
+
 void ExportTable::add(const ListedRecord& record) {
     const auto& cells = record.cells;
     ExportRow row{record.key, {{"key", Json{record.key}}}};
-    if (description_.key.size() != 1 && cells.value("id") != Json{record.key})
-        columns_.insert("key");
+    if (description_.key.size() != 1 && cells.value("id") != Json{record.key}) use_column("key");
     for (const auto& [name, cell, is_private, is_erased_in_part] : cells.stored_columns()) {
         const bool waits = !cell && cell.error().cause == Cause::not_converted;
         const auto& old =
@@ -135,9 +145,9 @@ void ExportTable::add(const ListedRecord& record) {
         if (is_private || cells.find_cause(name) == Cause::erased) has_private_values_ = true;
     }
     for (const auto& column : cells.derived_columns()) {
-        columns_.insert(column.name);
+        const auto& type = use_column(column.name).type;
         if (column.cell != registers::Cell{}) row.cells[column.name] = column.cell;
-        if (column.cell && description_.type_of(column.name).is_private) has_private_values_ = true;
+        if (column.cell && type.is_private) has_private_values_ = true;
     }
     rows_.add(std::move(row).pack());
 }
@@ -153,24 +163,22 @@ void ExportTable::add_cell(ExportRow& row, const std::string& column, const regi
                      registers::read_marked_cell(part));
         return;
     }
-    columns_.insert(column);
-    const auto& type = description_.type_of(column);
-    if (value.is_null() || registers::is_removed_value(value, type)) return;
-    if (type.is_private && readable_columns_.insert(column).second)
-        unreadable_columns_.erase(column);
-    row.cells[column] =
-        description_.is_declared ? registers::read_in_type(value, type).value_or(value) : value;
+    auto& used = use_column(column);
+    if (value.is_null() || registers::is_removed_value(value, used.type)) return;
+    used.has_value = true;
+    auto typed =
+        description_.is_declared ? registers::read_in_type(value, used.type) : std::nullopt;
+    row.cells.insert_or_assign(row.cells.end(), column, typed ? std::move(*typed) : Json{value});
 }
 
 void ExportTable::add_missing(ExportRow& row, const std::string& column, const Missing& missing) {
-    if (missing.cause != Cause::not_converted) columns_.insert(column);
+    if (missing.cause != Cause::not_converted) use_column(column);
     if (missing.cause == Cause::erased || missing.cause == Cause::not_converted) {
         row.incomplete.insert(column);
         return;
     }
-    if (missing.cause == Cause::withheld && missing.organisations.empty() &&
-        !readable_columns_.contains(column))
-        unreadable_columns_.insert(column);
+    if (missing.cause == Cause::withheld && missing.organisations.empty())
+        use_column(column).is_withheld = true;
     row.cells[column] = std::unexpected{missing};
 }
 
@@ -203,7 +211,7 @@ bool ExportTable::derive_column(const std::string& name,
 }
 
 void ExportTable::check_column(const std::string& name) const {
-    if (unreadable_columns_.contains(name))
+    if (is_unreadable(name))
         throw RefusedError{"The column " + name + " is private. It needs the role reads_" +
                            collection_->name + ", or one that may read this column. " +
                            api::kWhoGivesRoles + '.'};
@@ -239,7 +247,7 @@ api::Totals ExportTable::add_up(const api::TotalsQuery& query, bool is_descendin
     const auto grouped = query.group ? query.group->member : "";
     if (query.group) check_column(grouped);
     for (const auto& member : query.of)
-        if (!unreadable_columns_.contains(member)) check_column(member);
+        if (!is_unreadable(member)) check_column(member);
     read_model::Tally tally{query, description_};
     std::string sort_key;
     const auto read = [&](const ExportRow& row, const std::string& column) {
@@ -300,10 +308,10 @@ std::vector<std::string> ExportTable::list_columns_of(
         std::ranges::copy_if(all, std::back_inserter(columns), [&](const std::string& column) {
             return column.starts_with(member + '.');
         });
-        const auto is_inside = [&](const std::string& column) {
-            return (column + '.').starts_with(member + '.');
+        const auto is_hidden_part = [&](const auto& column) {
+            return column.second.is_unreadable() && (column.first + '.').starts_with(member + '.');
         };
-        if (columns.size() == known && std::ranges::none_of(unreadable_columns_, is_inside))
+        if (columns.size() == known && std::ranges::none_of(columns_, is_hidden_part))
             columns.push_back(member);
     }
     return columns;
@@ -312,7 +320,8 @@ std::vector<std::string> ExportTable::list_columns_of(
 std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wanted) const {
     for (const auto& name : wanted) check_column(name);
     if (!wanted.empty()) return wanted;
-    std::ranges::set_difference(columns_, unreadable_columns_, std::back_inserter(wanted));
+    for (const auto& [name, column] : columns_)
+        if (!column.is_unreadable()) wanted.push_back(name);
     if (rows_.size() == 0)
         wanted = collection_->list_names();
     else if (description_.is_declared)
@@ -329,18 +338,20 @@ std::vector<std::string> ExportTable::choose_columns(std::vector<std::string> wa
 ExportSheet ExportTable::to_sheet(const std::vector<std::string>& columns) const {
     ExportSheet sheet{collection_->name, {}};
     sheet.rows.add(Json::Array(columns.begin(), columns.end()));
+    std::vector<registers::CellStyle> styles;
+    for (const auto& column : columns) {
+        styles.push_back(is_derived(column) ? registers::CellStyle::marked
+                                            : registers::CellStyle::blank);
+        sheet.numbers.push_back(make_number_column(description_.type_of(column)));
+    }
     for (std::size_t i = 0; i < rows_.size(); ++i) {
         auto row = read_row(i);
         Json::Array cells;
         cells.reserve(columns.size());
-        for (const auto& column : columns)
-            cells.push_back(registers::write_cell(
-                row.cells[column],
-                is_derived(column) ? registers::CellStyle::marked : registers::CellStyle::blank));
+        for (std::size_t column = 0; column < columns.size(); ++column)
+            cells.push_back(registers::write_cell(row.cells[columns[column]], styles[column]));
         sheet.rows.add(std::move(cells));
     }
-    for (const auto& column : columns)
-        sheet.numbers.push_back(make_number_column(description_.type_of(column)));
     return sheet;
 }
 

@@ -86,6 +86,20 @@ class ExportTable {
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }
 
   private:
+    /// A column that some record has.
+    struct UsedColumn {
+        registers::ColumnType type;
+        bool has_value = false;    // in some row
+        bool is_withheld = false;  // in some row, for lack of a right
+
+        /// A `read` right can open a column in some rows only.  One such row makes it readable.
+        [[nodiscard]] bool is_unreadable() const {
+            return is_withheld && !(has_value && type.is_private);
+        }
+    };
+
+    UsedColumn& use_column(const std::string& name);
+    [[nodiscard]] bool is_unreadable(const std::string& column) const;
     [[nodiscard]] ExportRow read_row(std::size_t index) const;
     [[nodiscard]] bool is_derived(const std::string& column) const;
     /// Whether the value is from before a change of type, and the present type cannot read it.
@@ -98,10 +112,7 @@ class ExportTable {
     registers::SharedTable collection_;
     registers::Table description_;
     ScratchRows rows_;  // each is a packed ExportRow
-    std::set<std::string> columns_;
-    // A `read` right can open a column in some rows only.  One such row makes it readable.
-    std::set<std::string> readable_columns_;
-    std::set<std::string> unreadable_columns_;
+    std::map<std::string, UsedColumn, std::less<>> columns_;
     bool has_private_values_ = false;
 };
 
