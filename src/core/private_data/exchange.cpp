@@ -222,16 +222,19 @@ void Exchange::on(PeerId from, const wire::PutPrivate& message, const Situation&
     };
     // A value is confirmed only with all its deposits, because the sender relies on one of them.
     std::map<ValueId, bool> is_stored;
+    std::vector<Content> added;
     for (const auto& item : message.items)
         is_stored.try_emplace(item.id, true).first->second &=
-            is_encrypted(item) ? deposit(item) : accept(from, item, situation);
+            is_encrypted(item) ? deposit(item) : accept(from, item, added, situation);
+    values_.add(added);
     wire::PrivateStored stored;
     for (const auto& [id, is_complete] : is_stored)
         if (is_complete) stored.ids.push_back(id);
     send(from, std::move(stored));
 }
 
-bool Exchange::accept(PeerId from, const PrivateItem& item, const Situation& situation) {
+bool Exchange::accept(PeerId from, const PrivateItem& item, std::vector<Content>& added,
+                      const Situation& situation) {
     const auto value = situation.find_used(item.id, item.transaction);
     const auto own = own_wallet(situation);
     if (!value || !own || !may_read(*own, *value)) return false;
@@ -254,9 +257,9 @@ bool Exchange::accept(PeerId from, const PrivateItem& item, const Situation& sit
     if (!disclosure || disclosure->digest != value->digest ||
         contract::depth_of(disclosure->value) > kValueDepthMax)
         return false;
-    values_.add({Content::of_value(item.id, {value->transaction, time_of_receipt(situation)}, text,
-                                   is_encrypted(item) ? std::nullopt : std::optional{copy},
-                                   is_encrypted(item))});
+    added.push_back(Content::of_value(item.id, {value->transaction, time_of_receipt(situation)},
+                                      text, is_encrypted(item) ? std::nullopt : std::optional{copy},
+                                      is_encrypted(item)));
     missing_.remove(item.id);
     return true;
 }
@@ -385,9 +388,11 @@ void Exchange::on(PeerId from, const wire::PrivateItems& message, const Situatio
         case Route::returned: break;
     }
     wire::PrivateStored stored;
+    std::vector<Content> added;
     for (const auto& item : message.items)
-        if (missing_.contains(item.id) && accept(from, item, situation))
+        if (missing_.contains(item.id) && accept(from, item, added, situation))
             stored.ids.push_back(item.id);
+    values_.add(added);
     if (!stored.ids.empty()) send(from, std::move(stored));
     request_missing(situation);
 }

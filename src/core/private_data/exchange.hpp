@@ -124,8 +124,10 @@ class Exchange {
     /// take it now.
     bool suits(const ValueId& id, const ledger::Wallet& member, std::span<const wire::PeerId> idle,
                CopyCheck& check, const Situation& situation) const;
-    /// Stores a value of a peer if it is true, and if this node may read it.
-    bool accept(wire::PeerId from, const wire::PrivateItem& item, const Situation& situation);
+    /// Accepts a value of a peer if it is true, and if this node may read it.  The caller must
+    /// store the new ones, which are appended to `added`.
+    bool accept(wire::PeerId from, const wire::PrivateItem& item, std::vector<Content>& added,
+                const Situation& situation);
     [[nodiscard]] CopyCheck copy_check(const Situation& situation) const {
         return {situation, readers_, own_id_, own_wallet_id(situation), circumstances_.has_backup};
     }

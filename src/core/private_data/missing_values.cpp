@@ -55,16 +55,21 @@ void MissingValues::update(const chain::ValidBlockPtr& tip,
                 for (const auto& change : receipt.digests) check_change(change, receipt.id);
 }
 
-void MissingValues::continue_search() {
-    if (!next_searched_ && std::exchange(needs_search_, false)) next_searched_ = ValueId{};
-    if (!next_searched_) return;
-    const auto step = max_ / 4;
-    // Values that nobody delivers must not keep the others out.
-    for (auto at = missing_.begin(); missing_.size() + step > max_ && at != missing_.end();)
+void MissingValues::drop_undelivered(std::size_t kept) {
+    auto at = missing_.begin();
+    while (missing_.size() > kept && at != missing_.end())
         if (const auto& [id, schedule] = *at++; schedule.attempts > kAttemptsPerDoubling) {
             remove(ValueId{id});
             needs_search_ = true;
         }
+    may_have_undelivered_ = at != missing_.end();
+}
+
+void MissingValues::continue_search() {
+    if (!next_searched_ && std::exchange(needs_search_, false)) next_searched_ = ValueId{};
+    if (!next_searched_) return;
+    const auto step = max_ / 4;
+    if (may_have_undelivered_) drop_undelivered(max_ - step);
     if (missing_.size() + step > max_) return;
     auto ids = tip_->digests.list_values(*next_searched_, step + 1);
     next_searched_ = ids.size() > step ? std::optional{ids.back()} : std::nullopt;
@@ -98,6 +103,7 @@ std::vector<ValueId> MissingValues::take_due(base::Time now) {
         queue_.erase(queue_.begin());
         auto& schedule = missing_.at(id);
         const auto doublings = std::min(schedule.attempts++ / kAttemptsPerDoubling, kDoublingsMax);
+        if (schedule.attempts > kAttemptsPerDoubling) may_have_undelivered_ = true;
         schedule.due = {now.seconds + (2 << doublings)};
         queue_.emplace(schedule.due, id);
         ids.push_back(id);

@@ -48,6 +48,8 @@ class MissingValues {
         int attempts = 0;
     };
     void check(const ValueId& id);
+    /// Values that nobody delivers must not keep the others out.
+    void drop_undelivered(std::size_t kept);
 
     const Values& values_;
     std::size_t max_;
@@ -56,6 +58,7 @@ class MissingValues {
     chain::ValidBlockPtr tip_;
     std::shared_ptr<const ledger::Wallet> own_;
     bool needs_search_ = false;  // after the current one
+    bool may_have_undelivered_ = false;
     std::optional<ValueId> next_searched_;
 };
 

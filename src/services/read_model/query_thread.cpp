@@ -97,8 +97,14 @@ void QueryThread::enqueue(const std::string& client, const std::shared_ptr<Job>&
 
 /// Fills the private index after the start, and removes erased values from it.
 void QueryThread::update_private_index() {
-    if (clients_ == Clients::signed_in && follower_.view()->private_values)
-        try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }}, {0});
+    const auto values = follower_.view()->private_values;
+    if (clients_ != Clients::signed_in || values == nullptr) return;
+    // While many values arrive, each round would read the same incomplete records again.
+    constexpr std::int64_t kManyValues = 1'000;
+    if (std::exchange(seen_values_, values->count) < values->count &&
+        values->missing >= kManyValues)
+        return;
+    try_query({[](api::Queries&, const engine::View&) { return api::Response{}; }}, {0});
 }
 
 /// The short pause lets the other thread take the index.

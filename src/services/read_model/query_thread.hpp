@@ -50,7 +50,8 @@ class QueryThread {
     Follower& follower_;
     const Clients clients_;
     SharedPrivateIndex& shared_;
-    bool is_loading_ = false;  // the index has more to read, so the thread must not wait long
+    bool is_loading_ = false;       // the index has more to read, so the thread must not wait long
+    std::int64_t seen_values_ = 0;  // that the node had in the last idle round
 
     os::JobQueue queue_;
 };
