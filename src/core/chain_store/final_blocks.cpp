@@ -21,15 +21,18 @@ constexpr std::string_view kEarlierName = "earlier";
 constexpr std::int64_t kRestoredBlocksMax = 1'024;
 constexpr std::uint64_t kRestoredBytesMax = 4 << 20;
 
-/// Returns the encoded results of a block, or their shorter form in DEFLATE.  Packing pays only for
-/// many records with private values, whose digests make them several times as large as others.
-std::string pack_results(const chain::ExecutedBlock& block, std::string results) {
+// Blocks that are close together have nearly the same keys, finality and history.  So the first
+// summary of each group stays unpacked, and is the dictionary for the other blocks of the group.
+constexpr std::int64_t kGroupBlocks = 64;
+
+/// Packing takes much time for large results.  It then pays only for many private values, whose
+/// digests make a record several times as large as others.
+bool should_pack_results(const chain::ExecutedBlock& block, std::size_t bytes) {
+    constexpr std::size_t kSmallResultsBytes = 8 << 10;
     constexpr std::size_t kPackedDigestsMin = 64;
     std::size_t digests = 0;
     for (const auto& receipt : block.receipts) digests += receipt.digests.size();
-    if (digests < kPackedDigestsMin) return results;
-    auto packed = archive::Deflater{}.pack(results, true);
-    return packed.size() < results.size() ? std::move(packed) : std::move(results);
+    return bytes <= kSmallResultsBytes || digests >= kPackedDigestsMin;
 }
 
 }  // namespace
@@ -68,12 +71,32 @@ void FinalBlocks::append(const chain::ExecutedBlock& block, std::string_view dig
     row.text = segments_.append(chain::block_text(block.content),
                                 block.segments.is_known && block.segments.complete_id);
     row.next_segment = segments_.growing_number();
-    row.summary = receipts_.append(encode_summary(block));
-    auto results = encode_results(*block.body);
-    row.unpacked_bytes = results.size();
-    row.results = receipts_.append(pack_results(block, std::move(results)));
+    const auto dictionary = read_dictionary(row.height);
+    row.summary = append_packed(encode_summary(block), dictionary, !dictionary.empty());
+    const auto results = encode_results(*block.body);
+    row.results = append_packed(results, dictionary, should_pack_results(block, results.size()));
     row.digests = digests_.append(digests);
     index_.append(with_sum(raw_bytes(row)));
+}
+
+std::string FinalBlocks::read_dictionary(base::Height height) const {
+    const auto position = height.value - first_.value;
+    if (position % kGroupBlocks == 0) return {};
+    return receipts_.read(
+        read_row(static_cast<std::uint64_t>(position - (position % kGroupBlocks))).summary.range);
+}
+
+FinalBlocks::Packed FinalBlocks::append_packed(std::string_view bytes, std::string_view dictionary,
+                                               bool packs) {
+    const auto packed = packs ? archive::Deflater{dictionary}.pack(bytes, true) : "";
+    return {receipts_.append(packs && packed.size() < bytes.size() ? packed : bytes), bytes.size()};
+}
+
+std::string FinalBlocks::unpack(const Packed& packed, base::Height height) const {
+    auto stored = receipts_.read(packed.range);
+    if (std::string_view rest = stored; rest.size() < packed.unpacked_bytes)
+        return archive::Inflater{read_dictionary(height)}.unpack(rest, packed.unpacked_bytes);
+    return stored;
 }
 
 void FinalBlocks::sync() {
@@ -96,7 +119,7 @@ void FinalBlocks::extend_ids() {
 void FinalBlocks::drop_uncommitted() {
     const auto last = last_row();
     index_.truncate(count() * kRowStride);
-    receipts_.truncate(last.results.end());
+    receipts_.truncate(last.results.range.end());
     digests_.file().truncate(last.digests.end());
     segments_.continue_at(last.next_segment,
                           last.next_segment == last.segment ? last.text.end() : 0);
@@ -121,7 +144,8 @@ bool FinalBlocks::check_next_part() {
         if (next_to_check_ % IdIndex::kTableBlocks == 0)
             ids_.check_table(position / IdIndex::kTableBlocks);
         const auto row = read_row(position);
-        bytes += receipts_.read(row.summary).size() + receipts_.read(row.results).size() +
+        bytes += receipts_.read(row.summary.range).size() +
+                 receipts_.read(row.results.range).size() +
                  digests_.file().read(row.digests).size() + row.text.size;
         // Otherwise each block of a missing segment would end a step.
         if (!folder_.findings->is_damaged(folder_.segment(row.segment)))
@@ -166,7 +190,7 @@ base::BlockId FinalBlocks::id(base::Height height) const {
 chain::BlockSummary FinalBlocks::summary(base::Height height) const {
     for (const auto& earlier : earlier_)
         if (height < first_ && earlier.height() == height) return earlier;
-    auto decoded = decode_summary(receipts_.read(row_at(height).summary));
+    auto decoded = decode_summary(unpack(row_at(height).summary, height));
     if (!decoded) receipts_.throw_damage();
     return std::move(*decoded);
 }
@@ -186,10 +210,7 @@ void FinalBlocks::throw_damaged_text(std::int64_t segment) const {
 }
 
 chain::BlockBody FinalBlocks::results_of(const Row& row) const {
-    auto results = receipts_.read(row.results);
-    if (std::string_view packed = results; packed.size() < row.unpacked_bytes)
-        results = archive::Inflater{}.unpack(packed, row.unpacked_bytes);
-    auto body = decode_results(results);
+    auto body = decode_results(unpack(row.results, row.height));
     if (!body) receipts_.throw_damage();
     return std::move(*body);
 }
@@ -204,7 +225,7 @@ chain::ExecutedBlock FinalBlocks::block(base::Height height) const {
     auto body = std::make_shared<chain::BlockBody>(results_of(row));
     body->content = std::move(*content);
     chain::ExecutedBlock executed{summary(height), std::move(body)};
-    cache_.add(executed, row.text.size + row.summary.size + row.unpacked_bytes);
+    cache_.add(executed, row.text.size + row.summary.unpacked_bytes + row.results.unpacked_bytes);
     return executed;
 }
 
@@ -230,7 +251,7 @@ chain::RecentEntries FinalBlocks::read_recent_entries() const {
                                  last.height.value + 1 - kRestoredBlocksMax);
     auto height = last.height.next();
     for (std::uint64_t bytes = 0; height.value > lowest && bytes < kRestoredBytesMax;)
-        bytes += row_at({--height.value}).unpacked_bytes;
+        bytes += row_at({--height.value}).results.unpacked_bytes;
     chain::RecentEntries entries{height};
     for (; height <= last.height; height = height.next())
         entries.add(

@@ -48,17 +48,21 @@ class FinalBlocks {
     [[nodiscard]] ledger::DigestIndex digests() const { return digests_.committed(); }
 
   private:
+    /// Bytes in the file `receipts`.  They are packed with DEFLATE if `range` is shorter.
+    struct Packed {
+        FileRange range;
+        std::uint64_t unpacked_bytes = 0;
+    };
     /// A record of the file `index`.
     struct Row {
         base::BlockId id;
         base::Height height;
         std::int64_t segment = 0;
-        std::int64_t next_segment = 0;     // of the next block
-        FileRange text;                    // in the segment
-        FileRange summary;                 // in `receipts`
-        FileRange results;                 // in `receipts`
-        std::uint64_t unpacked_bytes = 0;  // of the results; they are packed if this is more
-        FileRange digests;                 // in `digests`
+        std::int64_t next_segment = 0;  // of the next block
+        FileRange text;                 // in the segment
+        Packed summary;
+        Packed results;
+        FileRange digests;  // in `digests`
     };
     static constexpr std::uint64_t kRowStride = sizeof(Row) + sizeof(ledger::Checksum);
 
@@ -67,6 +71,10 @@ class FinalBlocks {
     [[nodiscard]] Row row_at(base::Height height) const;
     /// Returns an empty row if there is no block.
     [[nodiscard]] Row last_row() const { return count() == 0 ? Row{} : read_row(count() - 1); }
+    /// Returns the summary against which the block at this height is packed.
+    [[nodiscard]] std::string read_dictionary(base::Height height) const;
+    Packed append_packed(std::string_view bytes, std::string_view dictionary, bool packs);
+    [[nodiscard]] std::string unpack(const Packed& packed, base::Height height) const;
     [[nodiscard]] std::string text_of(const Row& row) const;
     [[nodiscard]] chain::BlockBody results_of(const Row& row) const;
     [[nodiscard]] std::optional<chain::Segment> complete_segment(std::int64_t number) const;

@@ -85,6 +85,27 @@ TEST_F(SavedRows, report_a_damaged_digest) {
     EXPECT_THROW(expect_all_values(), ledger::DamagedFile);
 }
 
+TEST(FinalBlocks, keeps_small_blocks_in_less_than_two_thirds_of_their_encoding) {
+    constexpr std::int64_t kHeight = 70;  // more than one group
+    const ExampleChain example{kHeight};
+    disk::MemoryDisk disk;
+    disk.create_folder("state");
+    FinalBlocks::create({disk, ""}, {});
+    FinalBlocks blocks{StoreFolder{disk, ""}, base::Height{0}, base::Height{-1}};
+    for (std::int64_t height = 0; height <= kHeight; ++height)
+        blocks.append(example.at(height), "");
+    blocks.commit({kHeight});
+    std::size_t bytes = 0;
+    for (std::int64_t height = 0; height <= kHeight; ++height) {
+        const auto encoded =
+            encode_summary(example.at(height)) + encode_results(*example.at(height).body);
+        const auto read = blocks.block({height});
+        ASSERT_EQ(encode_summary(read) + encode_results(*read.body), encoded) << height;
+        bytes += encoded.size();
+    }
+    EXPECT_LT(disk.open("state/receipts")->size(), bytes * 2 / 3);
+}
+
 }  // namespace
 
 }  // namespace chain_store

@@ -7,7 +7,7 @@
 namespace chain_store {
 
 /// The format of the files in `state/`.  A program rebuilds them if they have an older one.
-inline constexpr std::int64_t kSavedFormat = 5;
+inline constexpr std::int64_t kSavedFormat = 6;
 
 /// Returns the format that the content of `state/saved` states, or nullopt if it is damaged.  In
 /// every format, the file begins with this number and ends with ledger::slow_checksum_of its other

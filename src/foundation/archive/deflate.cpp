@@ -30,6 +30,13 @@ void add_room(z_stream& stream, std::string& bytes, std::size_t count) {
     stream.avail_out = static_cast<uInt>(count);
 }
 
+template <int (*set)(z_stream*, const Bytef*, uInt)>
+void set_dictionary(z_stream& stream, std::string_view bytes) {
+    if (!bytes.empty() &&
+        set(&stream, as_zlib_input(bytes), static_cast<uInt>(bytes.size())) != Z_OK)
+        throw std::bad_alloc{};
+}
+
 template <int (*end)(z_stream*)>
 void delete_stream(z_stream* stream) {
     end(stream);
@@ -53,12 +60,14 @@ std::string compress_as_zlib(std::string_view bytes) {
     return packed;
 }
 
-Deflater::Deflater() : stream_{new z_stream{}, delete_stream<deflateEnd>} {
+Deflater::Deflater(std::string_view dictionary)
+    : stream_{new z_stream{}, delete_stream<deflateEnd>} {
     constexpr int kLevel = 2;
     constexpr int kMemoryLevel = 8;  // the default
     if (deflateInit2(stream_.get(), kLevel, Z_DEFLATED, kWithoutZlibHeader, kMemoryLevel,
                      Z_DEFAULT_STRATEGY) != Z_OK)
         throw std::bad_alloc{};
+    set_dictionary<deflateSetDictionary>(*stream_, dictionary);
 }
 
 std::string Deflater::pack(std::string_view bytes, bool is_last) {
@@ -72,8 +81,10 @@ std::string Deflater::pack(std::string_view bytes, bool is_last) {
     return packed;
 }
 
-Inflater::Inflater() : stream_{new z_stream{}, delete_stream<inflateEnd>} {
+Inflater::Inflater(std::string_view dictionary)
+    : stream_{new z_stream{}, delete_stream<inflateEnd>} {
     if (inflateInit2(stream_.get(), kWithoutZlibHeader) != Z_OK) throw std::bad_alloc{};
+    set_dictionary<inflateSetDictionary>(*stream_, dictionary);
 }
 
 std::string Inflater::unpack(std::string_view& packed, std::size_t count) {

@@ -20,7 +20,8 @@ std::string compress_as_zlib(std::string_view bytes);
 /// Prefers speed to size.
 class Deflater {
   public:
-    Deflater();
+    /// The packed bytes can refer to `dictionary`, which the Inflater must get too.
+    explicit Deflater(std::string_view dictionary = {});
     /// Returns the next packed bytes.  Requires: fewer than 4 GiB.
     std::string pack(std::string_view bytes, bool is_last);
 
@@ -30,7 +31,7 @@ class Deflater {
 
 class Inflater {
   public:
-    Inflater();
+    explicit Inflater(std::string_view dictionary = {});
     /// Returns up to `count` bytes, and removes from `packed` what it has used.  Throws `Error`.
     std::string unpack(std::string_view& packed, std::size_t count);
     [[nodiscard]] bool has_ended() const { return has_ended_; }
