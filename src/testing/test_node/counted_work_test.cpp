@@ -68,6 +68,18 @@ TEST_F(CountedWork, the_transactions_of_a_batch_share_one_sync) {
     EXPECT_EQ(work.private_syncs, 1);
 }
 
+TEST_F(CountedWork, an_exported_row_has_four_json_values_for_each_private_cell) {
+    const auto count = [this] {
+        return node.count_work([this] { static_cast<void>(clerk.export_table("people")); })
+            .json_values;
+    };
+    const auto before = count();
+    clerk.import_table("people", make_people_csv(2 * kRows));
+    // The digest with its object and its list, and the disclosure.  The rest is public or derived.
+    EXPECT_THAT((count() - before) / kRows,
+                testing::AllOf(testing::Gt(4 * 12), testing::Le((4 * 12) + 12)));
+}
+
 TEST_F(CountedWork, only_earlier_values_are_searched_and_decrypted) {
     correct_streets();
     for (const char* name : {"alice", "carol"}) {

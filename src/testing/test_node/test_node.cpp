@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/loose_json.hpp"
 #include "chain/default_params.hpp"
 #include "client/client.hpp"
 #include "client/sign_in.hpp"
@@ -58,6 +59,14 @@ std::unique_ptr<chain::Chain> make_first_blocks(const Register& wanted, const Ke
     return testnet::create_network(options, founder, {}, wallets, cache);
 }
 
+std::int64_t count_json_values(const base::Json& value) {
+    std::int64_t count = 1;
+    for (const auto& item : base::loose::items_or_none(value)) count += count_json_values(item);
+    for (const auto& member : base::loose::members_or_none(value))
+        count += count_json_values(member.value);
+    return count;
+}
+
 /// Carries the requests of all users, and loses those that the test has chosen.
 class LossyTransport final : public client::Transport {
   public:
@@ -80,7 +89,13 @@ class LossyTransport final : public client::Transport {
         if (!body.bearer.empty()) request.authorization = "Bearer " + std::string{body.bearer};
         const auto planned =
             std::ranges::find(losses_, request.route.endpoint, &PlannedLoss::first);
-        if (planned == losses_.end()) return node::to_client_reply(server_.answer(request));
+        if (planned == losses_.end()) {
+            auto reply = node::to_client_reply(server_.answer(request));
+            if (json_values)
+                *json_values +=
+                    count_json_values(base::parse_json(reply.body).value_or(base::Json{}));
+            return reply;
+        }
         if (planned->second == Loss::answer) {
             // The test means the request that follows the login.
             if (auto response = server_.answer(request); response.status == 401)
@@ -94,6 +109,8 @@ class LossyTransport final : public client::Transport {
                            const http::StreamedRequest& /*request*/) override {
         throw std::logic_error{"The node of a unit test has no attached files."};
     }
+
+    std::optional<std::int64_t> json_values;  // of the answers, while a test counts them
 
   private:
     using PlannedLoss = std::pair<const api::Endpoint*, Loss>;
@@ -224,10 +241,13 @@ Work TestNode::count_work(const std::function<void()>& task) const {
                     parts_->server.count_private_syncs()};
     };
     const auto before = count();
+    parts_->transport.json_values = 0;
     task();
+    const auto json_values = std::exchange(parts_->transport.json_values, std::nullopt);
     const auto after = count();
     return {after.searches - before.searches, after.decryptions - before.decryptions,
-            after.executions - before.executions, after.private_syncs - before.private_syncs};
+            after.executions - before.executions, after.private_syncs - before.private_syncs,
+            json_values.value_or(0)};
 }
 
 void TestNode::lose(Loss what, std::string_view method, std::string_view path) {

@@ -25,6 +25,7 @@ struct Work {
     std::int64_t decryptions = 0;
     std::int64_t executions = 0;  // of actions
     std::int64_t private_syncs = 0;
+    std::int64_t json_values = 0;  // in its answers, so the client builds them too
 };
 
 /// The only node of a closed network, inside the process of a test.
