@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <exception>
 #include <memory>
+#include <utility>
 
 #include "http/addresses.hpp"
 #include "http/certificate_pin.hpp"
@@ -236,6 +237,15 @@ class HttpTransfer {
         return has_read ? count : CURL_READFUNC_ABORT;
     }
 
+    void append_to_body(std::string_view bytes) {
+        if (reply_.body.empty()) {
+            const auto announced = info<curl_off_t>(CURLINFO_CONTENT_LENGTH_DOWNLOAD_T);
+            if (announced > 0 && std::cmp_less(announced, kReplyBytesMax))
+                reply_.body.reserve(static_cast<std::size_t>(announced));
+        }
+        reply_.body += bytes;
+    }
+
     template <bool is_body>
     static std::size_t receive(char* bytes, std::size_t, std::size_t size, void* transfer) {
         auto& self = *static_cast<HttpTransfer*>(transfer);
@@ -246,7 +256,7 @@ class HttpTransfer {
             if ((self.received_bytes_ += size) > kReplyBytesMax)
                 throw ConnectionError{"The response of " + self.url_.origin() +
                                       " is larger than 64 MiB."};
-            if (is_body) self.reply_.body.append(bytes, size);
+            if (is_body) self.append_to_body({bytes, size});
         });
         return fits ? size : 0;
     }

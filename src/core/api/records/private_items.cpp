@@ -10,6 +10,18 @@ namespace api {
 
 using base::Json;
 
+namespace {
+
+/// Allocates once.
+std::string join_compact(const std::string& digest, const std::string& disclosure) {
+    std::string text;
+    text.reserve(digest.size() + 1 + disclosure.size());
+    text.append(digest).append(1, '~').append(disclosure);
+    return text;
+}
+
+}  // namespace
+
 Json PrivateItem::to_json() && {
     if (has_value()) {
         auto value = contract::parse_disclosed_value(disclosure).value();
@@ -54,7 +66,7 @@ void PrivateItems::write(Json& answer, bool is_compact) && {
     is_compact ? compact.reserve(items.size()) : whole.reserve(items.size());
     for (auto& [digest, item] : items) {
         if (is_compact && item.details.members()->empty())
-            compact.emplace_back(std::move(digest) + '~' + item.disclosure);
+            compact.emplace_back(join_compact(digest, item.disclosure));
         else
             whole.push_back({std::move(digest), std::move(item).to_json()});
     }

@@ -24,7 +24,10 @@ std::optional<Cause> ExportRow::find_cause(const std::string& column) const {
 /// The list has the key and `incomplete`.  Then each cell has its column, whether it has a value,
 /// and that value or the number of its cause.
 Json ExportRow::pack() && {
-    Json::Array items{std::move(key), Json::Array(incomplete.begin(), incomplete.end())};
+    Json::Array items;
+    items.reserve(2 + (3 * cells.size()));
+    items.emplace_back(std::move(key));
+    items.emplace_back(Json::Array(incomplete.begin(), incomplete.end()));
     for (auto& [column, cell] : cells) {
         items.emplace_back(column);
         items.emplace_back(cell.has_value());
