@@ -209,7 +209,7 @@ void Driver::apply(Effects effects) {
                        [this](RequestDraft& request) { request_draft(request); },
                        [this](StartMining& start) {
                            if (start.draft.is_follow_up)
-                               pace_.add_block(pace_ms_, host_.steady_ms());
+                               pace_.add_block(start.draft.entries, pace_ms_, host_.steady_ms());
                            host_.apply(std::move(start));
                        },
                        [this](SetPeerWallet& change) {

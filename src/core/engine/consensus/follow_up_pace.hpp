@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
+#include <span>
+#include <string>
 
 #include "chain/follow_up.hpp"
 
@@ -13,6 +16,10 @@ namespace engine {
 class FollowUpPace {
   public:
     static constexpr std::int64_t kBurstBlocks = 48;
+    /// A large block shows that more transactions are coming, as in an import.  Without a pause,
+    /// the blocks with only votes between its batches would use up the burst.
+    static constexpr std::size_t kLargeBlockBytes = 128 << 10;
+    static constexpr std::int64_t kPauseAfterLargeBlockMs = 100;
 
     /// The time from one block to the next under steady load.  A transaction waits for up to two
     /// checkpoints, so it is final after about a second.
@@ -23,14 +30,20 @@ class FollowUpPace {
 
     /// Returns the earliest time for the next block.
     [[nodiscard]] std::int64_t due_ms(std::int64_t interval_ms) const {
-        return paid_until_ms_ - (kBurstBlocks - 1) * interval_ms;
+        return std::max(paid_until_ms_ - ((kBurstBlocks - 1) * interval_ms), paused_until_ms_);
     }
-    void add_block(std::int64_t interval_ms, std::int64_t now_ms) {
+    void add_block(std::span<const std::string> entries, std::int64_t interval_ms,
+                   std::int64_t now_ms) {
+        std::size_t bytes = 0;
+        for (const auto& entry : entries) bytes += entry.size();
+        if (bytes >= kLargeBlockBytes)
+            paused_until_ms_ = now_ms + std::min(interval_ms, kPauseAfterLargeBlockMs);
         paid_until_ms_ = std::max(paid_until_ms_, now_ms) + interval_ms;
     }
 
   private:
     std::int64_t paid_until_ms_ = 0;
+    std::int64_t paused_until_ms_ = 0;
 };
 
 }  // namespace engine

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "engine/consensus/follow_up_pace.hpp"
+
+#include <gtest/gtest.h>
+
+#include <vector>
+
+namespace engine {
+
+TEST(FollowUpPace, collects_transactions_only_after_a_large_block) {
+    constexpr std::int64_t kIntervalMs = 400;
+    constexpr std::int64_t kNowMs = 60'000;
+    FollowUpPace pace;
+    std::vector entries(1, std::string(FollowUpPace::kLargeBlockBytes / 2, 'x'));
+    pace.add_block(entries, kIntervalMs, kNowMs);
+    EXPECT_LE(pace.due_ms(kIntervalMs), kNowMs);
+    entries.push_back(entries.front());
+    pace.add_block(entries, kIntervalMs, kNowMs);
+    EXPECT_EQ(pace.due_ms(kIntervalMs), kNowMs + FollowUpPace::kPauseAfterLargeBlockMs);
+}
+
+}  // namespace engine
