@@ -95,6 +95,8 @@ def check_upgrade(old, new):
     install(old)
     if old_version == "0.5.0":  # it makes these files again (UPGRADING.md)
         run("rm", "-r", first.home / "state", first.home / "private_index", *first.home.glob("read_model.db*"))
+    if old_version == "0.6.0":
+        run("rm", "-r", first.home / "state")
     if old_version in ("0.5.0", "0.6.0"):  # they have the same data format
         register(first.start(port=first.port), 4)
         assert "Student 3" in first.cli("state", "students")
