@@ -6,6 +6,7 @@
 
 #include "api/problems.hpp"
 #include "api/records/old_blocks.hpp"
+#include "private_data/snapshot.hpp"
 #include "read_model/reader.hpp"
 
 namespace read_model {

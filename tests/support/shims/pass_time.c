@@ -2,7 +2,6 @@
 // For LD_PRELOAD: lets time pass at once.  The file that PASSED_SECONDS names has a signed number
 // of 64 bits, which is added to the time of day.  Unlike with skip_time.c, the steady clocks follow
 // its changes too, and reading a clock needs no system call.
-#define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <pthread.h>
@@ -15,8 +14,8 @@
 
 static const volatile int64_t* passed;
 static int64_t passed_at_start;
-static __typeof__(clock_gettime)* read_clock;
-static __typeof__(pthread_cond_clockwait)* wait_for_signal;
+static int (*read_clock)(clockid_t, struct timespec*);
+static int (*wait_for_signal)(pthread_cond_t*, pthread_mutex_t*, clockid_t, const struct timespec*);
 
 __attribute__((constructor)) static void map_file(void) {
     read_clock = dlsym(RTLD_NEXT, "clock_gettime");
@@ -34,7 +33,8 @@ static int64_t get_offset(clockid_t clock) {
 }
 
 int clock_gettime(clockid_t clock, struct timespec* now) {
-    if (passed == NULL) return syscall(SYS_clock_gettime, clock, now);  // jemalloc starts earlier
+    // jemalloc starts before the constructor.
+    if (passed == NULL) return (int)syscall(SYS_clock_gettime, clock, now);
     const int result = read_clock(clock, now);
     now->tv_sec += get_offset(clock);
     return result;
