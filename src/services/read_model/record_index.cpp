@@ -99,7 +99,12 @@ registers::SharedTable read_description(Database& database, std::int64_t collect
 void RecordIndex::update(std::int64_t record, const std::string& key,
                          std::optional<std::string> before, std::optional<std::string> after) {
     const auto noted = updates_.try_emplace(record, Update{key, std::move(before), {}}).first;
-    noted->second.after = std::move(after);
+    const auto skipped = std::exchange(noted->second.after, std::move(after));
+    if (!skipped) return;
+    // The members of a collection must not depend on how many blocks are written together.
+    auto& collection = find_collection(record / kRecordsPerCollection);
+    if (!collection.description->is_declared)
+        note_members(collection, parse_members(*skipped, *collection.description));
 }
 
 void RecordIndex::write() {
@@ -190,10 +195,8 @@ void RecordIndex::describe(std::int64_t id, const base::Json& entry) {
         });
 }
 
-RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::string& key,
-                                           const std::string& text) {
-    auto& members = collection.members;
-    auto record = parse_members(text, *collection.description);
+void RecordIndex::note_members(Collection& collection, const base::Json& record) {
+    const auto& members = collection.members;
     if (members.empty()) add_first_members(collection);
     for (const auto& [name, value] : *record.members()) {
         if (!may_be_indexed(name) || (!members.contains(name) && is_full(members))) continue;
@@ -201,8 +204,14 @@ RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::st
         const bool is_erased = value.array() != nullptr && value.array()->empty();
         if (!is_erased) note_member(collection, name, contract::digest_in(value) != nullptr);
     }
+}
+
+RecordIndex::Terms RecordIndex::find_terms(Collection& collection, const std::string& key,
+                                           const std::string& text) {
+    auto record = parse_members(text, *collection.description);
+    note_members(collection, record);
     Terms terms;
-    for (const auto& [name, member] : members)
+    for (const auto& [name, member] : collection.members)
         if (member.is_sorted)
             for (auto& sort_key : sort_keys_of(name, key, record, *collection.description))
                 terms.sort_keys.emplace(name, std::move(sort_key));

@@ -62,6 +62,7 @@ class RecordIndex {
     Collection& find_collection(std::int64_t id);
     void add_member(Collection& collection, const std::string& name);
     void add_first_members(Collection& collection);
+    void note_members(Collection& collection, const base::Json& record);
     void note_member(Collection& collection, const std::string& name, bool is_private);
 
     Database& database_;
