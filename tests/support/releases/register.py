@@ -87,9 +87,22 @@ def wait_until_readable(node, collection="members"):
 
 
 def read_workbook(path):
-    """Returns the parts that have the cells."""
+    """Returns the parts that have the cells.  Each is a list of its rows without their numbers, and of the rest."""
     with zipfile.ZipFile(path) as workbook:
-        return {name: workbook.read(name) for name in workbook.namelist() if "sheet" in name or "Strings" in name}
+        parts = {name: workbook.read(name) for name in workbook.namelist() if "sheet" in name or "Strings" in name}
+    return {name: re.split(rb"(?=<row |</sheetData>)", re.sub(rb'(<(?:row|c) r="[A-Z]*)\d+', rb"\1", part))
+            for name, part in parts.items()}
+
+
+def read_in_order_of_numbers(path):
+    """Reads the recorded payments, which have number 11 before number 3 of the same month."""
+    def find_place(row):
+        return re.search(rb">(\d{4}-\d\d)-", row)[1], int(re.search(rb"<v>(\d+)</v>", row)[1])
+
+    parts = read_workbook(path)
+    pieces = parts["xl/worksheets/sheet1.xml"]
+    pieces[2:-1] = sorted(pieces[2:-1], key=find_place)
+    return parts
 
 
 def read_without_signers(path):
@@ -142,7 +155,9 @@ def check_register(node, facts):
         if command[0] == "change-log":
             assert read_rows(new) and read_rows(new) == read_without_rename(old), name
             continue
+        if old.suffix == ".xlsx":
+            assert read_workbook(new) == read_in_order_of_numbers(old), name
+            continue
         read = read_without_signers if facts["release"] == "62f6275" else pathlib.Path.read_bytes
-        read = read_workbook if old.suffix == ".xlsx" else read
         assert read(old) and read(new) == read(old), name
     assert ERASED_NAME not in node.cli("history", "members", ERASED)
