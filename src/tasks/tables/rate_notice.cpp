@@ -21,9 +21,10 @@ std::string describe_limiting_parameter(const base::Json& params, const RowsUsag
                                         find_rate("block_bytes_max", sample.token_bytes),
                                         find_rate("block_entries_max", 1)});
     if (rows <= rate * (1 + engine::kLeaderAheadSeconds)) return {};
-    return fmt::format("note: The parameter {} lets the network save about {} of these rows per "
-                       "second. Its admins can raise it with `jotchain network params`.",
-                       name, std::max<std::int64_t>(rate, 1));
+    return fmt::format("note: The parameter {0} lets the network save about {1} of these rows per "
+                       "second. For later imports, its admins can raise it from {2} with "
+                       "`jotchain network params --set {0}=NUMBER`.",
+                       name, std::max<std::int64_t>(rate, 1), client::number_of(params, name));
 }
 
 }  // namespace tables
