@@ -45,6 +45,14 @@ TEST(ExportRow, keeps_values_and_causes_apart_in_scratch_rows) {
     EXPECT_THAT(row.incomplete, ElementsAre("name"));
 }
 
+TEST(ExportTable, counts_the_cells_that_the_node_has_not_received) {
+    const auto value = *base::parse_json(
+        R"({"id":"B1","lent":{"...":"not_delivered"},"reader":{"...":"withheld"}})");
+    ExportTable table{client::make_bare_table("books")};
+    table.add({"B1", value, registers::Row{value}});
+    EXPECT_EQ(table.count_undelivered(), 1U);
+}
+
 TEST(ExportTable, leaves_out_what_the_user_may_not_read_and_writes_no_formula) {
     const auto value =
         *base::parse_json(R"({"id":"B1","place":{"shelf":"=A1"},"reader":{"...":"withheld"}})");

@@ -179,6 +179,7 @@ void ExportTable::add_missing(ExportRow& row, const std::string& column, const M
     }
     if (missing.cause == Cause::withheld && missing.organisations.empty())
         use_column(column).is_withheld = true;
+    if (missing.cause == Cause::not_delivered) ++undelivered_;
     row.cells[column] = std::unexpected{missing};
 }
 

@@ -83,6 +83,8 @@ class ExportTable {
     [[nodiscard]] const registers::SharedTable& collection() const { return collection_; }
     [[nodiscard]] std::size_t size() const { return rows_.size(); }
     [[nodiscard]] std::size_t count_cells() const { return rows_.size() * columns_.size(); }
+    /// Counts the stored cells whose values the node has not received yet.
+    [[nodiscard]] std::size_t count_undelivered() const { return undelivered_; }
     [[nodiscard]] bool has_private_values() const { return has_private_values_; }
 
   private:
@@ -113,6 +115,7 @@ class ExportTable {
     registers::Table description_;
     ScratchRows rows_;  // each is a packed ExportRow
     std::map<std::string, UsedColumn, std::less<>> columns_;
+    std::size_t undelivered_ = 0;
     bool has_private_values_ = false;
 };
 
