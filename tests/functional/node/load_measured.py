@@ -20,7 +20,7 @@ def load(*arguments, code=0):
 
 def measures_a_network():
     result = json.loads(load("--nodes=2", "--wallets=3", "--set=block_entries_max=5000", "--pending-max=5", "--json").stdout)
-    assert (result["settings"]["protocol_version"], result["settings"]["params"]["block_entries_max"]) == (3, 5_000), result
+    assert (result["settings"]["protocol_version"], result["settings"]["params"]["block_entries_max"]) == (4, 5_000), result
     assert (result["accepted"], result["final"], result["missing"], result["failures"]) == (20, 20, 0, []), result
     assert result["same_final_chain"], result
     assert 0 < result["seconds_until"]["in_block"]["max"] <= result["seconds_until"]["final"]["max"], result
