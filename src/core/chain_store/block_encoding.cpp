@@ -23,7 +23,7 @@ template <class Given, class Wanted>
 concept MaybeConst = std::same_as<std::remove_const_t<Given>, Wanted>;
 
 // The stored members of each type, for both directions.  A structured binding does not compile if
-// its type gets another member.  Add the member here, and raise kSavedFormat in saved_format.hpp.
+// its type gets another member.  Add the member here, and raise both formats in saved_format.hpp.
 
 auto stored_members(MaybeConst<chain::BlockSummary> auto& summary) {
     auto& [token, network, gap, rules, finality, proof, keys, last_transaction, miner, segments,

@@ -72,8 +72,12 @@ void FinalBlocks::append(const chain::ExecutedBlock& block, std::string_view dig
                                 block.segments.is_known && block.segments.complete_id);
     row.next_segment = segments_.growing_number();
     const auto dictionary = read_dictionary(row.height);
-    row.summary = append_packed(encode_summary(block), dictionary, !dictionary.empty());
+    const auto summary = encode_summary(block);
     const auto results = encode_results(*block.body);
+    JOT_ASSERT(std::in_range<std::uint32_t>(summary.size() + results.size()));
+    row.unpacked_summary = static_cast<std::uint32_t>(summary.size());
+    row.unpacked_results = static_cast<std::uint32_t>(results.size());
+    row.summary = append_packed(summary, dictionary, !dictionary.empty());
     row.results = append_packed(results, dictionary, should_pack_results(block, results.size()));
     row.digests = digests_.append(digests);
     index_.append(with_sum(raw_bytes(row)));
@@ -83,19 +87,20 @@ std::string FinalBlocks::read_dictionary(base::Height height) const {
     const auto position = height.value - first_.value;
     if (position % kGroupBlocks == 0) return {};
     return receipts_.read(
-        read_row(static_cast<std::uint64_t>(position - (position % kGroupBlocks))).summary.range);
+        read_row(static_cast<std::uint64_t>(position - (position % kGroupBlocks))).summary);
 }
 
-FinalBlocks::Packed FinalBlocks::append_packed(std::string_view bytes, std::string_view dictionary,
-                                               bool packs) {
+FileRange FinalBlocks::append_packed(std::string_view bytes, std::string_view dictionary,
+                                     bool packs) {
     const auto packed = packs ? archive::Deflater{dictionary}.pack(bytes, true) : "";
-    return {receipts_.append(packs && packed.size() < bytes.size() ? packed : bytes), bytes.size()};
+    return receipts_.append(packs && packed.size() < bytes.size() ? packed : bytes);
 }
 
-std::string FinalBlocks::unpack(const Packed& packed, base::Height height) const {
-    auto stored = receipts_.read(packed.range);
-    if (std::string_view rest = stored; rest.size() < packed.unpacked_bytes)
-        return archive::Inflater{read_dictionary(height)}.unpack(rest, packed.unpacked_bytes);
+std::string FinalBlocks::unpack(const FileRange& range, std::size_t unpacked_bytes,
+                                base::Height height) const {
+    auto stored = receipts_.read(range);
+    if (std::string_view rest = stored; rest.size() < unpacked_bytes)
+        return archive::Inflater{read_dictionary(height)}.unpack(rest, unpacked_bytes);
     return stored;
 }
 
@@ -119,7 +124,7 @@ void FinalBlocks::extend_ids() {
 void FinalBlocks::drop_uncommitted() {
     const auto last = last_row();
     index_.truncate(count() * kRowStride);
-    receipts_.truncate(last.results.range.end());
+    receipts_.truncate(last.results.end());
     digests_.file().truncate(last.digests.end());
     segments_.continue_at(last.next_segment,
                           last.next_segment == last.segment ? last.text.end() : 0);
@@ -144,8 +149,7 @@ bool FinalBlocks::check_next_part() {
         if (next_to_check_ % IdIndex::kTableBlocks == 0)
             ids_.check_table(position / IdIndex::kTableBlocks);
         const auto row = read_row(position);
-        bytes += receipts_.read(row.summary.range).size() +
-                 receipts_.read(row.results.range).size() +
+        bytes += receipts_.read(row.summary).size() + receipts_.read(row.results).size() +
                  digests_.file().read(row.digests).size() + row.text.size;
         // Otherwise each block of a missing segment would end a step.
         if (!folder_.findings->is_damaged(folder_.segment(row.segment)))
@@ -190,7 +194,8 @@ base::BlockId FinalBlocks::id(base::Height height) const {
 chain::BlockSummary FinalBlocks::summary(base::Height height) const {
     for (const auto& earlier : earlier_)
         if (height < first_ && earlier.height() == height) return earlier;
-    auto decoded = decode_summary(unpack(row_at(height).summary, height));
+    const auto row = row_at(height);
+    auto decoded = decode_summary(unpack(row.summary, row.unpacked_summary, height));
     if (!decoded) receipts_.throw_damage();
     return std::move(*decoded);
 }
@@ -210,7 +215,7 @@ void FinalBlocks::throw_damaged_text(std::int64_t segment) const {
 }
 
 chain::BlockBody FinalBlocks::results_of(const Row& row) const {
-    auto body = decode_results(unpack(row.results, row.height));
+    auto body = decode_results(unpack(row.results, row.unpacked_results, row.height));
     if (!body) receipts_.throw_damage();
     return std::move(*body);
 }
@@ -225,7 +230,9 @@ chain::ExecutedBlock FinalBlocks::block(base::Height height) const {
     auto body = std::make_shared<chain::BlockBody>(results_of(row));
     body->content = std::move(*content);
     chain::ExecutedBlock executed{summary(height), std::move(body)};
-    cache_.add(executed, row.text.size + row.summary.unpacked_bytes + row.results.unpacked_bytes);
+    cache_.add(executed, row.text.size +
+                             std::max<std::uint64_t>(row.summary.size, row.unpacked_summary) +
+                             row.unpacked_results);
     return executed;
 }
 
@@ -251,7 +258,7 @@ chain::RecentEntries FinalBlocks::read_recent_entries() const {
                                  last.height.value + 1 - kRestoredBlocksMax);
     auto height = last.height.next();
     for (std::uint64_t bytes = 0; height.value > lowest && bytes < kRestoredBytesMax;)
-        bytes += row_at({--height.value}).results.unpacked_bytes;
+        bytes += row_at({--height.value}).unpacked_results;
     chain::RecentEntries entries{height};
     for (; height <= last.height; height = height.next())
         entries.add(

@@ -48,11 +48,6 @@ class FinalBlocks {
     [[nodiscard]] ledger::DigestIndex digests() const { return digests_.committed(); }
 
   private:
-    /// Bytes in the file `receipts`.  They are packed with DEFLATE if `range` is shorter.
-    struct Packed {
-        FileRange range;
-        std::uint64_t unpacked_bytes = 0;
-    };
     /// A record of the file `index`.
     struct Row {
         base::BlockId id;
@@ -60,9 +55,12 @@ class FinalBlocks {
         std::int64_t segment = 0;
         std::int64_t next_segment = 0;  // of the next block
         FileRange text;                 // in the segment
-        Packed summary;
-        Packed results;
-        FileRange digests;  // in `digests`
+        FileRange summary;              // in `receipts`
+        FileRange results;              // in `receipts`
+        // Each of the two is packed with DEFLATE if its range is shorter than this.
+        std::uint32_t unpacked_results = 0;
+        std::uint32_t unpacked_summary = 0;  // 0 in format 5
+        FileRange digests;                   // in `digests`
     };
     static constexpr std::uint64_t kRowStride = sizeof(Row) + sizeof(ledger::Checksum);
 
@@ -73,8 +71,9 @@ class FinalBlocks {
     [[nodiscard]] Row last_row() const { return count() == 0 ? Row{} : read_row(count() - 1); }
     /// Returns the summary against which the block at this height is packed.
     [[nodiscard]] std::string read_dictionary(base::Height height) const;
-    Packed append_packed(std::string_view bytes, std::string_view dictionary, bool packs);
-    [[nodiscard]] std::string unpack(const Packed& packed, base::Height height) const;
+    FileRange append_packed(std::string_view bytes, std::string_view dictionary, bool packs);
+    [[nodiscard]] std::string unpack(const FileRange& range, std::size_t unpacked_bytes,
+                                     base::Height height) const;
     [[nodiscard]] std::string text_of(const Row& row) const;
     [[nodiscard]] chain::BlockBody results_of(const Row& row) const;
     [[nodiscard]] std::optional<chain::Segment> complete_segment(std::int64_t number) const;

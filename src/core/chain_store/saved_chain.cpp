@@ -24,8 +24,11 @@ std::string with_slow_sum(std::string_view bytes) {
 SavePoint read_save_point(const StoreFolder& folder) {
     const DerivedFile file{folder, kSavePointName};
     const auto bytes = file.read_unchecked(0, sizeof(SavePoint) + sizeof(ledger::Checksum));
-    if (parse_saved_format(bytes) != kSavedFormat) file.throw_damage();
-    return from_raw_bytes<SavePoint>(bytes);
+    const auto format = parse_saved_format(bytes).value_or(0);
+    if (format < kOldestUsableSavedFormat || format > kSavedFormat) file.throw_damage();
+    auto point = from_raw_bytes<SavePoint>(bytes);
+    point.format = kSavedFormat;  // of the next save
+    return point;
 }
 
 void write_save_point(const StoreFolder& folder, const SavePoint& point) {
@@ -100,7 +103,7 @@ std::unique_ptr<SavedChain> SavedChain::open(const StoreFolder& folder,
 bool SavedChain::has_older_format(const StoreFolder& folder) {
     const auto bytes =
         disk::read_file(folder.disk, folder.derived(kSavePointName), ledger::kPageBytes);
-    return parse_saved_format(bytes.value_or("")).value_or(kSavedFormat) < kSavedFormat;
+    return parse_saved_format(bytes.value_or("")).value_or(kSavedFormat) < kOldestUsableSavedFormat;
 }
 
 void SavedChain::create(const StoreFolder& folder, const chain::ValidBlock& genesis) {

@@ -6,8 +6,11 @@
 
 namespace chain_store {
 
-/// The format of the files in `state/`.  A program rebuilds them if they have an older one.
+/// The format in which the files in `state/` are written.
 inline constexpr std::int64_t kSavedFormat = 6;
+/// Files from this format on are valid in the present one.  Older ones are made again, which a node
+/// that has started from a snapshot can do only with its peers.
+inline constexpr std::int64_t kOldestUsableSavedFormat = 5;
 
 /// Returns the format that the content of `state/saved` states, or nullopt if it is damaged.  In
 /// every format, the file begins with this number and ends with ledger::slow_checksum_of its other
