@@ -220,6 +220,8 @@ for hidden in tab, overview:
 other = Explorer(browser, nodes[0], "#students")
 other.see("S002")
 for hidden in tab, overview:
+    # A run that was due follows the pause of keepRunning.  Timers of a hidden tab are late, but keep their order.
+    hidden.run("new Promise((resolve) => setTimeout(resolve, 400))")
     hidden.wait_until("the end of all requests", lambda: not hidden.has_open_requests())
 before = tab.requested(), overview.requested()
 submit(nodes[0], "register_student", student={"id": "S003", "name": "Ada", "department": "Math"})
