@@ -59,6 +59,10 @@ export async function acceptEntry(page, number, values) {
 /** Types into the search on Home, and returns what it finds by the number of a receipt. */
 export async function searchReceipt(page, text) {
   await page.locator('.side ul a[href="#home"]').click();
+  // The new page closes a search that was opened before it was drawn.
+  await page.evaluate(async () => {
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+  });
   await page.keyboard.press("Control+k");
   await page.getByRole("combobox").fill(text);
   return page.getByRole("group", {name: "Inbox"}).getByRole("option");
