@@ -11,7 +11,7 @@ from browser.explorer import Explorer
 from harness import TESTS, create_network, fetch, wait_for
 
 ROOT = TESTS.parent
-# The documents that the releases eab3a6f, 54274d0, 62f6275, 6761c5f and 300bb13 served.
+# The documents that the releases eab3a6f, 54274d0, 62f6275, 6761c5f, 300bb13 and 80572ac served.
 RELEASED = """
     0001-own-jose-profile 0002-state-as-immutable-trie 0003-own-logger 0004-pkcs11-without-engine
     0005-sqlite-for-the-read-model 0006-client-libraries 0007-openapi-from-the-table 0008-web-toolchain
@@ -23,7 +23,8 @@ RELEASED = """
     INTEGRATION NOTARY ORGANISATIONS PERFORMANCE RECORDS REGISTERS SPREADSHEETS TEMPLATES UPGRADING VOUCHERS
     AUDITING COMMANDS HOW_IT_WORKS INSTALLING LIMITS MAIL PRODUCTION SIGN_ON WINDOWS_AND_MAC
     RIGHTS THREE_PEERS
-    DOCUMENTS FACULTY FORMS RECORD_COMMANDS"""
+    DOCUMENTS FACULTY FORMS RECORD_COMMANDS
+    BEHAVIOUR BUTTONS HTTP"""
 # Headings of a release that have another name now.
 RENAMED = """
     ACCESS.md#members-and-signing-in ACCESS.md#members-and-admins ACCESS.md#turning-members-into-staff

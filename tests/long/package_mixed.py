@@ -31,7 +31,7 @@ def check(label, first, second, *options):
 old = unpack_program("eab3a6f")
 check("old_1", old, NEW)
 check("new_1", NEW, old, "--protocol-version", 1)
-for release, protocol in ("54274d0", 2), ("62f6275", 3), ("6761c5f", 3), ("300bb13", 3):
+for release, protocol in ("54274d0", 2), ("62f6275", 3), ("6761c5f", 3), ("300bb13", 3), ("80572ac", 4):
     old = unpack_program(release)
     for kind, *closed in ("open",), ("closed", "--closed"):
         check(f"old_{kind}_{release}", old, NEW, *closed)

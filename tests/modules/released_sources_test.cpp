@@ -58,6 +58,10 @@ TEST(ReleasedSources, generation_4_keeps_its_bytes) {
     expect_same_results("tests/released/300bb13/sources.jsonl", 4, 22);
 }
 
+TEST(ReleasedSources, generation_5_keeps_its_bytes) {
+    expect_same_results("tests/released/80572ac/sources.jsonl", 5, 24);
+}
+
 // Networks of protocol version 2 get this code, and `contract verify` must reproduce it.  The
 // hashes are from a program whose newest generation was 2, so never change them.
 TEST(ReleasedSources, generation_2_keeps_its_bytes) {

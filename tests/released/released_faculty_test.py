@@ -1,5 +1,5 @@
 """The faculty that a release has written gives the same answers, also to teachers and students, who read only some
-values.  Its transcript verifies, its wordings are there, and the term goes on.  The node's key has 3,072 bits."""
+values.  Its transcript verifies, its wordings are there, and the work goes on.  The node's key has 3,072 bits."""
 import json
 import pathlib
 import subprocess
@@ -10,12 +10,14 @@ from harness import ENV, JOTCHAIN, TESTS, Node, jotchain, wait_for, wait_until_i
 from jotchain import RefusedError
 from key_limits import list_key_sizes
 from laboratories import sign_in
-from releases.fixtures import Recorded, make_fixture
+from releases.fixtures import Facts, Recorded, make_fixture
 from releases.recorded import ask, contains, run_certificate_script
 from releases.register import start_unchanged, wait_until_readable
 from signin import Wallet, request
 
 recorded = make_fixture("faculty")
+without_terms = make_fixture("faculty", "300bb13")
+in_second_term = make_fixture("faculty", "80572ac")
 FIRST, SECOND, STUDENT = Wallet("alice"), Wallet("heidi"), Wallet("carol")
 OPEN_RESULT = '["C3","S1",1]'  # of the student, in a course of the second teacher
 
@@ -29,6 +31,18 @@ def read_grades(node: Node, reader: Wallet) -> dict[str, str]:
 def read_notes(node: Node) -> str:
     command = [JOTCHAIN, "status", "--home", node.home]
     return subprocess.run(command, env=ENV, capture_output=True, text=True, check=False, timeout=120).stderr
+
+
+def issue_next_transcript(node: Node, facts: Facts) -> Facts:
+    """Returns what the new one shows.  The old one must stay genuine on the updated site."""
+    made = run_certificate_script("certify", node.api, node.home / "wallet.jwe", "students", "S1")
+    wait_until_idle([node])
+    node.cli("site", "site", "--no-record")
+    assert contains(run_certificate_script("show", "."), facts["transcript"])
+    pathlib.Path("certificate.json").write_text(json.dumps(made))
+    shown = run_certificate_script("show", ".")
+    assert shown["verdict"] == "genuine", shown
+    return shown
 
 
 def test_everybody_gets_the_same_answers(recorded: Recorded) -> None:
@@ -55,8 +69,8 @@ def test_the_transcript_and_the_proof_verify_without_a_node(recorded: Recorded) 
     assert "Zoë Ünal" in jotchain("verify", "student.proof", "--network", facts["network"])
 
 
-def test_the_term_goes_on(recorded: Recorded) -> None:
-    node, facts = recorded
+def test_the_term_goes_on(without_terms: Recorded) -> None:
+    node, facts = without_terms
     wait_until_readable(node.start("--alone"), "results")
 
     # The rights to write and to read pass to the new teacher of a course.
@@ -76,18 +90,11 @@ def test_the_term_goes_on(recorded: Recorded) -> None:
     new, old, _ = (version["value"] for version in ask(node, ("history", "document_wordings", "letter")))
     assert new == old | {"name": "Overview", "revision": 3}
 
-    # The old transcript stays genuine on the updated site, and a new one has the further grade.
-    made = run_certificate_script("certify", node.api, node.home / "wallet.jwe", "students", "S1")
-    wait_until_idle([node])
-    node.cli("site", "site", "--no-record")
-    assert contains(run_certificate_script("show", "."), facts["transcript"])
-    pathlib.Path("certificate.json").write_text(json.dumps(made))
-    shown = run_certificate_script("show", ".")
-    assert (shown["verdict"], shown["values"]["results"][-1]["grade"]) == ("genuine", "2.3"), shown
+    assert issue_next_transcript(node, facts)["values"]["results"][-1]["grade"] == "2.3"
 
 
-def test_status_names_the_faulty_version_and_the_next_one_takes_an_emptied_grade_for_none(recorded: Recorded) -> None:
-    node = recorded[0]
+def test_status_names_the_faults_and_the_next_version_takes_an_emptied_grade_for_none(without_terms: Recorded) -> None:
+    node = without_terms[0]
     wait_until_readable(node.start("--alone"), "results")
     teacher = sign_in(node, SECOND)
     teacher.update("results", OPEN_RESULT, {"grade": None})
@@ -101,8 +108,8 @@ def test_status_names_the_faulty_version_and_the_next_one_takes_an_emptied_grade
     assert OPEN_RESULT not in node.records("results") and read_grades(node, STUDENT) == grades
 
 
-def test_the_upgrade_keeps_the_credits_unless_a_course_has_counted_twice(recorded: Recorded) -> None:
-    node, facts = recorded
+def test_the_upgrade_keeps_the_credits_unless_a_course_has_counted_twice(without_terms: Recorded) -> None:
+    node, facts = without_terms
     wait_until_readable(node.start("--alone"), "results")
 
     def read_credits() -> list[str]:
@@ -131,11 +138,39 @@ def test_the_upgrade_keeps_the_credits_unless_a_course_has_counted_twice(recorde
     node.cli("submit", "--final", TESTS / "contracts/four_calls.json")
     node.cli("contract", "verify", "faculty")
 
-    made = run_certificate_script("certify", node.api, node.home / "wallet.jwe", "students", "S1")
-    wait_until_idle([node])
-    node.cli("site", "site", "--no-record")
-    assert contains(run_certificate_script("show", "."), facts["transcript"])
-    pathlib.Path("certificate.json").write_text(json.dumps(made))
-    shown = run_certificate_script("show", ".")
-    assert shown["verdict"] == "genuine", shown
+    shown = issue_next_transcript(node, facts)
     assert shown["derived"] == {"credits": 15, "average": "2.10", "weighted_average": "2.03"}, shown
+
+
+def test_the_second_term_goes_on(in_second_term: Recorded) -> None:
+    node, facts = in_second_term
+    wait_until_readable(node.start("--alone"), "results")
+    node.cli("submit", "--final", "cancel_enrolment", 'result=["C4","S2",1]')  # the student who waits gets the seat
+    sign_in(node, FIRST).update("results", '["C4","S1",1]', {"grade": "1.0", "state": "final"})
+    sign_in(node, SECOND).update("results", OPEN_RESULT, {"state": "final"})
+    assert not node.records("waiting_places")
+    assert issue_next_transcript(node, facts)["derived"] == {"credits": 24, "average": "1.83",
+                                                             "weighted_average": "1.65"}
+    node.cli("submit", "--final", "create_degree_award", "student=S3", "degree=Master of Science")
+    assert [key[-4:] for key in node.records("degree_awards")] == ["0001", "0002"]
+    node.cli("submit", "--final", TESTS / "contracts/four_calls.json")
+
+
+def test_the_confidential_vote_is_counted_with_the_ballot_of_the_release(in_second_term: Recorded) -> None:
+    node = wait_until_readable(in_second_term[0].start("--alone"), "results")
+    tellers = [sign_in(node, one) for one in (FIRST, SECOND)]
+
+    def read_choices() -> list[str]:
+        rows = tellers[1].records("confidential_ballots", private=True)
+        return [choice for row in rows if isinstance(choice := row["value"].get("choice"), str)]
+
+    ballot = {"action": "cast_confidential_vote", "vote": "4", "choice": "C"}
+    assert read_choices() == []
+    with pytest.raises(RefusedError, match="you have voted already"):
+        tellers[0].submit_and_follow(ballot)
+    tellers[1].submit_and_follow(ballot)
+    assert sorted(read_choices()) == ["A", "C"]
+    for teller in tellers:
+        teller.submit_and_follow({"action": "sign_count", "vote": "4", "counts": [1, 0, 1], "spoiled": 0})
+    assert contains(node.records("votes"), {"3": {"state": "rejected"}, "4": {"state": "accepted"}})
+    assert [one["choice"] for one in ask(node, ("state", "confidential_ballots")).values()] == [{"...": "erased"}] * 4

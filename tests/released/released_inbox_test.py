@@ -1,5 +1,5 @@
 """The entries that wait in the inbox of a release are still shown, and each gives one record.  That also holds after a
-restore from its backup of format 5 or from its increments, which bring back the other small files too."""
+restore from its backup of format 5 or 6 or from its increments, which bring back the other small files too."""
 import json
 import pathlib
 import signal
@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from harness import Node, fetch, read_files, wait_for, wait_until_idle
-from inbox import FORM, SWITCH, accept, ask, list_numbers, send
+from inbox import FORM, SWITCH, accept, ask, download_file, list_numbers, send
 from receivers import Receiver
 from releases.fixtures import Facts, Recorded, find_beside, make_fixture
 from releases.outside import add_once
@@ -17,6 +17,7 @@ from releases.register import restore, restore_with_sheet, start_unchanged, wait
 from signin import call
 
 recorded = make_fixture("inbox")
+BACKUP_FORMATS = {"300bb13": 5, "80572ac": 6}
 
 
 @pytest.fixture
@@ -31,6 +32,12 @@ def check_unchanged(node: Node, facts: Facts) -> None:
     assert list_numbers(node) == facts["entries"].keys()
     for number, old in facts["entries"].items():
         assert contains(new := ask(node, f"/v1/inbox/entries/{number}"), old), (new, old)
+    if facts["release"] != "300bb13":
+        assert facts["files"] and facts["closed"]
+        for number, content in facts["files"].items():
+            assert download_file(node, number) == (200, content.encode())
+        for number, old in facts["closed"].items():
+            assert contains(new := ask(node, "/v1/inbox/search", {"search": number})["closed"], old), (new, old)
     assert (node.home / "jotchain.toml").read_text() == "api_rate = 0\n"
 
 
@@ -78,7 +85,7 @@ def test_the_data_directory(recorded: Recorded, receiver: Receiver) -> None:
 
 def test_the_backup(recorded: Recorded) -> None:
     old, facts = recorded
-    assert json.loads(pathlib.Path("backup/manifest.json").read_text())["format"] == 5
+    assert json.loads(pathlib.Path("backup/manifest.json").read_text())["format"] == BACKUP_FORMATS[facts["release"]]
     node = restore(old, "backup")
     attempts = read_attempts(old)
     assert attempts and read_attempts(node) == attempts

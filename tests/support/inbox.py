@@ -23,12 +23,27 @@ def ask(node: Node, path: str, body: object = None) -> Any:
     return request(node, path, FOUNDER.log_in(node), body)
 
 
-def send(node: Node, text: str) -> str:
+def post_entry(node: Node, body: bytes, content_type: str) -> str:
     """Returns the number of the entry."""
-    status, page = fetch(node.api + FORM, f"text={text}".encode(),
-                         {"Content-Type": "application/x-www-form-urlencoded"})
+    status, page = fetch(node.api + FORM, body, {"Content-Type": content_type})
     assert status == 200, page
     return re.search(r'id="number">([^<]+)', page.decode())[1]
+
+
+def send(node: Node, text: str) -> str:
+    return post_entry(node, f"text={text}".encode(), "application/x-www-form-urlencoded")
+
+
+def send_with_file(node: Node, text: str, content: bytes) -> str:
+    """The form must also ask for `scan`."""
+    parts = [b'name="text"\r\n\r\n' + text.encode(), b'name="scan"; filename="a.pdf"\r\n\r\n' + content]
+    body = b"".join(b"--B\r\nContent-Disposition: form-data; " + part + b"\r\n" for part in parts) + b"--B--\r\n"
+    return post_entry(node, body, "multipart/form-data; boundary=B")
+
+
+def download_file(node: Node, number: str) -> tuple[int, bytes]:
+    return fetch(f"{node.api}/v1/inbox/entries/{number}/files/0", None,
+                 {"Authorization": f"Bearer {FOUNDER.log_in(node)}"})
 
 
 def list_numbers(node: Node) -> set[str]:

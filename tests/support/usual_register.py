@@ -20,7 +20,7 @@ import time
 from harness import ENV, FOLDER, Node, cache_passphrase_keys, print_last_lines
 from releases.register import open_register, wait_until_readable
 
-RELEASE = "300bb13"
+RELEASE = "80572ac"
 
 
 def start_usual_register(release: str = RELEASE) -> Node:

@@ -6,8 +6,8 @@ import tempfile
 
 import pytest
 
-from harness import Node, fetch, read_files, wait_for
-from inbox import FORM, FOUNDER, SOURCE, SWITCH, accept, ask, list_numbers, send
+from harness import Node, read_files, wait_for
+from inbox import SOURCE, SWITCH, accept, ask, download_file, list_numbers, send, send_with_file
 from mail_server import HOST, MailServer
 from releases.register import wait_until_readable
 from restic_keys import set_quick_place
@@ -41,14 +41,6 @@ def restore_when_sent(node, place, restored):
         return read_inbox_files(restored) == read_inbox_files(node)
 
     wait_for("the inbox at the destination", has_same_inbox, 60)
-
-
-def send_with_file(node, text, content):
-    parts = [b'name="text"\r\n\r\n' + text.encode(), b'name="scan"; filename="a.pdf"\r\n\r\n' + content]
-    body = b"".join(b"--B\r\nContent-Disposition: form-data; " + part + b"\r\n" for part in parts) + b"--B--\r\n"
-    status, page = fetch(node.api + FORM, body, {"Content-Type": "multipart/form-data; boundary=B"})
-    assert status == 200, page
-    return re.search(r'id="number">([^<]+)', page.decode())[1]
 
 
 def check_daily_mail(node, mail):
@@ -99,6 +91,5 @@ def test_an_entry_lasts_until_it_has_one_record(usual_register, place):
     wait_for("the deletion", lambda: list_numbers(restored) == {waiting})
     assert restored.get("/v1/records/hints")["total"] == 1
     assert list(read_inbox_files(restored, "inbox.*.file")) == [f"inbox.{waiting}.0.file"]
-    assert fetch(f"{restored.api}/v1/inbox/entries/{waiting}/files/0", None,
-                 {"Authorization": f"Bearer {FOUNDER.log_in(restored)}"}) == (200, scan)
+    assert download_file(restored, waiting) == (200, scan)
     assert ask(restored, "/v1/inbox/search", {"search": rejected})["closed"]["outcome"] == "rejected"

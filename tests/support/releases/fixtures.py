@@ -12,9 +12,10 @@ Facts = dict[str, Any]
 Recorded = tuple[Node, Facts]
 
 
-def make_fixture(name: str) -> Any:
-    """The fixture unpacks NAME.tar.xz into the working directory, and gives its stopped node and its facts."""
-    @pytest.fixture(params=find_releases(f"{name}.tar.xz"))
+def make_fixture(name: str, *releases: str) -> Any:
+    """The fixture unpacks NAME.tar.xz into the working directory, and gives its stopped node and its facts.  By
+    default, it takes each release that has this file."""
+    @pytest.fixture(params=releases or find_releases(f"{name}.tar.xz"))
     def recorded(request: pytest.FixtureRequest, tmp_path: pathlib.Path) -> Recorded:
         return open_register(request.param, name, FOLDER / tmp_path.name)
     return recorded

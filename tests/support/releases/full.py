@@ -1,4 +1,8 @@
-"""The full register, which record_full.py writes: what its recording and its tests share."""
+"""The register in full.tar.xz of release 0.6.0, which protocol version 3 lets grow no further.
+
+An office has eleven tables on one node of a closed network.  Its two admins have the keys `founder` and `alice`, which
+are also wallet.jwe and second.jwe in the data directory.  office_1.jot is the first version.  office_2.jot renames a
+column, and adds as many private columns as fit.  office_3.jot has one more, and is refused."""
 import json
 import pathlib
 

@@ -12,7 +12,7 @@ from harness import FOLDER, JOTCHAIN, Node, fetch
 from releases.register import open_register, wait_until_readable
 from signin import Wallet
 
-RELEASE = "300bb13"
+RELEASE = "80572ac"
 # Each has a table with private values.
 REGISTERS = {"register": "members", "faculty": "results", "full": "clients", "outside": "members"}
 LIVES_PER_PAIR_OF_WORLDS = 20

@@ -1,8 +1,9 @@
-"""record_faculty.py PROGRAM SOURCES RELEASE: adds a term of the template `faculty` to the folder of record.py.
+"""record_faculty.py PROGRAM SOURCES RELEASE: adds two terms of the template `faculty` to the folder of record.py.
 
 The node's wallet has 3,072 bits, and is the registrar.  Two teachers grade their own courses, and a student reads her
-own results.  The senate has ended one vote, and another one lacks the ballot of the second teacher.  The faculty has
-also issued a transcript, minted a token, and written the wording of a letter."""
+own results.  In the second term, she waits for a seat in a full course.  The senate has ended one vote, and an open
+and a confidential one lack the ballot of the second teacher.  The tellers have decided a further confidential vote.
+The faculty has also awarded a degree, issued a transcript, minted a token, and written the wording of a letter."""
 import json
 import pathlib
 import signal
@@ -30,7 +31,8 @@ LOGO = ("data:image/png;base64,"
         "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==")
 COMMANDS = [*(("state", table) for table in ("students", "courses", "results", "votes", "options", "ballots", "voters",
                                              "nfts", "holdings", "students_certificates", "document_wordings",
-                                             "document_logos")),
+                                             "document_logos", "study_terms", "course_runs", "waiting_places",
+                                             "degree_awards", "confidential_ballots", "signed_counts")),
             ("history", "results", '["C1","S2",1]'), ("history", "document_wordings", LETTER["id"]),
             ("contract", "list"), ("wallet", "list"), ("chain",)]
 PARTIAL_READS = ["/v1/private/students", "/v1/private/results", "/v1/private/results?view=To%20grade",
@@ -42,6 +44,7 @@ def submit(node: Node, *actions: object) -> None:
 
 
 def enrol(node: Node) -> None:
+    submit(node, {"action": "begin_term", "name": "Winter"})
     submit(node, *({"action": "create_course", "record": {
         "id": key, "name": name, "department": "Science", "credits": points, "teacher": teacher.id}}
         for key, (name, points, teacher) in COURSES.items()))
@@ -66,6 +69,28 @@ def hold_votes(node: Node) -> None:
            vote | {"subject": "Dean", "candidates": ["Ada", "Bo"]})
     for teacher, choice in (FIRST, '["1",1]'), (SECOND, '["1",1]'), (FIRST, '["2",2]'):
         sign_in(node, teacher).submit_and_follow({"action": "cast_vote", "choice": choice})
+
+
+def hold_confidential_votes(node: Node) -> None:
+    vote = {"action": "open_vote", "closes": "2099-01-01T00:00:00Z", "quorum": 2, "majority": "simple",
+            "ballot_kind": "confidential"}
+    submit(node, vote | {"subject": "Honours", "motion": "Honour Ada."},
+           vote | {"subject": "Chair", "motion": "Elect Bo."})
+    for teacher, number, choice in (FIRST, "3", "B"), (SECOND, "3", "B"), (FIRST, "4", "A"):
+        sign_in(node, teacher).submit_and_follow({"action": "cast_confidential_vote", "vote": number, "choice": choice})
+    count = {"action": "sign_count", "vote": "3", "counts": [0, 2, 0], "spoiled": 0}
+    for teller in TEACHERS:
+        sign_in(node, teller).submit_and_follow(count)
+
+
+def begin_second_term(node: Node) -> None:
+    submit(node, {"action": "begin_term", "name": "Summer"},
+           {"action": "create_course", "record": {"id": "C4", "name": "Waves", "department": "Science", "credits": 3}},
+           {"action": "offer_course", "course": "C4", "teacher": FIRST.id, "capacity": 1, "credits": 9},
+           {"action": "enrol_student", "course": "C4", "student": "S2"})
+    sign_in(node, STUDENT).submit_and_follow({"action": "join_waiting_list", "course": "C4", "student": "S1"})
+    node.cli("submit", "update_student", "id=S3", "study_status=graduated", "reason=Has passed")
+    submit(node, {"action": "create_degree_award", "record": {"student": "S3", "degree": "Bachelor of Science"}})
 
 
 def mint_token(node: Node) -> None:
@@ -98,8 +123,8 @@ def issue_transcript(node: Node) -> object:
 sources = pathlib.Path(sys.argv[2]).resolve()
 faculty = begin_recording()
 faculty.cli("wallet", "new", "--name", "Registrar", "--bits", 3072)
-faculty.create_network("Faculty of Science", "--interval", 1, *FIRST.registration("teacher,senate"),
-                       *SECOND.registration("teacher,senate"), *STUDENT.registration("student"),
+faculty.create_network("Faculty of Science", "--interval", 1, *FIRST.registration("teacher,senate,teller"),
+                       *SECOND.registration("teacher,senate,teller"), *STUDENT.registration("student"),
                        template="faculty", closed=True)
 wait_until_readable(faculty.start("--alone", "--api-rate", 0), "results")
 faculty.cli("roles", "Registrar", "--give", "registrar,artist")
@@ -109,7 +134,9 @@ for course, student, value, is_released in GRADES:
 submit(faculty, {"action": "allow_resit", "result": '["C2","S1",1]'})
 grade(faculty, "C2", "S1", 2, "2.7", True)
 faculty.cli("submit", "update_result", "course=C1", "student=S2", "attempt=1", "grade=3.3", "reason=Counted again")
+begin_second_term(faculty)
 hold_votes(faculty)
+hold_confidential_votes(faculty)
 mint_token(faculty)
 write_wording(faculty)
 transcript = issue_transcript(faculty)

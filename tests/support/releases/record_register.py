@@ -86,7 +86,7 @@ def import_workbook():
                                    "Payments": [PAYMENT_COLUMNS, *payments]})
     required = [name for name in f"{COLUMNS};{PAYMENT_COLUMNS}".lower().split(";")
                 if name not in ("id", "review", "notes", "fax")]
-    jotchain("contract", "new", "--from", "club.xlsx", "--protocol-version", 3, "--type", "section=choice",
+    jotchain("contract", "new", "--from", "club.xlsx", "--type", "section=choice",
              *(f"--public={column}" for column in ("section", "joined", "review")), "--history", "--reasons",
              "--erase-role", "officer", "--sign", "Checked", "--not-author", "--locks", "--yes",
              *(f"--required={column}" for column in required))
