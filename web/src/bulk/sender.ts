@@ -28,6 +28,7 @@ const BATCH_SIZE = 16;
 const PENDING_MAX = 192;
 const USELESS_ROUNDS_MAX = 3;
 const POLL_SECONDS = 0.4;
+/** A node that cannot save, for example because its disk is full, gets this long to recover. */
 const WAIT_MS_MAX = 600_000;
 
 /** `action` is the position of the row in the transaction. */

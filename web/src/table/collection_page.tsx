@@ -293,6 +293,7 @@ export function CollectionPage(given: Props): VNode {
     ]),
   ];
   const isCurrent = useRows(sheet, list, topics);
+  // The node builds an index for the first total of a column, so the rows do not wait for totals.
   const totals = useQuery(
     topics,
     async (signal) => (list.totals.size > 0 ? readTotals(list, signal) : undefined),

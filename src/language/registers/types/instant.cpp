@@ -86,6 +86,7 @@ std::string write_in_zone(const std::string& stored, const text::TimeZone& zone)
     return local->substr(0, kTimeFractionAt) + lang::UtcOffset{offset / 60}.write();
 }
 
+// A cell of a workbook has no time zone, so this type has no cell format, and a time stays a text.
 constinit const ValueType kInstantType{
     .json_type = "string",
     .format = contract::Format::Kind::instant,
