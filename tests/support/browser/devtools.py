@@ -13,7 +13,7 @@ import subprocess
 import tempfile
 import time
 
-from harness import MEASURES_TIMES, wait_for
+from harness import wait_for
 
 ANSWER_SECONDS = 60
 CHROMIUM = os.path.join(os.path.dirname(os.path.abspath(__file__)), "chromium")
@@ -35,20 +35,19 @@ class Browser:
             os.dup2(high[1], 4)
 
         root = ["--no-sandbox"] if os.getuid() == 0 else []
-        measures = {"JOT_MEASURES_TIMES": "1"} if MEASURES_TIMES else {}
         with open(os.path.join(self.folder, "log"), "wb") as log:
             self.process = subprocess.Popen(
                 [CHROMIUM, "--headless=new", "--remote-debugging-pipe", "--no-first-run", "--no-startup-window",
                  "--disable-dev-shm-usage", "--disable-background-networking", "--disable-component-update",
                  "--force-prefers-reduced-motion", *root, *options, f"--user-data-dir={self.folder}/profile"],
                 preexec_fn=set_descriptors, close_fds=False, stdin=subprocess.DEVNULL, stdout=log,
-                stderr=log, env=os.environ | measures)
+                stderr=log)
         for fd in high:
             os.close(fd)
         atexit.register(self.close)
         self.number, self.buffer, self.events, self.answers = 0, b"", [], {}
         # All tabs share this context.  It keeps its cache and history in memory, which costs less than a profile.
-        self.context = {} if MEASURES_TIMES else self.call("Target.createBrowserContext")
+        self.context = self.call("Target.createBrowserContext")
 
     def close(self):
         if self.process.poll() is None:

@@ -1,4 +1,4 @@
-"""The page #import, for its tests and its benchmark."""
+"""The page #import, for its tests."""
 from browser.office import IVO, Page
 from harness import FOLDER
 from sheets import parse

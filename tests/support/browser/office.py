@@ -20,7 +20,7 @@ from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 from cryptography.hazmat.primitives.keywrap import aes_key_wrap
 
 from browser.devtools import Tab
-from harness import ENV, FOLDER, MEASURES_TIMES, TESTS, Node, derive_real_key, wait_for, wait_for_peers
+from harness import ENV, FOLDER, TESTS, Node, derive_real_key, wait_for, wait_for_peers
 from jotchain.encoding import to_base64url
 from wallets import Wallet
 
@@ -188,8 +188,7 @@ class Page(Tab):
         super().__init__(browser, **size)
         self.node, self.clicks = node, 0
         self.call("Emulation.setFocusEmulationEnabled", enabled=True)  # All tabs count as visible.
-        if not MEASURES_TIMES:
-            self.call("Page.addScriptToEvaluateOnNewDocument", source=USE_KNOWN_KEY)
+        self.call("Page.addScriptToEvaluateOnNewDocument", source=USE_KNOWN_KEY)
         self.open(f"{node.api}/{address}")
         self.wait("the application", "!!document.querySelector('main')")
 
