@@ -8,7 +8,7 @@ set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O1 -g1 -DNDEBUG")  # line numbers only
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 option(JOT_TESTS "build the tests" ON)
 option(JOT_FUZZ "build the fuzz targets; use the preset `fuzz`" OFF)
-option(JOT_BENCH "build the benchmarks; needs libbenchmark-dev" OFF)
+option(JOT_BENCH "build the benchmarks" OFF)
 
 set(cpu_time ${PROJECT_SOURCE_DIR}/cmake/cpu_time)
 set_property(GLOBAL PROPERTY RULE_LAUNCH_COMPILE "'${cpu_time}' '${CMAKE_BINARY_DIR}/build_times.txt' -")

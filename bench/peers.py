@@ -35,7 +35,7 @@ class Comparison:
     def __init__(self, options: argparse.Namespace, folder: pathlib.Path) -> None:
         self._options, self._folder = options, folder
         disk_seconds = disk_use.WARM_UP_SECONDS + options.disk_seconds + disk_use.LAG_SECONDS_MAX
-        for_disk = max(DISK_TARGETS) * disk_seconds if "disk" in options.figures else options.writes
+        for_disk = max(options.disk_rates) * disk_seconds if "disk" in options.figures else options.writes
         for_rate = options.transactions if "default-rate" in options.figures else 0
         self._default = {version: Network(options.program, folder / f"default{version}", version, DEFAULT, count)
                          for version, count in ((1, for_disk), (NEWEST, max(for_disk, for_rate)))}
@@ -107,11 +107,11 @@ class Comparison:
         self._add_row("most heap of a node under that load, MiB", (new.heap_mib, old.heap_mib), "version 1", 0.5)
 
     def _compare_disk(self) -> None:
-        for rate, target in DISK_TARGETS.items():
+        for rate in self._options.disk_rates:
             new, old = (self._default[version].measure_disk(rate, self._options.disk_seconds)
                         for version in (NEWEST, 1))
             self._add_row(f"disk per transaction at {rate:,} per second, bytes", (new.total, old.total),
-                          "version 1", target)
+                          "version 1", DISK_TARGETS[rate])
             self.notes.append(f"At {rate:,} per second, the log of the state has {new.state_log:,.0f} of these bytes, "
                               f"and {old.state_log:,.0f} in version 1.")
 
@@ -126,6 +126,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--writes", type=int, default=15, help="number of lone writes (default: 15)")
     parser.add_argument("--transactions", type=int, default=80_000, help="writes under load (default: 80000)")
     parser.add_argument("--disk-seconds", type=int, default=10, help="load that counts for the disk (default: 10)")
+    parser.add_argument("--disk-rates", type=int, nargs="+", choices=DISK_TARGETS, default=list(DISK_TARGETS),
+                        help="transactions per second of that load (default: both)")
     parser.add_argument("--folder", type=pathlib.Path,
                         help="existing folder on the disk to measure (default: that of the program)")
     options = parser.parse_args()

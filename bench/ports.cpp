@@ -3,7 +3,8 @@
 // shapes.  Prices follow one rule: per gas, no port may take a node more than three times as long
 // as the instruction of the machine.  The measurement includes what the call leaves behind: a new
 // state with its hashes, and the JSON of events.  The exit code is 1 if a port breaks the rule.
-// Arguments name the ports to measure; by default, it measures all.
+// Arguments name the ports to measure; by default, it measures all.  With --once, it runs each
+// case only once, and a ratio does not change the exit code.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -207,12 +208,13 @@ struct Cost {
     double gas = 0;
 };
 
-/// The gas of a call, and the shortest time of the calls that fit into 20 ms.
-Cost measure(const Function& function, const ledger::State& state) {
-    using Clock = std::chrono::steady_clock;
+using Clock = std::chrono::steady_clock;
+
+/// The gas of a call, and the shortest time of the calls that fit into `period`.
+Cost measure(const Function& function, const ledger::State& state, Clock::duration period) {
     Cost best{1e18, 0};
     const auto request = sample_call(kGas);
-    const auto until = Clock::now() + std::chrono::milliseconds{20};
+    const auto until = Clock::now() + period;
     do {
         const auto start = Clock::now();
         {
@@ -235,22 +237,22 @@ Cost measure(const Function& function, const ledger::State& state) {
 }
 
 /// The cost of one repetition.
-Cost measure(const Case& c, const ledger::State& records) {
+Cost measure(const Case& c, const ledger::State& records, Clock::duration period) {
     const auto state = records.with({{{"things", "big"}, base::write_json(c.value)}});
     auto moves = c.setup;
-    const auto setup = measure(make_function(moves), state);
+    const auto setup = measure(make_function(moves), state, period);
     for (int i = 0; i < c.times; ++i) moves = std::move(moves) + c.repeated(i);
-    const auto total = measure(make_function(moves), state);
+    const auto total = measure(make_function(moves), state, period);
     return {(total.ns - setup.ns) / c.times, (total.gas - setup.gas) / c.times};
 }
 
 /// The time per gas of a loop that uses no ports.
-double measure_instruction() {
+double measure_instruction(Clock::duration period) {
     Function function;
     function.image.cells = {9, 11, -1, 9, 12, 6, 10, 10, 0, 1, 0, 100'000, 0};
     function.image.code = 9;
     function.cells = 13;
-    const auto cost = measure(function, ledger::State{}.with({{{"things", "k"}, "1"}}));
+    const auto cost = measure(function, ledger::State{}.with({{{"things", "k"}, "1"}}), period);
     return cost.ns / cost.gas;
 }
 
@@ -276,24 +278,27 @@ int main(int argc, char** argv) {
             ++failed;
         }
 
-    const std::set<std::string_view> chosen{argv + 1, argv + argc};
+    std::set<std::string_view> chosen{argv + 1, argv + argc};
+    const bool is_once = chosen.erase("--once") > 0;
+    const std::chrono::milliseconds period{is_once ? 0 : 20};
     std::erase_if(cases, [&](const Case& c) {
         return !chosen.empty() && !chosen.contains(latest_port_list().find(c.port)->name);
     });
-    const double instruction = measure_instruction();
+    const double instruction = measure_instruction(period);
     std::printf("one instruction of the machine: %.2f ns, 1 gas\n\n", instruction);
     std::puts("port      value          bytes        gas           ns   ns/gas    ratio");
     for (const auto& c : cases) {
-        auto [ns, gas] = measure(c, records);
+        auto [ns, gas] = measure(c, records, period);
         // Another process may have disturbed the measurement, so a port fails only after four.
-        for (int i = 0; i < 3 && ns / gas / instruction > kMaxRatio; ++i)
-            ns = std::min(ns, measure(c, records).ns);
+        for (int i = 0; i < 3 && !is_once && ns / gas / instruction > kMaxRatio; ++i)
+            ns = std::min(ns, measure(c, records, period).ns);
         const double ratio = ns / gas / instruction;
+        const bool is_too_cheap = !is_once && ratio > kMaxRatio;
         const auto padding = std::string(12 - base::code_points(c.shape), ' ');
         std::printf("%-9s %s%s%8zu %10.0f %12.0f %8.2f %8.2f%s\n",
                     latest_port_list().find(c.port)->name.data(), c.shape, padding.c_str(), c.size,
-                    gas, ns, ns / gas, ratio, ratio > kMaxRatio ? "  too cheap" : "");
-        failed += ratio > kMaxRatio ? 1 : 0;
+                    gas, ns, ns / gas, ratio, is_too_cheap ? "  too cheap" : "");
+        failed += is_too_cheap ? 1 : 0;
     }
     std::printf("\n%zu cases, %d failed; the highest allowed ratio is %.0f\n", cases.size(), failed,
                 kMaxRatio);

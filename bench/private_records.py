@@ -21,16 +21,18 @@ parser.add_argument("--before", help="an older jotchain")
 parser.add_argument("--records", type=int, default=1_000_000)
 parser.add_argument("--replacements", type=int, default=3, help="how often each value is replaced")
 parser.add_argument("--only-heap", action="store_true", help="leave out the backup and the joining nodes")
+parser.add_argument("--idle-seconds", type=int, default=35,
+                    help="before a figure of the heap; a node returns free memory within the default of 35")
 OPTIONS = parser.parse_args()
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
 import harness  # noqa: E402
-from record_server import CLERK, Server  # noqa: E402
 from wallets import Wallet  # noqa: E402
 
-FEW_RECORDS = 10_000
+from register_tool.record_server import CLERK, Server  # noqa: E402
+
+FEW_RECORDS = min(10_000, OPTIONS.records // 2)
 PATIENCE_SECONDS = 7_200
-IDLE_SECONDS = 35  # a node returns free memory within this time
 LIST = "/v1/private/students?limit=25"
 OUTSIDER, READER = Wallet("bob"), Wallet("carol")
 Figures = dict[str, float]
@@ -43,7 +45,7 @@ def read_heap(pid: int) -> float:
 
 
 def read_idle_heap(node: harness.Node) -> float:
-    time.sleep(IDLE_SECONDS)
+    time.sleep(OPTIONS.idle_seconds)
     return read_heap(node.process.pid)
 
 
@@ -134,7 +136,7 @@ def measure(name: str, program: str, replacements: int) -> Figures:
     genesis = harness.Node(f"{name}-genesis").create_network(
         "bench", *CLERK.registration("registrar"), *OUTSIDER.registration("registrar"),
         *READER.registration("reads_students"))
-    server = Server(name, genesis, program=program)
+    server = Server(name, genesis)
     outsider = join("outsider", OUTSIDER, server.node).wait_until_ready()
     figures = {"empty heap without the role, MiB": read_idle_heap(outsider),
                "empty heap of a reader, MiB": read_heap(server.node.process.pid)}

@@ -15,6 +15,7 @@
 #include <limits>
 #include <random>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "oisc/machine.hpp"
@@ -221,9 +222,11 @@ void keep(std::vector<Candidate>& worst, Candidate candidate) {
 
 }  // namespace
 
-/// Optional arguments: seconds to search, seed, file for the slowest program.
+/// Optional arguments: seconds to search, seed, file for the slowest program.  With --once in
+/// place of the seconds, it measures one program of each family, and the exit code is 0.
 int main(int count, char** arguments) {
-    const double seconds = count > 1 ? std::atof(arguments[1]) : 20;
+    const bool is_once = count > 1 && std::string_view{arguments[1]} == "--once";
+    const double seconds = count > 1 ? std::atof(arguments[1]) : 20;  // 0 for --once
     Search search{count > 2 ? std::strtoull(arguments[2], nullptr, 10) : 1};
     struct Family {
         const char* name;
@@ -239,7 +242,7 @@ int main(int count, char** arguments) {
     for (const auto& family : kFamilies) {
         std::vector<Candidate> worst;
         const auto until = cpu_seconds() + (seconds / static_cast<double>(std::size(kFamilies)));
-        for (int i = 0; cpu_seconds() < until; ++i, ++programs) {
+        for (int i = 0; i == 0 || cpu_seconds() < until; ++i, ++programs) {
             const bool is_new = worst.size() < kCandidates || i % 4 == 0;
             auto image = is_new ? (search.*family.make)()
                                 : search.change(worst[static_cast<std::size_t>(search.below(
@@ -264,5 +267,5 @@ int main(int count, char** arguments) {
         for (const auto cell : worst.image) std::fprintf(file, "%ld ", cell);
         std::fclose(file);
     }
-    return worst.ratio > kRatioMax ? 1 : 0;
+    return !is_once && worst.ratio > kRatioMax ? 1 : 0;
 }

@@ -39,7 +39,7 @@ if(JOT_TESTS)
     include(cmake/tests.cmake)
 endif()
 
-# Tests, fuzz targets and benchmarks read their files with this library.
+# Tests and fuzz targets read their files with this library.
 add_library(source_tree STATIC EXCLUDE_FROM_ALL tests/source_tree.cpp)
 target_include_directories(source_tree PUBLIC ${PROJECT_SOURCE_DIR})
 target_compile_definitions(source_tree PRIVATE JOT_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

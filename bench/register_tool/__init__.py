@@ -1,1 +1,1 @@
-"""The parts of usual_register.py and year.py."""
+"""The parts of the benchmarks that fill a node with records."""

@@ -96,7 +96,7 @@ class Folder:
         with open_nodes(options.program, self._network, options.nodes) as nodes:
             founder = nodes[0]
             changes = [f"--set={name}={value}" for name, value in options.set.items()]
-            # An older program, with which bench/load.py compares, can change parameters only later.
+            # An older program can change parameters only later.
             can_set = "--set" in founder.run_command("network", "create", "--help")
             choices = {"interval": options.interval, "difficulty": options.difficulty,
                        "protocol-version": options.protocol_version}

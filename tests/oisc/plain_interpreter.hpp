@@ -4,7 +4,7 @@
 
 namespace oisc {
 
-/// A simple interpreter for SPEC 7.  Tests and benchmarks compare the machine with it.
+/// A simple interpreter for SPEC 7.  Tests compare the machine with it.
 template <Dialect dialect = Dialect::contract, class Word, class Ports>
 RunResult run_plain(Memory<Word>& memory, std::int64_t pc, std::int64_t& gas, Ports& ports) {
     using Bits = std::make_unsigned_t<Word>;

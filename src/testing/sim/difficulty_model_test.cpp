@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The main results of `scripts/bench --difficulty`.  In each half-life, the distance to the right
-// difficulty halves.  So a larger change takes longer.
+// In each half-life, the distance to the right difficulty halves.  So a larger change takes longer.
 #include "sim/difficulty_model.hpp"
 
 #include <gtest/gtest.h>

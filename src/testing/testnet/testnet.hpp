@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Networks in memory with real signatures and proof of work.  The simulator, the benchmarks, the
-// test vectors and the tests of other modules create their chains with these functions.  Nodes do
-// not use them.
+// Networks in memory with real signatures and proof of work.  The simulator, the test vectors and
+// the tests of other modules create their chains with these functions.  Nodes do not use them.
 #pragma once
 #include <cstdint>
 #include <memory>
