@@ -21,6 +21,7 @@ def test_label(label: str) -> Part:
 
 def test_systems(run: Run, factor: int) -> None:
     run.install("--firefox")
+    run.install("--bench")
     test_label("long")(run, factor)
 
 
