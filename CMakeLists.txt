@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(jotchain VERSION 0.7.0 LANGUAGES CXX)  # scripts/version.py copies the number
+project(jotchain VERSION 0.8.0 LANGUAGES CXX)  # scripts/version.py copies the number
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
