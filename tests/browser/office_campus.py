@@ -351,7 +351,7 @@ def read_german_on_a_phone():
     })""", True)
 
 
-node, *others = start_office()
+node, _ = start_office(count=2)
 page = Page(Browser(), node)
 start_with_an_empty_registry()
 use_the_list()

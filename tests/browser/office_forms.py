@@ -8,7 +8,7 @@ from browser.devtools import Browser
 from harness import FOLDER, TESTS, wait_for
 from browser.office import ANNA, INES, IVO, OFFICES, Page, start_office
 
-node, *_ = start_office()
+node, _ = start_office(count=2)
 node.cli("contract", "register", TESTS / "browser/garden.jot")
 ANNA.submit(node, *({"action": "set_roles", "wallet": one.id, "give": ["reads_gardeners"], "take": []}
                     for one in (ANNA, IVO, *OFFICES)))

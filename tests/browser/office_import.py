@@ -10,7 +10,7 @@ from browser.importer import STUDENT_HEADER, ImportPage, list_students
 from browser.office import ANNA, INES, WEN, start_office
 
 CASES = json.loads((TESTS / "csv_cases.json").read_text())
-node, *_ = start_office()
+node, _ = start_office(count=2)
 page = ImportPage(Browser(), node)
 
 

@@ -10,7 +10,7 @@ from browser.office import ANNA, INES, IVO, PASSPHRASE, WEN, Page, Person, start
 
 cache_passphrase_keys()
 
-node, second, _ = start_office()
+node, second = start_office(count=2)
 browser = Browser("--host-resolver-rules=MAP office.test 127.0.0.1")
 admin, guest = Page(browser, node, "#members"), Page(browser, node, "#welcome")
 

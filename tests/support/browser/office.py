@@ -162,12 +162,13 @@ def create_office(name, *options, **settings):
     return Node(ANNA.home.name).create_network(name, "--interval", 1, *options, founder=ANNA.name, **settings)
 
 
-def start_office(*options, people=(IVO, INES, WEN)):
-    """Returns three connected nodes that may read all private values.  The options are for `network create`.
-    Only the first node mines, so no block is replaced.  Start the others again with `start("--member", mine=False)`."""
+def start_office(*options, people=(IVO, INES, WEN), count=3):
+    """Returns two or three connected nodes that may read all private values.  The options are for
+    `network create`.  Only the first node mines, so no block is replaced.  Start the others again with
+    `start("--member", mine=False)`."""
     wallets = [option for person in (*people, *OFFICES) for option in person.registration(person.roles)]
     first = create_office("Ostervik University", *wallets, *options).start("--alone", "--api-rate", 0)
-    _, *others = nodes = [first, *(Node(owner.home.name) for owner in OFFICES)]
+    _, *others = nodes = [first, *(Node(owner.home.name) for owner in OFFICES[:count - 1])]
     with concurrent.futures.ThreadPoolExecutor() as pool:
         list(pool.map(lambda node: node.start("--member", "--api-rate", 0, link=first.magnet, mine=False), others))
     wait_for_peers(*nodes)
