@@ -1,29 +1,30 @@
-"""An office issues, prints, replaces and withdraws certificates in the web application.  A stranger scans their codes
-and checks them on the static website after all nodes have stopped."""
+"""An office of a closed network issues, prints, replaces and withdraws certificates in the web application.  A stranger
+cannot ask the node, but scans their codes and checks them on the static website after all nodes have stopped."""
 # Threat: script-in-record
 from browser.devtools import Browser
-from harness import wait_for, wait_for_same_head
+from harness import fetch, wait_for, wait_for_same_head
 from browser.office import ANNA, INES, IVO, Page, start_office
 from browser.papers import (
     WebSite, add_students, choose_logo, count_printed_pages, grade, scan, submit_final, wait_for_issued)
 
 MARKUP = '<img src=x onerror="alert(1)"> & Co'
-nodes = start_office()
+nodes = start_office("--closed", count=2)
 courses = {"C001": "Medieval History", "C002": "Latin", "C003": "Archaeology"}
 courses |= {f"C{number:03}": f"Sources and Methods of History {number}" for number in range(4, 41)}
 add_students(nodes[0], courses, {"Zoë Ünal": 3, "Yan Li": 40, MARKUP: 1, "Noor Haddad": 0})
 browser = Browser()
 site = WebSite(browser)
-page = Page(browser, nodes[0], "#certificates")
 
 
-def publish():
-    nodes[0].cli("site", site.folder)
+def publish(count):
+    """The first node writes the site, so the certificates must have reached it."""
+    wait_for("the certificates", lambda: f"{count} valid" in nodes[0].cli("site", site.folder))
 
 
-# An admin sets the address before the first certificate.
-page.see("Certificates show names and grades")
-page.check_accessibility("locked")
+# An admin sets the address before the first certificate.  The node of this office does not mine.
+wait_for_same_head(nodes)
+wait_for("the private values", lambda: not nodes[1].status()["private"]["missing"])
+page = Page(browser, nodes[1], "#certificates")
 page.sign_in(ANNA)
 page.see("No certificates yet")
 page.see("Each certificate needs it. Set the address")
@@ -39,9 +40,11 @@ page.see(site.url, "main")
 
 # A registrar issues a transcript, and a certificate with one grade.
 page.sign_in(IVO)
-page.go("#issue/S004")
-page.see("Nothing to certify yet")
-page.go("#students/S001")
+for address, text in (("#issue/S004", "Nothing to certify yet"), ("#students", "Zoë Ünal"),
+                      ("#courses/C001", "Zoë Ünal"), ("#members", ANNA.name), ("#network/block/1", ANNA.name),
+                      ("#students/S001", "Medieval History")):
+    page.go(address)
+    page.see(text, "main")
 page.see("Certificate", ".head")
 page.click("Certificate")
 page.see("Transcript of records", ".paper")
@@ -79,7 +82,8 @@ page.check_accessibility("several")
 assert count_printed_pages(page, "several") == 2 and not page.run("!!document.querySelector('main img:not(.paper header > *)')")
 assert len(nodes[0].records("certificates")) == 4
 long_link = scan(page)
-publish()
+publish(4)
+assert fetch(nodes[0].api + "/v1/state/certificates")[0] == 401
 
 # A withdrawal reaches the website with its next update.
 page.go("#certificates")
@@ -93,7 +97,7 @@ page.see("The website still shows it as genuine")
 page.check_accessibility("withdrawn")
 site.check(withdrawn[0], "Genuine")
 submit_final(nodes[0], grade(1, "C001", "A"))
-publish()
+publish(2)
 page.see("Anyone who checks it is told not to accept it.")
 
 # A correction affects only the certificate that shows the grade.
@@ -110,12 +114,10 @@ page.check_accessibility("outdated")
 page.click("Replace it")
 page.see("Issued. The old one is withdrawn.")
 new_link = scan(page)
-publish()
+publish(3)
 
 # A teacher in another office sees the same list and the same paper, but cannot change them.
-wait_for_same_head(nodes)
-wait_for("the private values", lambda: not nodes[1].status()["private"]["missing"])
-teacher = Page(browser, nodes[1], "#issue/S001")
+teacher = Page(browser, nodes[0], "#issue/S001")
 teacher.sign_in(INES)
 teacher.see("You cannot issue certificates")
 teacher.go("#certificates")

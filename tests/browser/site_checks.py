@@ -31,7 +31,7 @@ class QuietHandler(http.server.SimpleHTTPRequestHandler):
 server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(QuietHandler, directory=SITE.parent))
 threading.Thread(target=server.serve_forever, daemon=True).start()
 address = f"http://127.0.0.1:{server.server_port}/check"
-node, other, _ = nodes = start_office()
+node, other = nodes = start_office(count=2)
 browser = Browser()
 
 
@@ -162,7 +162,9 @@ for start in range(0, len(false), 3):
     IVO.submit(node, *({"action": "issue_certificate", "certificate": one} for one in false[start:start + 3]))
 warnings = read_warnings()
 assert [warnings.count(text) for text in ("left out", "differs from its record", "more grades")] == [9, 4, 2], warnings
-office = Page(browser, node, "#sign-in")
+office = Page(browser, node, "#certificates")
+office.see("Certificates show names and grades")
+office.check_accessibility("locked")
 office.sign_in(IVO)
 office.go("#certificates/" + false[0]["id"])
 office.see("The record differs from its credential.")
