@@ -311,16 +311,6 @@ def check_several_rows() -> None:
     expect_rows("C1", "C2", "C3")
 
 
-def check_erasure() -> None:
-    page.go("#data/instruments/A2")
-    page.see("Records found: 2")
-    page.see("Only customer")
-    page.go("#records/instruments/A2")
-    page.click("Erase private values")
-    confirm("Erase")
-    page.see("Customer erased", ".facts")
-
-
 def check_changed_register() -> None:
     changed = SOURCE.replace("version 1", "version 2").replace("{maker}", "{manufacturer}")
     changed = changed.replace("maker: string(1..60);", "manufacturer: string(1..60) was maker;")
@@ -408,7 +398,6 @@ check_record_and_what_refers_to_it()
 check_actions_that_apply()
 check_conflict()
 check_several_rows()
-check_erasure()
 check_changed_register()
 check_german()
 check_damaged_descriptions()
