@@ -31,7 +31,7 @@ set(share_2
     applications inbox outside_form)
 set(share_3
     # The web application
-    bulk_work column_menus grid_editing grid_entries node_troubles office_corrections office_designer
+    bulk_work column_menus grid_entries node_troubles office_corrections office_designer
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_cell_states office_tabs office_texts office_type_change office_week office_wide_register
     organisation_asks_again own_organisation page_verify private_columns rights_page sharing three_organisations

@@ -3,7 +3,7 @@
 import {writeFile} from "node:fs/promises";
 import {expect} from "@playwright/test";
 import {test} from "./fixtures.js";
-import {findCell, paste, takePicture} from "./grid.js";
+import {findCell, paste, saveWithReason, takePicture} from "./grid.js";
 
 const SOURCE = `contract harbour version 1;
 
@@ -257,6 +257,7 @@ test("the grid saves what was entered", async ({office, usualRegister: node}) =>
     await expect(office.locator(".sentences").first()).toContainText("time zone Europe/Berlin");
     await office.getByRole("button", {name: "Apply the change"}).click();
     await expect(office.getByRole("main")).toContainText("Version 4");
+    await expect(office.getByText("The register is changed.")).toBeVisible(); // It can be left now.
     await office.goto(`${node.url}/#records/outings?sort=key`);
     await select(2, "Start");
     await keyboard.type("2026-08-01 00:30\n2026-10-25 02:30\n");
@@ -288,5 +289,38 @@ test("the grid saves what was entered", async ({office, usualRegister: node}) =>
     await expect(printout).toContainText(/only a part of the table.*1 Harbour Road/);
     await office.evaluate(() => dispatchEvent(new Event("afterprint")));
     await expect(printout).toHaveCount(0);
+  });
+
+  await test.step("an edit and a paste of private cells are undone with reasons", async () => {
+    await office.emulateMedia({media: "screen"});
+    const first = await findCell(office, "M001", "Street");
+    const second = await findCell(office, "M002", "Street");
+    const readRevision = async (key) => (await node.get(`/v1/state/members/${key}`)).revision;
+    async function expectStreets(streets, revisions) {
+      await expect.poll(() => Promise.all(["M001", "M002"].map(readRevision))).toEqual(revisions);
+      await expect(office.locator("[data-entry]")).toHaveCount(0);
+      await expect(first.or(second)).toHaveText(streets);
+    }
+    await expectStreets(["1 Harbour Road", "2 Harbour Road"], [1, 1]);
+    await first.dblclick();
+    await first.getByRole("textbox").fill("5 Mill Lane");
+    await keyboard.press("Control+Enter");
+    await saveWithReason(office, "Has moved");
+    await expectStreets(["5 Mill Lane", "2 Harbour Road"], [2, 1]);
+
+    await office.evaluate(() => navigator.clipboard.writeText("7 Quay Side\r\n"));
+    await first.click();
+    await keyboard.press("Shift+ArrowDown");
+    await expect(second).toHaveAttribute("aria-selected", "true");
+    await keyboard.press("Control+v");
+    await saveWithReason(office, "They share a flat");
+    await expectStreets(["7 Quay Side", "7 Quay Side"], [3, 2]);
+
+    await keyboard.press("Control+z");
+    await saveWithReason(office, "Wrong rows");
+    await expectStreets(["5 Mill Lane", "2 Harbour Road"], [4, 3]);
+    await keyboard.press("Control+z");
+    await saveWithReason(office, "Has not moved");
+    await expectStreets(["1 Harbour Road", "2 Harbour Road"], [5, 3]);
   });
 });
