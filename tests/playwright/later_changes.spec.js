@@ -58,6 +58,11 @@ L1,H1,Taxi,2090-04-18\nL2,H1,Taxi,2001-01-05\nL3,H2,Stall,2002-01-05\nL4,H3,Stal
   invoices: "licence,invoice_no\nL1,INV-1158\nL2,INV-1159\nL3,INV-1159\nL4,Cash 7",
   complaints: "id,licence,complainant,matter\nC1,L1,Quentin,Late\nC2,L1,Zora,Anonymous tip",
 };
+const BANK_FILE = `Payer,Invoice no,Paid on
+Ada,INV-1160,2025-03-17
+Eve,INV-9999,2025-03-18
+Ada,INV-1160,2025-03-19
+`;
 
 const click = (within, name) => within.getByRole("button", {name, exact: true}).click();
 
@@ -84,11 +89,12 @@ const readZip = (path) => JSON.parse(execFileSync("/usr/bin/python3", ["-c", REA
 
 const tick = (page, key) => page.locator("tr.record", {hasText: key}).getByRole("checkbox").check();
 
-test("columns become public or numbers, and a bank file finds its invoices", async ({
+test("columns change, a certificate ends with its licence, and an erasure is finished", async ({
   office,
+  browser,
   usualRegister: node,
 }) => {
-  const dialog = office.getByRole("dialog");
+  const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
   await createRegister(office, node);
 
   await test.step("a private date and a private file become public after a warning", async () => {
@@ -96,13 +102,14 @@ test("columns become public or numbers, and a bank file finds its invoices", asy
     await expect(dialog).toContainText(/public permanently.*Nobody can erase.*18 Apr 1980/);
     await checkAccessibility(office, "becomes_public");
     await finishConversion(office);
-    writeFileSync(`${node.folder}/ada.txt`, "A likeness");
-    await node.cli("submit", "--final", "update_holder", "id=H1", "photo=@ada.txt");
+    writeFileSync(`${node.folder}/mei.txt`, "A likeness");
+    await node.cli("submit", "--final", "update_holder", "id=H3", "photo=@mei.txt");
     await chooseType(office, "Photo", "File, but public");
-    await expect(dialog).toContainText("For example: ada.txt");
+    await expect(dialog).toContainText("For example: mei.txt");
     await finishConversion(office);
-    const holder = await node.get("/v1/state/holders/H1");
-    expect(holder).toMatchObject({born_2: "1980-04-18", photo_2: {name: "ada.txt", size: 10}});
+    expect(await node.get("/v1/state/holders/H1")).toMatchObject({born_2: "1980-04-18"});
+    const holder = await node.get("/v1/state/holders/H3");
+    expect(holder).toMatchObject({photo_2: {name: "mei.txt", size: 10}});
     expect(JSON.stringify(holder.photo ?? {})).not.toContain("...");
   });
 
@@ -115,7 +122,7 @@ test("columns become public or numbers, and a bank file finds its invoices", asy
     await dialog.getByLabel("New value: INV-1159 (3)").fill("INV-1160");
     await expect(dialog).toContainText(/The next number is INV-1161.*stay as they are: 1/);
     await finishConversion(office);
-    await click(office.locator("main"), "Add invoice");
+    await click(main, "Add invoice");
     await expect(dialog.getByRole("textbox", {name: "Paid on"})).toBeVisible();
     await expect(dialog.getByLabel("Invoice no")).toHaveCount(0);
     await dialog.getByRole("combobox", {name: "Licence"}).fill("L1");
@@ -126,8 +133,7 @@ test("columns become public or numbers, and a bank file finds its invoices", asy
   });
 
   await test.step("a bank file marks the fees as paid", async () => {
-    const rows = "Payer,Invoice no,Paid on\nAda,INV-1160,2025-03-17\nEve,INV-9999,2025-03-18\n";
-    writeFileSync(`${node.folder}/bank.csv`, rows);
+    writeFileSync(`${node.folder}/bank.csv`, BANK_FILE);
     await openTable(office, "Invoices");
     await follow(office, "Import");
     await office.locator("input[type=file]").setInputFiles(`${node.folder}/bank.csv`);
@@ -138,8 +144,12 @@ test("columns become public or numbers, and a bank file finds its invoices", asy
     await expect(office.getByText("No column is assigned to Licence yet.")).toBeVisible();
     await changes.check();
     await click(office, "Check the rows");
-    await click(office, "1 to look at");
+    await click(office, "2 to look at");
     await expect(office.getByText("No record has this Invoice no.")).toBeVisible();
+    await expect(main.locator("tbody tr")).toContainText([
+      "No record has this Invoice no.",
+      "The record 3 is also in row 2.",
+    ]);
     await click(office, "Save 1 row and overwrite 1 record");
     await expect(office.getByText("1 row is saved.")).toBeVisible();
     await openTable(office, "Invoices");
@@ -155,35 +165,8 @@ test("columns become public or numbers, and a bank file finds its invoices", asy
     await checkAccessibility(office, "rename_table");
     await applyChange(office, "Invoices is renamed to Fees.", /is called “Fee”/);
     await openTable(office, "Fees");
-    await expect(office.locator("main").getByRole("button", {name: "Add fee"})).toBeVisible();
+    await expect(main.getByRole("button", {name: "Add fee"})).toBeVisible();
   });
-
-  await test.step("only the second admin brings a warning", async () => {
-    const warning = dialog.getByText("Neither admin can then change the register alone.");
-    const admin = dialog.locator("[name=role][value=admin]");
-    const open = (name) => office.locator("main").getByRole("button", {name}).click();
-    await office.goto(`${node.url}/#members`);
-    await open("Ivo");
-    await expect(admin).not.toBeChecked();
-    await expect(warning).toBeHidden();
-    await admin.check();
-    await warning.scrollIntoViewIfNeeded();
-    await checkAccessibility(office, "second_admin");
-    await click(dialog, "Save");
-    await open("Ines");
-    await admin.check();
-    await expect(dialog).toContainText("1 other admin must approve.");
-    await expect(warning).toBeHidden();
-  });
-});
-
-test("a certificate ends with its licence, and an erasure is finished", async ({
-  office,
-  browser,
-  usualRegister: node,
-}) => {
-  const [main, dialog] = [office.locator("main"), office.getByRole("dialog")];
-  await createRegister(office, node);
 
   await test.step("the dialog asks for the end, and the issuer states it", async () => {
     await openCertificateDialog(office, "Licences");
@@ -301,5 +284,23 @@ test("a certificate ends with its licence, and an erasure is finished", async ({
     await expect(main.locator(".chart")).toContainText("which count under “Without Ends”: 3.");
     await expect(main.locator(".ct-bar").first()).toBeAttached();
     await expect(main.locator(".ct-bar.incomplete")).toHaveCount(0);
+  });
+
+  await test.step("only the second admin brings a warning", async () => {
+    const warning = dialog.getByText("Neither admin can then change the register alone.");
+    const admin = dialog.locator("[name=role][value=admin]");
+    const open = (name) => main.getByRole("button", {name}).click();
+    await office.goto(`${node.url}/#members`);
+    await open("Ivo");
+    await expect(admin).not.toBeChecked();
+    await expect(warning).toBeHidden();
+    await admin.check();
+    await warning.scrollIntoViewIfNeeded();
+    await checkAccessibility(office, "second_admin");
+    await click(dialog, "Save");
+    await open("Ines");
+    await admin.check();
+    await expect(dialog).toContainText("1 other admin must approve.");
+    await expect(warning).toBeHidden();
   });
 });

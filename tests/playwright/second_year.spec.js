@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // One licence from its application to its erasure, with the defaults and without a line of source.
-import {statSync, truncateSync, writeFileSync} from "node:fs";
+import {statSync, truncateSync} from "node:fs";
 import {expect} from "@playwright/test";
 import {
   click,
@@ -37,11 +37,6 @@ test.use({nodeScript: "office_of_years.py", viewport: {width: 1400, height: 1000
 const NAME = "Leyla Quist";
 const DECLARATION = "My answers are true.";
 const PAPERS = {name: "papers.pdf", mimeType: "application/pdf", buffer: Buffer.from("%PDF-1.4\n")};
-const BANK_FILE = `Payer,Invoice no,Paid on
-L Quist,INV-1009,2026-03-19
-Eve,INV-9999,2026-03-19
-L Quist,INV-1009,2026-03-20
-`;
 const HOLDERS = ["Ada Quill", "Tom Berg", "Mei Lind", "Omar Okafor", "Ida Rossi", "Raj Novak"];
 const FURTHER_SHEETS =
   "Appeals Areas Audits Budgets Contacts Courses Devices Events Markets Meetings Rooms Streets";
@@ -218,24 +213,8 @@ const STEPS = {
     story.link = await copyCertificateLink(office, "licences", "L009");
     await expectVerdict(story, story.link, "Genuine", NAME, "1 Apr 2027");
     await expectVerdict(story, story.firstLink, "Withdrawn");
-  },
-
-  async "a bank file marks the new invoice as paid"({office, node, main}) {
-    writeFileSync(`${node.folder}/bank.csv`, BANK_FILE);
     await openTable(office, "Invoices");
     await expectCell(office, "L009", "Invoice no", "INV-1009");
-    await follow(office, "Import");
-    await office.locator("input[type=file]").setInputFiles(`${node.folder}/bank.csv`);
-    await click(office, "Check the rows");
-    await click(office, "2 to look at");
-    await expect(main.locator("tbody tr")).toContainText([
-      "No record has this Invoice no.",
-      "The record 9 is also in row 2.",
-    ]);
-    await click(office, "Save 1 row and overwrite 1 record");
-    await expect(main).toContainText("1 row is saved.");
-    await openTable(office, "Invoices");
-    await expectCell(office, "INV-1009", "Paid on", "19 Mar 2026");
   },
 
   async "the button gives no endless certificate to a licence without a start"({office, dialog}) {
