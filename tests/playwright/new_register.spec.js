@@ -202,23 +202,6 @@ test.describe(() => {
 });
 
 test.describe(() => {
-  test.use({nodeScript: "lone_office.py"});
-
-  test("only Home warns of second copies, and its button ends that", async ({office}) => {
-    const warning = office.locator("main .note", {hasText: "no second copy"});
-    await expect(warning).toBeVisible();
-    await openTable(office, "Members");
-    await expect(warning).toBeHidden();
-    await follow(office, "Home");
-    await expect(warning).toBeVisible();
-    await takePicture(office, "home_second_copy");
-    await Promise.all([office.waitForEvent("download"), click(office, "Download a backup")]);
-    await expect(office.getByText("The backup is complete.")).toBeVisible();
-    await expect(warning).toBeHidden();
-  });
-});
-
-test.describe(() => {
   test.use({nodeScript: "licence_register.py"});
 
   test("a second workbook joins the register", async ({office, usualRegister: node}) => {

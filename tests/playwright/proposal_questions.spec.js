@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // New register asks before a doubtful header, key or reference becomes public, and can join sheets.
+// Before that, the office downloads its first backup.
 import {expect} from "@playwright/test";
 import {checkAccessibility} from "./accessibility.js";
 import {test} from "./fixtures.js";
@@ -35,6 +36,21 @@ test("a workbook becomes what its owner answers", async ({office, usualRegister:
   const findTable = (name) =>
     office.locator(".proposed", {has: office.getByRole("heading", {name})});
   const published = main.locator(".published-columns");
+
+  await test.step("only Home warns of second copies, and its button ends that", async () => {
+    const warning = main.locator(".note", {hasText: "no second copy"});
+    await expect(warning).toBeVisible();
+    await openTable(office, "Members");
+    await expect(warning).toBeHidden();
+    await follow(office, "Home");
+    await expect(warning).toBeVisible();
+    await takePicture(office, "home_second_copy");
+    const button = office.getByRole("button", {name: "Download a backup", exact: true});
+    await Promise.all([office.waitForEvent("download"), button.click()]);
+    await expect(office.getByText("The backup is complete.")).toBeVisible();
+    await expect(warning).toBeHidden();
+  });
+
   await follow(office, "New register");
   await chooseWorkbook(office, `${node.folder}/Choir.xlsx`, SHEETS);
 

@@ -58,19 +58,18 @@ test("the answer names each reader, and no other record", async ({office, usualR
     );
     expect(stored).not.toContain("M020");
   });
-});
 
-test("after a restore, the answer names its gap", async ({page, usualRegister: node}) => {
-  await node.get("/v1/private/members/M020");
-  await node.cli("backup", "before_the_read");
-  await node.get("/v1/private/members/M010");
-  await node.restore("before_the_read");
-  await signIn(page, node);
-  const gap = /Reads from .*2025.* to .*2025.* may be missing, because the node was restored/;
-  await page.goto(`${node.url}/#reads/members/M010`);
-  await expect(page.locator(".register .note")).toContainText(gap);
-  await expect(page.getByText("It joins repeats")).toContainText(gap);
-  await takePicture(page, "reads_with_gap");
-  await page.goto(`${node.url}/#data/members/M010`);
-  await expect(page.locator(".reads .note")).toContainText(gap);
+  await test.step("after a restore, the answer names its gap", async () => {
+    await office.goto("about:blank");
+    await node.cli("backup", "before_the_read");
+    await node.get("/v1/private/members/M010");
+    await node.restore("before_the_read");
+    await signIn(office, node, "reads/members/M010");
+    const gap = /Reads from .*2025.* to .*2025.* may be missing, because the node was restored/;
+    await expect(office.locator(".register .note")).toContainText(gap);
+    await expect(office.getByText("It joins repeats")).toContainText(gap);
+    await takePicture(office, "reads_with_gap");
+    await office.goto(`${node.url}/#data/members/M010`);
+    await expect(office.locator(".reads .note")).toContainText(gap);
+  });
 });
