@@ -23,7 +23,8 @@ target_compile_definitions(jot_libtorrent
     PUBLIC JOT_BUNDLED_LIBTORRENT ${asio_macros} TORRENT_USE_OPENSSL TORRENT_USE_LIBCRYPTO TORRENT_SSL_PEERS
         TORRENT_USE_I2P=0 TORRENT_DISABLE_LOGGING TORRENT_DISABLE_MUTABLE_TORRENTS
     PRIVATE TORRENT_BUILDING_LIBRARY _FILE_OFFSET_BITS=64)
-target_compile_options(jot_libtorrent PRIVATE ${cold} -w -fstack-protector-strong
+target_compile_options(jot_libtorrent PRIVATE ${cold} -w
+    -ffunction-sections -fdata-sections  # so that the linker drops the plugins that we do not load
     -UBOOST_ASIO_HAS_CO_AWAIT -UBOOST_ASIO_HAS_STD_COROUTINE)  # C++17 has no coroutines
 target_link_libraries(jot_libtorrent PUBLIC OpenSSL::SSL Threads::Threads)
 

@@ -11,6 +11,7 @@ from hostile import EXTENDED, HostilePeer, bencode
 
 UNCHOKE, REQUEST, PIECE, HAVE_ALL, HASH_REQUEST, HASHES, HASH_REJECT = 1, 6, 7, 14, 21, 22, 23
 METADATA = 2  # the number of the extension ut_metadata
+BLOCK_BYTES = 16_384
 
 
 def packet(kind: int, body: bytes = b"") -> bytes:
@@ -37,6 +38,22 @@ def receive_until(connection: socket.socket, pattern: bytes) -> re.Match[bytes] 
             if match := re.search(pattern, received, re.S):
                 return match
     return None
+
+
+def describe_file(length: int, root: bytes, piece_length: int = BLOCK_BYTES) -> bytes:
+    return bencode({"file tree": {"blocks.txt": {"": {"length": length, "pieces root": root}}}, "meta version": 2,
+                    "name": "blocks.txt", "piece length": piece_length})
+
+
+def hash_message(kind: int, root: bytes, base: int, index: int, count: int, hashes: bytes = b"") -> bytes:
+    return packet(kind, root + struct.pack(">4i", base, index, count, 0) + hashes)
+
+
+def is_answered(connection: socket.socket, packets: bytes) -> bool:
+    """Sends the packets, and then a request for the hashes of an unknown file, which a node rejects."""
+    with contextlib.suppress(ConnectionError):
+        connection.sendall(packets + hash_message(HASH_REQUEST, b"?" * 32, 0, 0, 2))
+    return bool(receive_until(connection, rb"\x17.{32}\x00{11}\x02"))
 
 
 def fetch_root(node: Node, torrent: bytes) -> bytes:

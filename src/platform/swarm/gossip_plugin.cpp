@@ -65,13 +65,6 @@ bool is_without_use(const lt::error_code& why) {
            why == lt::errors::timed_out_no_interest || why == lt::errors::timed_out_no_request;
 }
 
-/// Renames the member `p` in libtorrent's receive buffer, which libtorrent reads after its plugins.
-void hide_port(const lt::bdecode_node& handshake) {
-    for (int index = 0; index < handshake.dict_size(); ++index)
-        if (const auto key = handshake.dict_at(index).first; key == "p")
-            *const_cast<char*>(key.data()) = '_';
-}
-
 }  // namespace
 
 /// A connection of the genesis torrent.  It is up as soon as the TLS handshake is complete.
@@ -97,6 +90,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
         return true;
     }
     void add_handshake(lt::entry& handshake) override {
+        GuardedPeer::add_handshake(handshake);
         // libtorrent often omits the port with IPv6 and behind a NAT.  Without it, the peer cannot
         // tell others where this node listens.
         if (connection_.is_outgoing())
@@ -179,6 +173,7 @@ class GossipPeer final : public GuardedPeer, public std::enable_shared_from_this
 /// Always returns true.  libtorrent would otherwise remove the plugin, and the connection would no
 /// longer be counted.
 bool GossipPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
+    GuardedPeer::on_extension_handshake(handshake);
     if (tls_ || connection_.is_disconnecting()) return true;  // BEP 10 allows several handshakes
     is_other_client_ = true;
     if (handshake.type() != lt::bdecode_node::dict_t) return true;
@@ -224,7 +219,7 @@ void GossipPeer::set_listening_address(const lt::bdecode_node& handshake) {
     const bool is_known = std::ranges::any_of(
         state_->listening, [&](const auto& other) { return other.second == listening; });
     state_->listening[id_] = listening;
-    if (is_known) hide_port(handshake);
+    if (is_known) hide_member(handshake, "p");
 }
 
 void GossipPeer::go_up() {

@@ -2,6 +2,7 @@
 #include "swarm/guarded_peer_lt.hpp"
 
 #include <libtorrent/bdecode.hpp>
+#include <libtorrent/entry.hpp>
 #include <libtorrent/error_code.hpp>
 #include <libtorrent/peer_connection.hpp>
 
@@ -22,6 +23,7 @@ constexpr std::size_t kFileBlocksMax = 32'768;        // a client needs a new co
 constexpr std::size_t kRequestsPerBlock = 4;
 constexpr std::int64_t kFloodWasteBytes = 30 * wire::kWasteBytesPerHandshake;
 
+constexpr const char* kHolepunch = "ut_holepunch";
 constexpr int kMetadataId = 2;             // under which libtorrent receives the messages of BEP 9
 constexpr std::int64_t kMetadataData = 1;  // `msg_type`
 constexpr std::ptrdiff_t kMetadataBytesMax = 1'024;  // that of one v2 file has about 200
@@ -43,6 +45,13 @@ bool is_safe_metadata(lt::span<char const> body, std::int64_t bytes_limit) {
 }
 
 }  // namespace
+
+void hide_member(const lt::bdecode_node& dictionary, lt::string_view name) {
+    if (dictionary.type() != lt::bdecode_node::dict_t) return;
+    for (int index = 0; index < dictionary.dict_size(); ++index)
+        if (const auto key = dictionary.dict_at(index).first; key == name)
+            *const_cast<char*>(key.data()) = '_';
+}
 
 /// Checks the traffic before each packet.  libtorrent tells plugins nothing of keep-alives and of
 /// requests for hashes, but it passes all bytes to a cipher.  This cipher leaves them as they are.
@@ -96,6 +105,14 @@ bool GuardedPeer::on_handshake(lt::span<char const>) {
     if (const auto native = connection_.native_handle())
         allow_traffic(native->statistics().total_payload_download());
     lt::bt_peer_connection_handle{connection_}.switch_recv_crypto(meter_);
+    return true;
+}
+
+void GuardedPeer::add_handshake(lt::entry& handshake) { handshake["m"].dict().erase(kHolepunch); }
+
+bool GuardedPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
+    if (handshake.type() == lt::bdecode_node::dict_t)
+        hide_member(handshake.dict_find_dict("m"), kHolepunch);
     return true;
 }
 

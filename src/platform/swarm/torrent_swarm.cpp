@@ -3,7 +3,6 @@
 
 #include <pthread.h>
 
-#include <libtorrent/extensions/smart_ban.hpp>
 #include <libtorrent/extensions/ut_metadata.hpp>
 #include <libtorrent/extensions/ut_pex.hpp>
 #include <libtorrent/torrent_info.hpp>
@@ -86,9 +85,9 @@ TorrentSwarm::Impl::Impl(SwarmOptions o, wire::SwarmSink sink)
                                                        : make_segment_plugin(shared);
     });
     // The usual plugins of libtorrent come after ours, so that GuardedPeer sees their messages
-    // first.
-    for (const auto create :
-         {lt::create_ut_pex_plugin, lt::create_ut_metadata_plugin, lt::create_smart_ban_plugin})
+    // first.  smart_ban is left out: it can use a freed peer, and the hashes of a v2 torrent show
+    // which peer has sent a bad block.
+    for (const auto create : {lt::create_ut_pex_plugin, lt::create_ut_metadata_plugin})
         session->add_extension(create);
     post([] { pthread_setname_np(pthread_self(), "libtorrent"); });
     poller = std::thread{[this] {

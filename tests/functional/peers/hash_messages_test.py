@@ -1,7 +1,6 @@
 """A stranger's hash messages (BEP 52) do not reach the code of libtorrent that trusts them, and a program whose
 libtorrent lacks that protection says so."""
 # Threat: junk-packets
-import contextlib
 import hashlib
 import json
 import re
@@ -11,31 +10,15 @@ import subprocess
 
 import pytest
 
-from bare_bittorrent import (HASH_REJECT, HASH_REQUEST, HASHES, HAVE_ALL, PIECE, REQUEST, UNCHOKE, connect,
-                             connect_as_seed, fetch_root, metadata_message, packet, receive_until)
+from bare_bittorrent import (BLOCK_BYTES, HASH_REJECT, HASH_REQUEST, HASHES, HAVE_ALL, PIECE, REQUEST, UNCHOKE, connect,
+                             connect_as_seed, describe_file, fetch_root, hash_message, is_answered, metadata_message,
+                             packet, receive_until)
 from harness import JOTCHAIN, Node, jotchain, use_private_network
 from hostile import HostilePeer, bencode
 
 use_private_network()
 LIBRARY, VERSION, *_ = jotchain("--version").splitlines()[-1].split()
 IS_BUNDLED = jotchain("--version").endswith("(built in)")
-BLOCK_BYTES = 16_384
-
-
-def describe_file(length: int, root: bytes, piece_length: int = BLOCK_BYTES) -> bytes:
-    return bencode({"file tree": {"blocks.txt": {"": {"length": length, "pieces root": root}}}, "meta version": 2,
-                    "name": "blocks.txt", "piece length": piece_length})
-
-
-def hash_message(kind: int, root: bytes, base: int, index: int, count: int, hashes: bytes = b"") -> bytes:
-    return packet(kind, root + struct.pack(">4i", base, index, count, 0) + hashes)
-
-
-def is_answered(connection: socket.socket, packets: bytes) -> bool:
-    """Sends the packets, and then a request for the hashes of an unknown file, which a node rejects."""
-    with contextlib.suppress(ConnectionError):
-        connection.sendall(packets + hash_message(HASH_REQUEST, b"?" * 32, 0, 0, 2))
-    return bool(receive_until(connection, rb"\x17.{32}\x00{11}\x02"))
 
 
 def send_metadata(node: Node, info: bytes) -> socket.socket:
