@@ -77,6 +77,7 @@ if(JOT_TESTS)
     enable_testing()
 endif()
 
+include(cmake/hardening.cmake)
 include(cmake/modules.cmake)
 include(cmake/libtorrent.cmake)
 include(cmake/embed.cmake)
