@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include <set>
+#include <utility>
 
 #include "contract/ports.hpp"
 
@@ -18,6 +19,26 @@ std::string operand(std::int64_t value) {
 
 }  // namespace
 
+std::string disassemble_instruction(const oisc::Image& image, std::int64_t pc) {
+    const auto cell = [&](std::int64_t at) { return image.cells.at(static_cast<std::size_t>(at)); };
+    const auto next = cell(pc + 2);
+    std::string c;
+    if (next < 0) c = std::to_string(next);
+    if (next >= 0 && next != pc + 3) c = fmt::format("L{}", next);
+    return fmt::format("{:<8} {:<8} {:<8}", operand(cell(pc)), operand(cell(pc + 1)), c);
+}
+
+/// The compiler gives each constant a cell with its handle, in the order of the constants.
+std::map<std::int64_t, base::Json> list_constants(const oisc::Image& image,
+                                                  const std::vector<int>& lines) {
+    std::map<std::int64_t, base::Json> constants;
+    for (auto at = 3 * lines.size(); at < image.cells.size(); ++at)
+        if (const auto found = constants.size();
+            found < image.constants.size() && std::cmp_equal(image.cells[at], found + 1))
+            constants.emplace(at, image.constants[found]);
+    return constants;
+}
+
 std::string disassemble(const oisc::Image& image, const std::vector<int>& lines) {
     const auto cell = [&](std::int64_t at) { return image.cells.at(static_cast<std::size_t>(at)); };
     const auto code = static_cast<std::int64_t>(lines.size()) * 3;
@@ -28,26 +49,17 @@ std::string disassemble(const oisc::Image& image, const std::vector<int>& lines)
     for (std::int64_t pc = 0; pc < code; pc += 3) {
         if (pc == image.entry) text += "start:\n";
         if (targets.contains(pc)) text += fmt::format("L{}:\n", pc);
-        const auto next = cell(pc + 2);
-        std::string c;
-        if (next < 0) c = std::to_string(next);
-        if (next >= 0 && next != pc + 3) c = fmt::format("L{}", next);
-        text += fmt::format(" {:<8} {:<8} {:<8} ; {}, line {}\n", operand(cell(pc)),
-                            operand(cell(pc + 1)), c, pc, lines[static_cast<std::size_t>(pc / 3)]);
+        text += fmt::format(" {} ; {}, line {}\n", disassemble_instruction(image, pc), pc,
+                            lines[static_cast<std::size_t>(pc / 3)]);
     }
-    // The compiler gives each constant a cell, in the order of the constants.
-    std::size_t handle = 1;
+    const auto constants = list_constants(image, lines);
     for (auto at = code; at < static_cast<std::int64_t>(image.cells.size()); ++at) {
         if (at == image.code) text += ".data\n";
-        const bool constant =
-            handle <= image.constants.size() && cell(at) == static_cast<std::int64_t>(handle);
-        if (constant) {
-            text += fmt::format(".const c{} {} ; at {}\n", handle,
-                                base::write_json(image.constants[handle - 1]), at);
-            ++handle;
-        } else {
+        if (const auto constant = constants.find(at); constant != constants.end())
+            text += fmt::format(".const c{} {} ; at {}\n", cell(at),
+                                base::write_json(constant->second), at);
+        else
             text += fmt::format(".word {} ; at {}\n", cell(at), at);
-        }
     }
     return text;
 }

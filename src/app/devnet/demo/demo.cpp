@@ -29,6 +29,7 @@
 
 #include "devnet/demo/actions.hpp"
 #include "devnet/demo/closed_step.hpp"
+#include "devnet/demo/machine_step.hpp"
 #include "devnet/demo/peer.hpp"
 #include "devnet/demo/tamper.hpp"
 #include "devnet/sample.hpp"
@@ -89,13 +90,14 @@ class Demo {
         share_network();
         join_peers();
         execute_contracts();
+        show_machine();
         refuse_transactions();
         join_fourth_peer();
         decide_motion();
         show_private_values();
         compare_peers();
         if (!options_.json) {
-            step(11, "A stranger mirrors a closed network, and can read nothing");
+            step("A stranger mirrors a closed network, and can read nothing");
             show_closed_network(options_, [this](const std::string& text) { line(text); });
         }
         if (!options_.keep) return line("\n   To let the nodes continue to run, add --keep.");
@@ -126,9 +128,7 @@ class Demo {
     void line(const std::string& text) const {
         if (!options_.json) options_.report(text);
     }
-    void step(int number, const std::string& title) const {
-        line(fmt::format("\n{}  {}", number, title));
-    }
+    void step(const std::string& title) { line(fmt::format("\n{}  {}", ++steps_, title)); }
     /// Returns a function that prints what a node reports while it joins.
     std::function<void(const Json&)> print_progress(const DemoPeer& peer) const {
         return [this, &peer](const Json& event) {
@@ -140,7 +140,7 @@ class Demo {
     }
 
     void create_wallets() {
-        step(1, "Create wallets and keys for each peer");
+        step("Create wallets and keys for each peer");
         for (std::size_t i = 0; i < 3; ++i) create_wallet(peers_[i]);
         line("   The private keys are encrypted in the wallet.jwe of each peer, and never shown.");
     }
@@ -152,7 +152,7 @@ class Demo {
     }
 
     void create_network() {
-        step(2, "Generate JWT tokens for function and wallet registration");
+        step("Generate JWT tokens for function and wallet registration");
         const auto& home = peers_[0].home;
         // With a spacing of 2, the miners take turns, and each block has the full proof of work.
         const auto output = launch::run(
@@ -197,10 +197,13 @@ class Demo {
             wallets.at(0).substr(0, 32), wallets.size()));
         for (const auto& text : output)
             if (text.starts_with("Generated Block")) line("   " + text);
+        line("   A nonce is mostly A, the zero of base64url, because the miner counts in only a "
+             "few places.\n"
+             "   The other places pad it to the length at which mining is fastest.");
     }
 
     void share_network() {
-        step(3, "Distribute JWT tokens using torrent");
+        step("Distribute JWT tokens using torrent");
         auto& first = peers_[0];
         first.start({}, options_, [&](const Json& event) {
             if (text_of(event, "event") == "shared")
@@ -209,7 +212,7 @@ class Demo {
         line("   " + first.magnet + "\n   This link works only on this machine.");
     }
     void join_peers() {
-        step(4, "Each peer downloads, decodes and registers");
+        step("Each peer downloads, decodes and registers");
         for (std::size_t i = 1; i < 3; ++i) {
             peers_[i].start(peers_[0].magnet, options_, print_progress(peers_[i]));
             check_download(peers_[i], "registration_blocks.txt");
@@ -238,22 +241,31 @@ class Demo {
     }
 
     void execute_contracts() {
-        step(5, "Executing smart contracts that different peers submit");
+        step("Executing smart contracts that different peers submit");
         for (std::size_t i = 0; i < 3; ++i)
             line("   Verifying and executing blocks for Peer with Public Key: " +
                  peers_[i].short_key());
-        execute_contract(0, student_action());
+        const auto registration = peers_[0].sign_transaction({student_action()});
+        if (!options_.json) explanation_ = explain_call(peers_[0], registration);
+        execute_transaction(peers_[0], "register_student", registration);
         execute_contract(1, course_action());
         first_vote_ = execute_contract(2, vote_action());
         execute_contract(0, vote_action());
         execute_contract(1, nft_action());
     }
-    /// Submits an action, waits until all peers have executed it, and prints the result.  Returns
-    /// the transaction.
-    std::string execute_contract(std::size_t index, Json action) {
-        const auto& peer = peers_[index];
-        const auto name = text_of(action, "action");
-        const auto token = peer.sign_transaction({std::move(action)});
+    void show_machine() {
+        step("The peers ran these contracts on a one-instruction machine");
+        for (const auto& text : explanation_) line(text);
+    }
+    /// Returns the transaction.
+    std::string execute_contract(std::size_t index, const Json& action) {
+        const auto token = peers_[index].sign_transaction({action});
+        execute_transaction(peers_[index], text_of(action, "action"), token);
+        return token;
+    }
+    /// Submits a call, waits until all peers have executed it, and prints the result.
+    void execute_transaction(const DemoPeer& peer, const std::string& name,
+                             const std::string& token) {
         const auto transaction = submit(peer, token);
         const Json& receipt = member_of(transaction, "receipt");
         const auto block = peer.get("/v1/blocks/" + text_of(transaction, "block"));
@@ -270,7 +282,6 @@ class Demo {
         const auto root = check_same_state();
         line(fmt::format("          │ gas {}; all peers executed it and have the state root {}…",
                          number_of(receipt, "gas"), root.substr(0, 8)));
-        return token;
     }
 
     /// Submits a transaction, and waits until it is in the chain of all peers.
@@ -328,7 +339,7 @@ class Demo {
     }
 
     void refuse_transactions() {
-        step(6, "Transactions that the peers refuse");
+        step("Transactions that the peers refuse");
         const auto before = check_same_state();
         const auto& peer = peers_[2];
         check_refused("a second vote of peer 3 for P001", peer.sign_transaction({vote_action()}));
@@ -363,7 +374,7 @@ class Demo {
     }
 
     void join_fourth_peer() {
-        step(7, "A fourth peer joins with the magnet link");
+        step("A fourth peer joins with the magnet link");
         const auto height = number_of(peers_[0].get("/v1/status"), "height");
         export_blocks(height);
         auto& peer = peers_[3];
@@ -403,7 +414,7 @@ class Demo {
     }
 
     void decide_motion() {
-        step(8, "Peers 2, 3 and 4 decide a motion as the senate");
+        step("Peers 2, 3 and 4 decide a motion as the senate");
         const auto& office = peers_[0];
         std::vector<Json> actions;
         for (std::size_t i = 1; i < 4; ++i)
@@ -431,7 +442,7 @@ class Demo {
     }
 
     void show_private_values() {
-        step(9, "Names are private, and can be deleted");
+        step("Names are private, and can be deleted");
         const auto& office = peers_[0];
         const auto height =
             number_of(submit(office, office.sign_transaction({second_student_action()})), "height");
@@ -463,7 +474,7 @@ class Demo {
     }
 
     void compare_peers() {
-        step(10, "The records of each peer, read from its own node");
+        step("The records of each peer, read from its own node");
         const auto root = check_same_state();
         for (const auto& peer : peers_)
             for (const auto& record : peer.record_lines()) line("   " + peer.name + " │ " + record);
@@ -526,8 +537,8 @@ class Demo {
             {{"blocks", std::move(blocks)}, {"peers", std::move(peers)}, {"refused", refusals_}});
     }
 
-    void add_sample() const {
-        step(12, "Peer 1 imports the records of a small faculty");
+    void add_sample() {
+        step("Peer 1 imports the records of a small faculty");
         line("   " + import_sample(peers_[0].node(), *peers_[0].signer,
                                    *templates::find_built_in(templates::kSuccessorName)));
     }
@@ -557,6 +568,8 @@ class Demo {
     DemoOptions options_;
     std::deque<DemoPeer> peers_;
     std::size_t running_ = 0;  // number of peers whose nodes run
+    int steps_ = 0;
+    std::vector<std::string> explanation_;  // of the first call
     std::string first_vote_;
     Json::Array refusals_;
     Clock::time_point begin_ = Clock::now();
