@@ -46,8 +46,8 @@ bool passes_self_test(const Kernel& kernel) {
 
 }  // namespace
 
-double measure_kernel(const Kernel& kernel, double seconds, std::size_t shared_rounds) {
-    const SampleInput input{shared_rounds};
+double measure_kernel(const Kernel& kernel, double seconds) {
+    const SampleInput input{kSharedRoundsMax};
     const double start = cpu_seconds();
     std::size_t calls = 0;
     double took = 0;

@@ -23,7 +23,6 @@ const KernelChoice& kernel_choice();
 
 /// Calls only the kernel in a loop, for at least `seconds` of CPU time.  Returns the attempts per
 /// second of CPU time.
-double measure_kernel(const Kernel& kernel, double seconds,
-                      std::size_t shared_rounds = kSharedRoundsMax);
+double measure_kernel(const Kernel& kernel, double seconds);
 
 }  // namespace miner

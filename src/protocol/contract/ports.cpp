@@ -5,8 +5,8 @@
 // operand `v` to the port.  The result is in R.  For example, `kname X / id GET / in r R` stands
 // for "r = name[id]".  Registers such as X cost only the gas of the instruction that accesses them.
 //
-// Prices are measured with bench/ports.cpp: per gas, no port takes a node more than three times as
-// long as the instruction of the machine, whatever the size and shape of the values.  The price of
+// Prices are measured with bench/ports.cpp: per gas, a port should take a node at most three times
+// as long as the instruction of the machine.  bench/README.md names the exceptions.  The price of
 // a trigger has a fixed part and a part for the bytes that it reads or copies.  PUT and DEL cost
 // most because they change the state, whose hashes must then be computed again.  Every node stores
 // what PUT and EMIT write, so they charge 8 gas per byte, the same as for a byte of a transaction.
