@@ -1,4 +1,5 @@
 jot_module(os USES base LINKS OpenSSL::Crypto Threads::Threads)
+jot_module(zones USES text os LINKS ${CCTZ})
 jot_module(store USES base disk engine api os)
 jot_module(swarm USES base wire os LINKS jot_libtorrent OpenSSL::SSL Threads::Threads
     TESTS_LINK jot_libtorrent)

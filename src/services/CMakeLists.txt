@@ -1,5 +1,5 @@
 jot_module(read_model
-    USES base jose text contract lang registers ledger chain private_data engine api os
+    USES base jose text contract lang registers ledger chain private_data engine api os zones
     TESTS_USE testnet lang disk chain_store
     LINKS PkgConfig::sqlite Threads::Threads)
 jot_module(postgres HOT
@@ -17,7 +17,8 @@ jot_module(own_views
     USES base jose contract ledger registers private_data engine api read_model log os)
 jot_module(read_log USES base contract ledger registers engine api log http os)
 jot_module(published
-    USES base text csv contract ledger lang registers private_data engine api attachments read_model inbox store log os)
+    USES base text csv contract ledger lang registers private_data engine api attachments read_model inbox store log os
+        zones)
 jot_module(oidc USES base jose text http os TESTS_USE api LINKS OpenSSL::Crypto nlohmann_json::nlohmann_json)
 jot_module(sign_on
     USES base jose text contract ledger chain registers engine api store wallet log oidc os

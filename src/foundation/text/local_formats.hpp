@@ -3,8 +3,9 @@
 #include <cstdint>
 #include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
+
+#include "text/time_zones.hpp"
 
 namespace text {
 
@@ -12,15 +13,16 @@ namespace text {
 /// versions of ICU, so no program should read them.  Only one thread may use it.
 class LocalFormats {
   public:
-    /// Takes names such as `en_GB` and `Europe/Berlin`.  An unknown zone counts as UTC.
-    LocalFormats(const char* locale, std::string_view time_zone);
+    /// Takes a name such as `en_GB`.
+    explicit LocalFormats(const char* locale);
     ~LocalFormats();
     LocalFormats(const LocalFormats&) = delete;
     LocalFormats& operator=(const LocalFormats&) = delete;
 
     [[nodiscard]] std::string write_date(std::int64_t days_since_1970) const;
-    /// Names the offset of the zone, and leaves out 0 seconds.
-    [[nodiscard]] std::string write_time(std::int64_t seconds_since_1970) const;
+    /// Names the offset of the zone, and leaves out 0 seconds.  An empty zone counts as UTC.
+    [[nodiscard]] std::string write_time(std::int64_t seconds_since_1970,
+                                         const TimeZone& zone) const;
     /// Keeps all digits.  Requires: the text is a number with a point, such as `-1234.50`.
     [[nodiscard]] std::string write_decimal(const std::string& decimal) const;
     /// Returns, for example, `A, B and C`.

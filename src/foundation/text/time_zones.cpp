@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "text/time_zones.hpp"
 
+#include <unicode/strenum.h>
 #include <unicode/timezone.h>
 
 #include <memory>
@@ -10,13 +11,20 @@
 
 namespace text {
 
-TimeZone find_time_zone(std::string_view name) {
-    constexpr std::size_t kNameBytesMax = 64;
+namespace {
+
+constexpr std::size_t kZoneNameBytesMax = 64;
+
+}  // namespace
+
+bool has_form_of_zone_name(std::string_view name) {
+    return name == "UTC" || (name.contains('/') && name.size() <= kZoneNameBytesMax);
+}
+
+TimeZone find_icu_zone(std::string_view name) {
     if (name.starts_with("UTC+") || name.starts_with("UTC-")) name.remove_prefix(3);
     const bool is_offset = name.starts_with('+') || name.starts_with('-');
-    // ICU also knows abbreviations, but its BST is Bangladesh, and its CST is Chicago.
-    if (name.size() > kNameBytesMax || !(is_offset || name == "UTC" || name.contains('/')))
-        return {};
+    if (name.size() > kZoneNameBytesMax || !(is_offset || has_form_of_zone_name(name))) return {};
     const std::shared_ptr<const icu::TimeZone> zone{
         icu::TimeZone::createTimeZone(from_utf8((is_offset ? "GMT" : "") + std::string{name}))};
     if (!zone || *zone == icu::TimeZone::getUnknown()) return {};
@@ -28,6 +36,23 @@ TimeZone find_time_zone(std::string_view name) {
             return std::int64_t{(standard_ms + summer_ms) / 1000};
         });
     };
+}
+
+std::vector<std::string> list_icu_zones() {
+    const std::unique_ptr<icu::StringEnumeration> listed{
+        call_icu([](UErrorCode* status) { return icu::TimeZone::createEnumeration(*status); })};
+    std::vector<std::string> names;
+    while (const auto* name = call_icu([&](UErrorCode* status) { return listed->snext(*status); }))
+        names.push_back(to_utf8(*name));
+    return names;
+}
+
+std::vector<std::string> list_icu_aliases(std::string_view name) {
+    const auto id = from_utf8(name);
+    std::vector<std::string> aliases;
+    for (std::int32_t index = 0; index < icu::TimeZone::countEquivalentIDs(id); ++index)
+        aliases.push_back(to_utf8(icu::TimeZone::getEquivalentID(id, index)));
+    return aliases;
 }
 
 std::vector<std::int64_t> list_instants(const TimeZone& zone, std::int64_t local_time) {

@@ -22,7 +22,7 @@ std::string repeat_case_text(const base::Json& one, const char* member) {
 
 std::expected<base::Json, Mistake> read_value_case(const base::Json& schema,
                                                    const base::Json& one) {
-    const auto utc = text::find_time_zone("+00:00");
+    const auto utc = text::find_icu_zone("+00:00");
     const std::map<std::string, Locale> locales{
         {"de", {.spelling = Locale::Spelling::decimal_comma, .zone = utc}},
         {"en", {.spelling = Locale::Spelling::decimal_point, .zone = utc}},

@@ -15,6 +15,7 @@
 #include "registers/cell.hpp"
 #include "registers/labels.hpp"
 #include "registers/types/instant.hpp"
+#include "zones/zones.hpp"
 
 namespace published {
 
@@ -32,7 +33,7 @@ Listing::Listing(const Publication& publication, const Extract& extract, const S
     : selection_{selection},
       matches_{matches},
       title_{publication.view.name},
-      zone_{text::find_time_zone(publication.contract->time_zone)} {
+      zone_{zones::find(publication.contract->time_zone)} {
     if (const auto* view = publication.contract->find_view(publication.view.collection, title_))
         title_ = view->labels.choose(selection.language, title_);
     std::multiset<std::string> labels;

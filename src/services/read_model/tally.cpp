@@ -10,6 +10,7 @@
 #include "contract/formats.hpp"
 #include "read_model/terms.hpp"
 #include "registers/action.hpp"
+#include "zones/zones.hpp"
 
 namespace read_model {
 
@@ -159,9 +160,9 @@ std::uint32_t Tally::find_group(std::string_view sort_key, std::int64_t example)
 }
 
 text::TimeZone Tally::find_zone(const api::TotalsQuery& query) {
-    if (query.time_zone.empty())
+    if (auto zone = zones::find(query.time_zone)) return zone;
+    if (query.time_zone.empty() || query.is_zone_of_contract)
         return [seconds = query.zone.minutes * 60](std::int64_t /*instant*/) { return seconds; };
-    if (auto zone = text::find_time_zone(query.time_zone)) return zone;
     throw api::QueryRefusal{
         "The time zone must be a name such as Europe/Berlin, UTC, or an offset such as +01:00."};
 }

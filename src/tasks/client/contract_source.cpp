@@ -15,6 +15,7 @@
 #include "text/saved_text.hpp"
 #include "workbench/testing.hpp"
 #include "workbench/trace.hpp"
+#include "zones/zones.hpp"
 
 namespace client {
 
@@ -53,7 +54,7 @@ std::string find_mismatch_in(int generation, lang::OperandOrder order, const Jso
 /// The compiler takes any label.
 void warn_of_unknown_zone(const Source& source) {
     for (const auto& label : source.contract.file.labels)
-        if (label.language == registers::kZoneLanguage && !registers::is_zone_name(label.text))
+        if (label.language == registers::kZoneLanguage && !zones::is_known_name(label.text))
             logging::write_note(fmt::format("warning: {} names the unknown time zone {}, which has "
                                             "no effect. Write a name such as Europe/Berlin.",
                                             source.file, base::quote_json(label.text)));

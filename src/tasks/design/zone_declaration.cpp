@@ -11,6 +11,7 @@
 #include "design/file_survey.hpp"
 #include "design/source_text.hpp"
 #include "registers/time_zone.hpp"
+#include "zones/zones.hpp"
 
 namespace design {
 
@@ -24,20 +25,20 @@ std::string write_zone_labels(const std::string& table, const std::string& zone)
 }  // namespace
 
 std::string propose_time_zone(const std::string& table, const std::string& own_zone) {
-    if (own_zone == "UTC" || own_zone.starts_with("Etc/") || !registers::is_zone_name(own_zone))
+    if (own_zone == "UTC" || own_zone.starts_with("Etc/") || !zones::is_known_name(own_zone))
         return {};
     return '\n' + write_zone_labels(table, own_zone) + '\n';
 }
 
 std::string read_declared_zone(const lang::File& file) {
     for (const auto& label : file.labels)
-        if (label.language == registers::kZoneLanguage && registers::is_zone_name(label.text))
+        if (label.language == registers::kZoneLanguage && zones::is_known_name(label.text))
             return label.text;
     return {};
 }
 
 std::string declare_time_zone(const std::string& source, const std::string& zone) {
-    if (!zone.empty() && !registers::is_zone_name(zone))
+    if (!zone.empty() && !zones::is_known_name(zone))
         refuse("bad_time_zone", "This node knows no such time zone. Choose a name such as "
                                 "Europe/Berlin, or UTC.");
     const auto file = parse_edited_source(source);

@@ -22,7 +22,7 @@ struct ImportChoices {
     /// Texts that replace cells, by the number of the row and the index of the column.
     std::map<std::pair<int, std::size_t>, std::string> edits = {};
     std::set<int> left_out = {};  // numbers of rows
-    /// The zone of times that name none, as text::find_time_zone takes it.
+    /// The zone of times that name none, as zones::find takes it.
     std::string time_zone = {};
     std::string own_time_zone = {};  // of the user; it is proposed if `time_zone` is empty
     /// The cells of the table, such as A1:D40.  Its first row is the header, unless `header_row`

@@ -19,6 +19,7 @@
 #include "tables/registers/row_sealer.hpp"
 #include "tables/sheet_choice.hpp"
 #include "text/normal_form.hpp"
+#include "zones/zones.hpp"
 
 namespace tables {
 
@@ -79,7 +80,7 @@ Remark describe_invalid_cell(const FieldReader& reader, const std::string& text,
 
 void choose_time_zone(const ImportChoices& choices, FieldReader::Settings& settings) {
     const bool is_chosen = !choices.time_zone.empty();
-    settings.zone = text::find_time_zone(is_chosen ? choices.time_zone : choices.own_time_zone);
+    settings.zone = zones::find(is_chosen ? choices.time_zone : choices.own_time_zone);
     settings.is_zone_chosen = is_chosen;
     if (!is_chosen && settings.zone) settings.proposed_zone = choices.own_time_zone;
     if (is_chosen && !settings.zone)

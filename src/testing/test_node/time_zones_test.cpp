@@ -83,6 +83,15 @@ struct RegisterInBerlin : testing::Test {
         return report.totals.has_value() ? report.totals->write_csv(',', csv::Formulas::kept)
                                          : report.rows.write_csv(',', csv::Formulas::kept);
     }
+    /// The user is in Tokyo.
+    [[nodiscard]] std::string export_change_log() const {
+        const auto wording =
+            tables::make_labelled_wording(clerk.node, Json::object({{"time_zone", "Asia/Tokyo"}}));
+        client::ChangeLogSelection selection;
+        selection.collections = {"visits"};
+        return tables::read_log_sheet(clerk.node, selection, *wording)
+            .sheet.write_csv(',', csv::Formulas::kept);
+    }
     [[nodiscard]] std::string request_source() const {
         return client::text_of(admin.node.get("/v1/contracts/clinic"), "source");
     }
@@ -123,6 +132,31 @@ TEST_F(RegisterInBerlin, has_its_fixed_offset_again_without_the_zone) {
     EXPECT_EQ(book("A", "2027-07-01T09:30"), "2027-07-01T08:30:00Z");
 }
 
+TEST_F(RegisterInBerlin, can_move_to_a_zone_whose_rules_have_changed_since_2022) {
+    admin.change_register("clinic", {make_zone_edit("America/Mexico_City")});
+    EXPECT_EQ(book("A", "2025-07-01T09:30"), "2025-07-01T15:30:00Z");
+    clerk.import_table("visits", "id,begins\nB,2025-07-31 23:30\n");
+    EXPECT_EQ(clerk.export_table("visits", {"begins"}), "begins\n2025-08-01T05:30:00Z\n");
+    for (const auto& shown : {export_for_people(), visit("GET", "Plan?format=csv")})
+        EXPECT_THAT(shown, HasSubstr("2025-07-31 23:30:00-06:00"));
+    EXPECT_THAT(export_for_people(R"(,"group":"month:begins")"), HasSubstr("2025-07"));
+    EXPECT_THAT(export_change_log(), HasSubstr("23:30 GMT-6"));
+}
+
+TEST_F(RegisterInBerlin, has_its_fixed_offset_in_a_zone_that_this_machine_does_not_know) {
+    auto text = request_source();
+    text.replace(text.find("Berlin"), 6, "Nowhere");
+    text.replace(text.find("version 2"), 9, "version 3");
+    admin.register_source(text);
+    EXPECT_THAT(visit("GET", "Book"), HasSubstr("(UTC+01:00, optional)"));
+    clerk.import_table("visits", "id,begins\nA,2027-07-31T23:30:00Z\n");
+    const std::string path = "/v1/totals/visits/private?group=month:begins";
+    EXPECT_THAT(base::write_json(clerk.node.get(path)), HasSubstr("2027-08"));
+    EXPECT_THROW(clerk.node.get(path + "&time_zone=Europe/Nowhere"), std::exception);
+    EXPECT_THAT(export_for_people(), HasSubstr("2027-07-31"));
+    EXPECT_THAT(export_change_log(), HasSubstr("08:30 GMT+9"));
+}
+
 TEST_F(RegisterInBerlin, imports_in_its_zone_without_a_question) {
     const auto rows = clerk.import_table(
         "visits", "id,begins\nA,2027-07-01 09:30\nB,2027-10-31 02:30\nC,2027-03-28 02:30\n");
@@ -158,14 +192,7 @@ TEST_F(RegisterInBerlin, shows_local_times_to_people_and_utc_to_programs) {
     EXPECT_THAT(visit("GET", "Plan?format=json"), HasSubstr("2027-07-31T22:30:00Z"));
     for (const auto& row : clerk.import_table("visits", export_for_people()))
         EXPECT_EQ(row.status, tables::RowStatus::unchanged);
-
-    const auto wording =
-        tables::make_labelled_wording(clerk.node, Json::object({{"time_zone", "Asia/Tokyo"}}));
-    client::ChangeLogSelection selection;
-    selection.collections = {"visits"};
-    EXPECT_THAT(tables::read_log_sheet(clerk.node, selection, *wording)
-                    .sheet.write_csv(',', csv::Formulas::kept),
-                HasSubstr("00:30 GMT+2"));
+    EXPECT_THAT(export_change_log(), HasSubstr("00:30 GMT+2"));
 }
 
 TEST_F(RegisterInBerlin, groups_by_the_months_of_its_zone_unless_the_user_names_another_one) {

@@ -150,7 +150,8 @@ void TotalsQuery::choose_zone(std::optional<lang::UtcOffset> named,
                               const registers::Registers& contracts,
                               const std::string& collection) {
     zone = named.value_or(registers::choose_utc_offset(contracts, {collection}));
-    if (!named && time_zone.empty())
+    is_zone_of_contract = !named && time_zone.empty();
+    if (is_zone_of_contract)
         time_zone = registers::find_describing(contracts, collection)->time_zone;
 }
 

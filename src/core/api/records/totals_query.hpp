@@ -36,8 +36,9 @@ struct TotalsQuery {
     RecordQuery records = {};  // only its conditions and rights count
     std::optional<Grouping> group = {};
     std::vector<std::string> of = {};
-    lang::UtcOffset zone = {};   // in which a time belongs to a month or a year
-    std::string time_zone = {};  // a name such as Europe/Berlin, which replaces `zone`
+    lang::UtcOffset zone = {};         // in which a time belongs to a month or a year
+    std::string time_zone = {};        // a name such as Europe/Berlin, which replaces `zone`
+    bool is_zone_of_contract = false;  // an unknown name then has no effect
 
     /// Sets `zone`.  If the user names neither an offset nor `time_zone`, both are those of the
     /// contract.

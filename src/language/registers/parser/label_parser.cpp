@@ -16,6 +16,7 @@
 #include "registers/parser/parser.hpp"
 #include "registers/parser/parts.hpp"
 #include "registers/time_zone.hpp"
+#include "text/time_zones.hpp"
 
 namespace registers {
 
@@ -200,7 +201,7 @@ void add_time_zone(const Json& contract, Register& parsed) {
     if (labels.find(kZoneLanguage) != nullptr) {
         const auto& zones = loose::members_or_none(labels, kZoneLanguage);
         const auto* name = zones.empty() ? nullptr : zones.front().value.string();
-        if (name != nullptr && is_zone_name(*name)) parsed.time_zone = *name;
+        if (name != nullptr && text::has_form_of_zone_name(*name)) parsed.time_zone = *name;
         labels.erase(kZoneLanguage);
         if (labels.members()->empty()) return;
     }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/loose_json.hpp"
+#include "zones/zones.hpp"
 
 namespace published {
 
@@ -41,9 +42,10 @@ Questionnaire Questionnaire::make(const registers::Register& contract, const reg
     Questionnaire result{form.labels.choose(language, form.name),
                          form.introductions.choose(language, form.introduction), form.office,
                          form.declaration};
-    const auto zone_name =
-        contract.time_zone.empty() ? "UTC" + contract.utc_offset.write() : contract.time_zone;
-    const auto zone = text::find_time_zone(zone_name);
+    const auto zone_name = zones::is_known_name(contract.time_zone)
+                               ? contract.time_zone
+                               : "UTC" + contract.utc_offset.write();
+    const auto zone = zones::find(zone_name);
     for (const auto& name : form.columns) {
         const auto end = contract.follow_path(form.collection, name);
         const auto& table = contract.table(end.collection);

@@ -15,7 +15,7 @@
 #include "registers/types/instant.hpp"
 #include "tables/exports/titles.hpp"
 #include "tables/record_comparison.hpp"
-#include "text/time_zones.hpp"
+#include "zones/zones.hpp"
 
 namespace tables {
 
@@ -100,7 +100,7 @@ bool add_labels(ExportSheet& sheet, const client::Node& node, const std::string&
         description.key, [&](const auto& name) { return std::ranges::count(paths, name) > 0; });
     sheet.numbers.resize(paths.size());
     client::PartyNames parties{node};
-    const auto zone = text::find_time_zone(collection.time_zone());
+    const auto zone = zones::find(collection.time_zone());
     std::vector<LabelledColumn> columns;
     std::set<std::string> titled;  // a column that is repeated in a request gets its titles once
     for (std::size_t i = 0; i < paths.size(); ++i) {

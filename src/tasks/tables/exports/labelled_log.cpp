@@ -27,6 +27,7 @@
 #include "tables/exports/titles.hpp"
 #include "tables/record_comparison.hpp"
 #include "text/local_formats.hpp"
+#include "zones/zones.hpp"
 
 namespace tables {
 
@@ -110,8 +111,8 @@ class LabelledWording final : public LogWording {
         : words_{read_glossary(wording, "words")},
           labels_{read_glossary(wording, "labels")},
           formats_{read_glossary(wording, "formats")},
-          locale_{loose::text_or_empty(wording, "language") == "de" ? "de" : "en_GB"},
-          local_{locale_, loose::text_or_empty(wording, "time_zone")},
+          local_{loose::text_or_empty(wording, "language") == "de" ? "de" : "en_GB"},
+          own_zone_{zones::find(loose::text_or_empty(wording, "time_zone"))},
           parties_{node},
           reader_{node,
                   {.language = loose::text_or_empty(wording, "language"),
@@ -303,14 +304,14 @@ class LabelledWording final : public LogWording {
             return local_.write_date(*days);
         if (const auto seconds = contract::parse_instant(stored);
             seconds && type.is(registers::kInstantType))
-            return find_formats(time_zone).write_time(*seconds);
+            return local_.write_time(*seconds, choose_zone(time_zone));
         return stored;
     }
 
-    /// Without a zone, they have that of the user.
-    const text::LocalFormats& find_formats(const std::string& time_zone) {
-        if (time_zone.empty()) return local_;
-        return zoned_.try_emplace(time_zone, locale_, time_zone).first->second;
+    /// Without a known zone, it returns that of the user.
+    [[nodiscard]] text::TimeZone choose_zone(const std::string& time_zone) const {
+        const auto zone = zones::find(time_zone);
+        return zone ? zone : own_zone_;
     }
 
     /// An object becomes `address.street: Elm Row, address.town: Ostervik`.
@@ -344,9 +345,8 @@ class LabelledWording final : public LogWording {
     TextMap words_;
     TextMap labels_;
     TextMap formats_;
-    const char* locale_;
     text::LocalFormats local_;
-    std::map<std::string, text::LocalFormats> zoned_;
+    text::TimeZone own_zone_;
     client::PartyNames parties_;
     TitleReader reader_;
     TextMap changed_titles_;                          // by the id of a change

@@ -16,7 +16,7 @@
 #include "tables/exports/report.hpp"
 #include "tables/exports/request_checks.hpp"
 #include "tables/record_comparison.hpp"
-#include "text/time_zones.hpp"
+#include "zones/zones.hpp"
 
 namespace tables {
 
@@ -146,7 +146,7 @@ Report read_list_report(const client::Node& node, const Json& request, const Exp
     if (request.find("labels")) layout.language = loose::text_or_empty(request, "labels");
     // A browser can know a newer zone than the node, so it also sends its offset.
     if (const auto zone = loose::text_or_empty(request, "time_zone");
-        text::find_time_zone(zone) || !request.find("utc_offset"))
+        zones::find(zone) || !request.find("utc_offset"))
         layout.totals.time_zone = zone;
     std::optional<lang::UtcOffset> offset;
     if (request.find("utc_offset"))

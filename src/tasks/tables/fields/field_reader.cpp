@@ -14,6 +14,7 @@
 #include "text/damaged_text.hpp"
 #include "text/normal_form.hpp"
 #include "text/spellings.hpp"
+#include "zones/zones.hpp"
 
 namespace tables {
 
@@ -76,8 +77,8 @@ FieldReader::FieldReader(const client::ArgumentField& field, const Settings& set
       empties_misfits_{settings.empties_misfits} {
     // Without a format, the name or the description of a field can say that it is a date.
     if (kind_ == Kind::string && field.is_date()) kind_ = Kind::date;
-    if (!settings.is_zone_chosen && !field.about.time_zone.empty()) {
-        zone_ = text::find_time_zone(field.about.time_zone);
+    if (!settings.is_zone_chosen && zones::is_known_name(field.about.time_zone)) {
+        zone_ = zones::find(field.about.time_zone);
         proposed_zone_.clear();
     }
 
@@ -160,8 +161,7 @@ Question FieldReader::ask_for_time_zone() const {
     for (auto& choice : question.choices) {
         std::vector<Remark> ignored;
         const auto& cell = time_without_zone_;
-        if (const auto read =
-                read_time({cell, cell}, cell, text::find_time_zone(choice.value), ignored))
+        if (const auto read = read_time({cell, cell}, cell, zones::find(choice.value), ignored))
             choice.examples.push_back(cell + " = " + *read);
     }
     return question;

@@ -12,6 +12,7 @@
 #include <system_error>
 
 #include "text/spellings.hpp"
+#include "zones/zones.hpp"
 
 namespace tables {
 
@@ -163,6 +164,8 @@ std::expected<LocalTime, TimeFault> split_local_time(std::string_view cell) {
 }
 
 text::TimeZone find_machine_zone() {
+    // The C library does not know the copy of the zones in the archive.
+    if (const auto name = name_machine_zone(); zones::is_known_name(name)) return zones::find(name);
     return [](std::int64_t instant) -> std::int64_t {
         const auto time = static_cast<std::time_t>(instant);
         std::tm local{};

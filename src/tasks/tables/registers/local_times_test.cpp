@@ -5,8 +5,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <random>
-
 #include "tables/import_file.hpp"
 
 namespace tables {
@@ -128,18 +126,6 @@ TEST(TimeCells, of_a_workbook_get_the_zone_of_the_user_as_a_proposal) {
                           {.own_time_zone = "America/New_York"}};
     EXPECT_EQ(file.questions().at(0).proposal, "America/New_York");
     EXPECT_THAT(read_formatted(file), ElementsAre("2027-07-25T18:30:09Z"));
-}
-
-TEST(TimeZone, finds_each_instant_by_its_local_time) {
-    std::mt19937_64 random{51};
-    for (const char* name : {"Europe/Berlin", "Australia/Lord_Howe", "America/Santiago"}) {
-        const auto zone = text::find_time_zone(name);
-        for (int round = 0; round < 20'000; ++round) {
-            const auto instant = static_cast<std::int64_t>(random() % 2'000'000'000);
-            ASSERT_THAT(text::list_instants(zone, instant + zone(instant)),
-                        testing::Contains(instant));
-        }
-    }
 }
 
 TEST(PartyCells, have_an_id_or_a_name_that_only_one_has) {
