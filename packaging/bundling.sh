@@ -42,6 +42,22 @@ copy_notice() {
     install -D -m 644 "/usr/share/doc/$1/copyright" "$2/doc/$1/copyright"
 }
 
+# copy_time_zones SHARE: copies the files that src/platform/zones reads to a folder like /usr/share.
+copy_time_zones() {
+    local name
+    for name in tzdata.zi $(awk '$1 == "Z" && $2 ~ "/" {print $2}' /usr/share/zoneinfo/tzdata.zi); do
+        install -D -m 644 "/usr/share/zoneinfo/$name" "$1/zoneinfo/$name"
+    done
+}
+
+# name_package DEB: prints a name such as jotchain_0.8.0_debian-12_amd64.deb.  A package needs the libraries of the
+# system on which it was built.
+name_package() {
+    local system
+    system=$(dpkg-deb --fsys-tarfile "$1" | tar -xO ./usr/share/doc/jotchain/BUILT_WITH.txt | sed -n 's/^system //p') &&
+        echo "jotchain_$(dpkg-deb --field "$1" Version)_${system/ /_}.deb"
+}
+
 # find_licence SOURCE NOTICE: prints the main licence of a source package, or nothing if its notice does not name one.
 find_licence() {
     awk -v source="$1" 'NR == FNR {if ($1 == source) {print substr($0, length($1) + 2); exit}; next}

@@ -23,6 +23,7 @@ set(CPACK_STRIP_FILES ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
 set(CPACK_PACKAGE_CONTACT "The jotchain developers")
 set(CPACK_DEBIAN_PACKAGE_SECTION net)
+set(CPACK_DEBIAN_PACKAGE_DEPENDS tzdata)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ca-certificates, restic")
 # Caddy is only suggested, because its package starts a web server.  Python is for jotchain-migrate.
 set(CPACK_DEBIAN_PACKAGE_SUGGESTS "caddy, python3, python3-cryptography")

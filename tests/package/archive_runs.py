@@ -28,6 +28,12 @@ def test_authorities_where_rhel_keeps_them() -> None:
     check_authorities(bare, "/etc/pki/tls/certs/ca-bundle.crt")
 
 
+def test_time_zones_that_only_the_archive_has() -> None:
+    bare.write("/tmp/visits.csv", "Name,Begins\nAda,2025-07-01 09:30\n")
+    bare.jotchain("contract", "new", "--from", "visits.csv", "--yes", TZ="America/Coyhaique")  # a zone of 2025
+    assert '"America/Coyhaique"' in bare.path("/tmp/visits.jot").read_text()
+
+
 def test_caddy_and_restic() -> None:
     check_companions(bare)
 
@@ -54,7 +60,7 @@ def test_content() -> None:
     paragraphs = (bare.archive / "BUNDLED.txt").read_text().split("\n\n")
     entries = [dict(line.split(": ", 1) for line in text.splitlines())
                for text in paragraphs if text.startswith("Name:")]
-    assert {"libc6", "libsqlite3-0", "caddy", "restic", "golang-github-caddyserver-certmagic",
+    assert {"libc6", "libsqlite3-0", "tzdata", "caddy", "restic", "golang-github-caddyserver-certmagic",
             "golang-github-restic-chunker"} <= {entry["Name"] for entry in entries}
     caddy = {entry["Name"]: entry["Version"] for entry in entries if entry["Part of"] == "libexec/caddy"}
     (go,) = (version for name, version in caddy.items() if re.fullmatch(r"golang-1\.\d+", name))

@@ -28,6 +28,9 @@ for variables, words in [({"JOTCHAIN_CREATE": "x"}, "JOTCHAIN_PASSPHRASE"),
                          ({"JOTCHAIN_CREATE": "x", "JOTCHAIN_CLOSED": "yes please"} | PASSPHRASE, "true or false")]:
     assert words in empty.run("env", *map("=".join, variables.items()), *START, code=2)
 assert not list(empty.mounts["/data"].iterdir())
+assert '"America/Coyhaique"' in Container("zoned", {"TZ": "America/Coyhaique"}).run("sh", "-c", (  # a zone of 2025
+    "cd /data && printf 'Name,Begins\\nAda,2025-07-01 09:30\\n' >visits.csv && "
+    "jotchain contract new --from visits.csv --yes >/dev/null && cat visits.jot"))
 assert "Give the volume" in Container("foreign", {}, {"/data": create_volume("foreign", "/none")}).run(*START, code=2)
 
 # These are the variables for the services jotchain and jotchain-api.

@@ -3,6 +3,7 @@ version.  `cmake --install` with another prefix writes only below it, and the pr
 import gzip
 import json
 import pathlib
+import platform
 import re
 import subprocess
 
@@ -13,6 +14,13 @@ from releases.packages import ROOT, find_new_package, run
 
 DEB, USR = find_new_package(), FOLDER / "unpacked/usr"
 VERSION = run("dpkg-deb", "--field", DEB, "Version").strip()
+
+
+def check_name():
+    """It names the Debian whose libraries the package needs."""
+    system, architecture = platform.freedesktop_os_release()["VERSION_ID"], run("dpkg", "--print-architecture").strip()
+    assert (ROOT / f"build/jotchain_{VERSION}_debian-{system}_{architecture}.deb").read_bytes() == DEB.read_bytes()
+    assert "tzdata" in run("dpkg-deb", "--field", DEB, "Depends").strip().split(", ")
 
 
 def check_documents():
@@ -67,6 +75,7 @@ def check_prefix(prefix):
 run("dpkg-deb", "--extract", DEB, USR.parent)
 harness.JOTCHAIN = str(USR / "bin/jotchain")
 assert jotchain("--version").splitlines()[0] == VERSION == json.loads((ROOT / "package.json").read_text())["version"]
+check_name()
 check_documents()
 check_completions()
 check_service()

@@ -18,7 +18,7 @@ from releases.packages import ROOT, find_new_archive, find_new_package
 LIBRARIES = {"CLI/": "CLI11", "boost/": "Boost", "p11-kit/": "pkcs11.h", "toml++/": "toml++", "libtorrent/": "libtorrent",
              "prometheus/": "prometheus-cpp", "jemalloc/": "jemalloc", "sqlite3.h": "SQLite", "openssl/": "OpenSSL",
              "libpq-fe.h": "libpq", "curl/": "libcurl", "unicode/": "ICU", "zip.h": "libzip", "expat.h": "Expat",
-             "zlib.h": "zlib", "nlohmann/": "nlohmann"}
+             "zlib.h": "zlib", "nlohmann/": "nlohmann", "cctz/": "CCTZ"}
 
 
 def run(*command, code=0, **options):
@@ -87,7 +87,7 @@ def check_release(folder):
     assert "already exists" in release("maintainer@example.org", good, code=2)
 
     deb, = good.glob("*.deb")
-    assert deb.read_bytes() == package.read_bytes()
+    assert deb.read_bytes() == package.read_bytes() and re.fullmatch(r"jotchain_[\d.]+_debian-\d+_\w+", deb.stem)
     output = verify(good)
     assert 'Good signature from "Maintainer' in output and f"{deb.name}: OK" in output, output
     assert f"{archive.name}: OK" in output and "Name: libc6" in (good / "BUNDLED.txt").read_text(), output
