@@ -3,7 +3,7 @@
 // LIST has the entries of print_entry in bundling.sh, and the FILEs are jotchain's own programs.
 // Paths start in the working directory.  The same input and SOURCE_DATE_EPOCH give the same bytes.
 import {createHash} from "node:crypto";
-import {readFileSync} from "node:fs";
+import {readdirSync, readFileSync, statSync} from "node:fs";
 import {text} from "node:stream/consumers";
 
 /** @typedef {Record<string, string>} Entry */
@@ -44,6 +44,25 @@ function describeFile(path) {
   return {type: "file", name: path, hashes: [{alg: "SHA-256", content: sha256(readFileSync(path))}]};
 }
 
+/** @param {string} path of a file, or of a folder if it ends with a slash */
+function listFiles(path) {
+  if (!path.endsWith("/")) return [path];
+  return readdirSync(path, {recursive: true, encoding: "utf8"}).map((name) => path + name)
+    .filter((name) => statSync(name).isFile()).sort();
+}
+
+/**
+ * Trivy and Grype do not take the source package from the purl, and each has its own properties.
+ * @param {string} source
+ */
+function nameSourcePackage(source) {
+  return [
+    {name: "aquasecurity:trivy:SrcName", value: source},
+    {name: "syft:package:metadataType", value: "dpkg-db-entry"},
+    {name: "syft:metadata:source", value: source},
+  ];
+}
+
 /** Caddy and restic are the whole file of which they are a part. @param {Entry} entry */
 const isProgram = (entry) => entry.Files === entry["Part of"];
 
@@ -59,9 +78,8 @@ function describeComponent(entry) {
     licenses: describeLicences(entry.Licence),
     externalReferences: entry.Sources ? [{type: "source-distribution", url: entry.Sources}] : undefined,
     pedigree: entry.Changes ? {notes: entry.Changes} : undefined,
-    // Trivy does not take the source package from the purl.
-    properties: source ? [{name: "aquasecurity:trivy:SrcName", value: decodeURIComponent(source)}] : undefined,
-    components: entry.Files?.split(" ").map(describeFile),
+    properties: source ? nameSourcePackage(decodeURIComponent(source)) : undefined,
+    components: entry.Files?.split(" ").flatMap(listFiles).map(describeFile),
   };
 }
 

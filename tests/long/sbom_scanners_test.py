@@ -1,5 +1,5 @@
-"""Trivy and OSV-Scanner find bundled libraries in the SBOM of the archive.  They run offline, with advisories of our
-own.  conda-forge has both programs, and a case is skipped unless its program is in the PATH."""
+"""Trivy, OSV-Scanner and Grype find bundled libraries in the SBOM of the archive.  They run offline, with advisories of
+our own.  conda-forge has these programs, and a case is skipped unless its program is in the PATH."""
 import json
 import os
 import platform
@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from advisories import write_for_osv_scanner, write_for_trivy
+from advisories import write_for_grype, write_for_osv_scanner, write_for_trivy
 from releases.packages import find_new_archive, run
 
 SYSTEM = platform.freedesktop_os_release()["VERSION_ID"]
@@ -41,3 +41,14 @@ def test_osv_scanner(sbom: Path, tmp_path: Path) -> None:
                             env=os.environ | {"OSV_SCANNER_LOCAL_DB_CACHE_DIRECTORY": str(tmp_path / "cache")}))
     assert {fault["id"] for result in report["results"] for package in result["packages"]
             for fault in package["vulnerabilities"]} == EXPECTED
+
+
+@pytest.mark.skipif(not shutil.which("grype"), reason="Grype is not installed")
+def test_grype(sbom: Path, tmp_path: Path) -> None:
+    write_for_grype(tmp_path / "cache", SYSTEM, FIXED)
+    offline = dict.fromkeys(("GRYPE_CHECK_FOR_APP_UPDATE", "GRYPE_DB_AUTO_UPDATE", "GRYPE_DB_VALIDATE_AGE",
+                             "GRYPE_DB_VALIDATE_BY_HASH_ON_START"), "false")
+    report = json.loads(run("grype", f"sbom:{sbom}", "--output", "json",
+                            env=os.environ | offline | {"GRYPE_DB_CACHE_DIR": str(tmp_path / "cache")}))
+    assert {match["vulnerability"]["id"] for match in report["matches"]} == EXPECTED
+    assert any(match["artifact"]["name"].startswith("libssl3") for match in report["matches"])

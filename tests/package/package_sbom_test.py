@@ -74,7 +74,7 @@ def test_each_binary_file_has_one_component_with_its_hash(unpacked: Path) -> Non
     listed = [(file["name"], file["hashes"][0]["content"])
               for component in list_components(read_sbom(unpacked)) for file in component.get("components", [])]
     found = [(str(path.relative_to(unpacked)), hashlib.sha256(path.read_bytes()).hexdigest())
-             for path in unpacked.rglob("*") if is_binary(path)]
+             for path in unpacked.rglob("*") if is_binary(path) or path.name == "tzdata.zi"]
     assert found and sorted(listed) == sorted(found)
 
 
@@ -102,7 +102,9 @@ def test_debians_parts_name_their_system_and_their_source_package(unpacked: Path
     system, library = find_component(sbom, "debian"), find_component(sbom, "libssl-dev")
     assert (system["type"], system["version"]) == ("operating-system", platform.freedesktop_os_release()["VERSION_ID"])
     assert library["purl"].startswith("pkg:deb/debian/openssl@")
-    assert library["properties"] == [{"name": "aquasecurity:trivy:SrcName", "value": "openssl"}]
+    assert {one["name"]: one["value"] for one in library["properties"]} == {
+        "aquasecurity:trivy:SrcName": "openssl", "syft:package:metadataType": "dpkg-db-entry",
+        "syft:metadata:source": "openssl"}
 
 
 def test_libtorrent_is_the_pinned_one_and_not_that_of_the_system(unpacked: Path) -> None:

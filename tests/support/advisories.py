@@ -1,11 +1,23 @@
-"""Writes databases of advisories for Trivy and OSV-Scanner, so that they scan without a network."""
+"""Writes databases of advisories for Trivy, OSV-Scanner and Grype, so that they scan without a network."""
+import contextlib
 import json
+import sqlite3
 import struct
 import zipfile
 from pathlib import Path
 
 PAGE_BYTES = 65_536
 LEAF, META, FREE_LIST = 2, 4, 16  # the kinds of pages
+# The tables of Grype's database of model 6, with the columns that its queries name
+GRYPE_TABLES = {
+    "db_metadata": "build_timestamp datetime, model, revision, addition", "blobs": "id, value", "providers": "id",
+    "vulnerability_handles": "id, name, status, provider_id, blob_id", "packages": "id, ecosystem, name",
+    "operating_systems": "id, name, release_id, major_version, minor_version, label_version, codename, channel",
+    "affected_package_handles": "id, vulnerability_id, operating_system_id, package_id, blob_id",
+    "unaffected_package_handles": "id, vulnerability_id, operating_system_id, package_id, blob_id",
+    "operating_system_specifier_overrides": "alias", "package_specifier_overrides": "ecosystem",
+    "package_cpes": "package_id, cpe_id", "cpes": "id", "known_exploited_vulnerability_handles": "id, cve",
+    "epss_metadata": "date", "epss_handles": "id, cve", "cwe_handles": "id, cve"}
 Bucket = dict[str, "Bucket | str"]
 
 
@@ -52,3 +64,23 @@ def write_for_osv_scanner(cache: Path, system: str, fixed_versions: dict[str, st
                         "ranges": [{"type": "ECOSYSTEM", "events": [{"introduced": "0"}, {"fixed": fixed}]}]}
             database.writestr(f"OWN-{name}.json", json.dumps(
                 {"id": f"OWN-{name}", "modified": "2025-01-01T00:00:00Z", "affected": [affected]}))
+
+
+def write_for_grype(cache: Path, system: str, fixed_versions: dict[str, str]) -> None:
+    """Takes the arguments of write_for_trivy."""
+    rows: list[tuple[object, ...]] = [("db_metadata", "2025-01-01 00:00:00+00:00", 6, 1, 4), ("providers", "debian"),
+                                      ("operating_systems", 1, "debian", "debian", system, "", "", "", "")]
+    for number, (name, fixed) in enumerate(fixed_versions.items(), 1):
+        ranges = [{"version": {"type": "dpkg", "constraint": f"< {fixed}"}}]
+        rows += [("blobs", 2 * number, json.dumps({"id": f"OWN-{name}"})),
+                 ("blobs", 2 * number + 1, json.dumps({"ranges": ranges})),
+                 ("vulnerability_handles", number, f"OWN-{name}", "active", "debian", 2 * number),
+                 ("packages", number, "deb", name),
+                 ("affected_package_handles", number, number, 1, number, 2 * number + 1)]
+    (cache / "6").mkdir(parents=True)
+    (cache / "6/import.json").write_text(json.dumps({"digest": "xxh64:0", "client_version": "v6.1.4"}))
+    with contextlib.closing(sqlite3.connect(cache / "6/vulnerability.db")) as database, database:
+        for table, columns in GRYPE_TABLES.items():
+            database.execute(f"CREATE TABLE {table} ({columns})")
+        for table, *values in rows:
+            database.execute(f"INSERT INTO {table} VALUES ({','.join('?' * len(values))})", values)
