@@ -1,6 +1,6 @@
 """npm and pip install the libraries from a packed file and from a git URL.  The installed ones run the examples of
-their READMEs, and have types.  The packed files are made of the folders that the archive has.  Only the long tests use
-a wheel."""
+their READMEs, and have types and their licence.  The packed files are made of the folders that the archive has.  Only
+the long tests use a wheel."""
 import json
 import os
 import pathlib
@@ -12,7 +12,9 @@ from libraries import check_readme, run
 
 repository = FOLDER / "repository"
 shutil.copytree(CLIENTS, repository / "clients", ignore=shutil.ignore_patterns("__pycache__", "node_modules"))
-shutil.copy(TESTS.parent / "package.json", repository)
+for name in "package.json", "LICENSE":
+    shutil.copy(TESTS.parent / name, repository)
+LICENCE = (repository / "LICENSE").read_bytes()
 for command in ["init"], ["add", "."], ["commit", "-m", "."]:
     run("git", "-C", repository, "-c", "user.name=test", "-c", "user.email=test@example.org", *command)
 IS_LONG = "JOT_LONG_TESTS" in os.environ
@@ -45,6 +47,7 @@ packed = FOLDER / run("npm", "pack", "--silent", SHIPPED / "js").strip()
 for name, source in ("packed", packed), ("cloned", URL):
     (FOLDER / name).mkdir()
     run("npm", "install", "--offline", "--prefix", name, source)
+    assert (FOLDER / name / "node_modules/jotchain/LICENSE").read_bytes() == LICENCE
     run_example("js", "node", f"{name}/example.mjs")
     shutil.copy(CLIENTS / "js/test/usage.ts", FOLDER / name / "usage.mts")
     run(npm.TREE / "node_modules/.bin/tsc", "--noEmit", "--strict", "--skipDefaultLibCheck", "--target", "es2022",
@@ -59,6 +62,7 @@ for name, source in *([("wheel", None)] if IS_LONG else []), ("git", URL + "#sub
     if not source:
         run(python, PIP, "wheel", *OFFLINE, "--no-deps", SHIPPED / "python")
     run(python, PIP, "install", *OFFLINE, source or next(FOLDER.glob("jotchain-*.whl")))
+    assert [path.read_bytes() for path in (FOLDER / name).glob("**/jotchain-*.dist-info/**/LICENSE")] == [LICENCE]
     run_example("python", python, "example.py")
     # mypy also fails if a line that is marked as wrong has no error.
     (FOLDER / "wrong.py").write_text("""import jotchain

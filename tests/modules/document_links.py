@@ -11,7 +11,7 @@ import tempfile
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / "tests/support"), str(ROOT / "scripts")]
 from lint_tool.files import GENERATED, find_files  # noqa: E402
-from markdown_links import find_broken_links, read_without_code_blocks  # noqa: E402
+from markdown_links import find_broken_links, find_missing_headings, read_without_code_blocks  # noqa: E402
 
 SOURCE_SUFFIX = re.compile(r"[.](c|[ch]pp|def|cmake|py|sh|[cm]?js|tsx?|css|pml|md)$")
 PLACEHOLDER = re.compile(r"[A-Z]{2}(?![A-Z_]*[.]md$|akeLists)")
@@ -69,6 +69,12 @@ with tempfile.TemporaryDirectory() as name:
     for path in filter(pathlib.Path.is_file, (ROOT / "packaging").rglob("*")):
         broken += [f"{path}: {document}" for document in re.findall(r"\b[A-Z_]+\.md\b", path.read_text())
                    if not (packaged / document).exists()]
+
+# npm and pip install a library alone, so its README names the manual without links.
+for library in ROOT / "clients/js", ROOT / "clients/python":
+    with tempfile.TemporaryDirectory() as name:
+        alone = pathlib.Path(shutil.copytree(library, f"{name}/library", ignore=shutil.ignore_patterns("node_modules")))
+        broken += find_broken_links([alone / "README.md"]) + find_missing_headings([alone / "README.md"], ROOT / "docs")
 assert not broken, "\n".join(["These links are broken:", *broken])
 
 checkout = find_files() + [str(path.relative_to(ROOT)) for path in ROOT.glob(f".{GENERATED}/*")]

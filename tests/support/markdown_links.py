@@ -14,6 +14,13 @@ def list_anchors(path):
     return {f"{words}-{number}" if number else words for words, count in uses.items() for number in range(count)}
 
 
+def find_missing_headings(documents, manual):
+    """Returns a line for each name such as `API.md#polling` whose page in this folder lacks that heading."""
+    return [f"{document}: {page}#{anchor}" for document in documents
+            for page, anchor in re.findall(r"`([A-Z_]+[.]md)#([^`]+)`", read_without_code_blocks(document))
+            if not (manual / page).exists() or anchor not in list_anchors(manual / page)]
+
+
 def find_broken_links(documents):
     """Returns a line for each link or picture whose file or heading does not exist."""
     broken = []
