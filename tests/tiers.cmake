@@ -9,9 +9,10 @@ set(first_tier three_peers import_export backup_files page_shows client_python_v
 # These run in the second tier again, because they show that the compiler of the release gives the same results.
 set(both_tiers vectors compiler_keeps_stores)
 
-# CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, or of a standard in
-# docs/AUDITING.md, cannot be here.  The first two shares have fewer tests, because their fuzz tests take longer to
-# build.  The time that scripts/test shows for a test with Chromium can lack the processes of its pages.
+# CI runs one share for each commit.  These tests are slow, and rarely break.  A test of a threat, of an earlier
+# release, or of a standard in docs/AUDITING.md cannot be here.  The first two shares have fewer tests, because their
+# fuzz tests take longer to build.  The time that scripts/test shows for a test with Chromium can lack the processes of
+# its pages.
 set(share_1
     # Simulations, and the second client
     simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios sim_scenarios_version_1
@@ -25,7 +26,7 @@ set(share_1
     correct_register daily_work documents faculty_years large_register table_certificate trial_training)
 set(share_2
     # Packages and servers
-    package_built package_content package_released archive_runs compose_runs image_runs server_office setup_server
+    package_content package_released compose_runs image_runs server_office setup_server
     package_sbom package_reproduced plain_tools
     # Forms
     applications inbox outside_form)
@@ -37,10 +38,6 @@ set(share_3
     organisation_asks_again own_organisation page_verify private_columns rights_page sharing three_organisations
     linked_certificates linked_search page_key_sizes second_year who_has_read writing_rights)
 set(share_4
-    # Earlier releases
-    format0_migrated format0_refused format0_unusual old_names released_held_keys released_libraries
-    released_inbox released_interrupted released_states released_restic released_sign_on released_switch released_trails
-    released_parts
     # Libraries, keys and proofs
     client_js_types clients_files clients_organisations clients_sign_offs final_receipt keys_jwks libraries_install
     library_types notarise_files outsiders_varied proof_eras proof_offline verify_file wallet_formats
@@ -66,6 +63,9 @@ endforeach()
 get_directory_property(tests TESTS)
 foreach(test ${tests})
     get_test_property(${test} LABELS labels)
+    if(labels MATCHES "released" AND labels MATCHES "share_")
+        message(FATAL_ERROR "${test} tests an earlier release, so it must run for each commit.")
+    endif()
     if(test IN_LIST both_tiers OR NOT labels MATCHES "unit|first|share_|long")
         set_property(TEST ${test} APPEND PROPERTY LABELS second)
     endif()

@@ -43,6 +43,13 @@ def find_changed_files(commit: str) -> list[str]:
                    *_list_files("ls-files", "-z", "--others", "--exclude-standard")})
 
 
+def find_unreleased_files() -> list[str] | None:
+    """Returns the files that differ from the last release, or None if Git does not know the releases."""
+    releases = [path.parent.name for path in Path("tests/released").glob("*/interface.txt")]
+    newest = subprocess.run(["git", "rev-list", "--max-count=1", *releases, "--"], capture_output=True, text=True)
+    return None if newest.returncode else find_changed_files(newest.stdout.strip())
+
+
 def list_recent_changes() -> list[list[str]]:
     """Returns the files of each recent commit, the newest first.  Those that are not committed count with the last."""
     if not Path(".git").exists():

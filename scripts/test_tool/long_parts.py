@@ -65,6 +65,10 @@ def fuzz_and_analyze(run: Run, factor: int) -> None:
     run.check("analyzer", "scripts/lint", "--only=analyzer")
 
 
+def run_clang_tidy(run: Run, _: int) -> None:
+    run.check("clang-tidy", "scripts/lint", "--only=clang-tidy")
+
+
 def reproduce_release(run: Run, _: int) -> None:
     run.check("two builds", "scripts/reproduce")
 
@@ -86,6 +90,7 @@ PARTS: dict[str, Part] = {
     "reproduce": reproduce_release,
     "old-packages": build_releases,
     "systems": test_systems,
+    "clang-tidy": run_clang_tidy,
     "fuzzing": fuzz_and_analyze,
     "alone-1": compile_alone("src/foundation/", "src/protocol/", "src/language/", "src/core/"),
     "alone-2": compile_alone("src/platform/", "src/services/", "src/tasks/"),

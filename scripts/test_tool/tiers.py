@@ -6,7 +6,7 @@ import subprocess
 import textwrap
 from pathlib import Path
 
-from .changes import find_edited_tests, list_recent_changes
+from .changes import find_edited_tests, find_unreleased_files, list_recent_changes
 from .ctest import FIRST_TIER, list_tests
 from .run import Run
 
@@ -28,6 +28,14 @@ def find_share() -> int:
 def list_fuzz_tests(share: int) -> list[str]:
     present = {path.name.removesuffix("_fuzz.cpp") for path in Path("tests/fuzz").glob("*_fuzz.cpp")}
     return sorted([*FUZZ_SHARES, present.difference(*FUZZ_SHARES)][share - 1])
+
+
+def choose_files_for_clang_tidy() -> list[str]:
+    """Returns the C++ files that differ from the last release, or the whole checkout if its rules differ."""
+    changed = find_unreleased_files()
+    if changed is None or ".clang-tidy" in changed:
+        return ["."]
+    return [path for path in changed if path.endswith((".c", ".cpp", ".hpp")) and Path(path).exists()]
 
 
 def select(build: Path, *labels: str) -> list[str]:
@@ -76,7 +84,9 @@ def run_second_tier(run: Run, share: int, has_fixed_tests: bool = True) -> None:
     def work_beside_the_tests() -> bool:
         if has_fixed_tests:
             run.check("fast linters", "scripts/lint", "--fast")
-            run.check("linters for C++", *NICE, "scripts/lint", "--only=includes", "--only=clang-tidy")
+            run.check("includes", *NICE, "scripts/lint", "--only=includes")
+            if paths := choose_files_for_clang_tidy():
+                run.check("clang-tidy", *NICE, "scripts/lint", "--only=clang-tidy", *paths)
         return run.check("build for fuzzing", *NICE, "scripts/fuzz", "--build", *fuzzed)
 
     with concurrent.futures.ThreadPoolExecutor() as threads:
