@@ -73,11 +73,9 @@ text::TimeZone Database::find(std::string_view name) const {
     if (!text::has_form_of_zone_name(name)) return text::find_icu_zone(name);
     if (auto zone = load_listed(name)) return zone;
     // ICU has names that the tz database has given up, such as US/Pacific-New and SystemV/EST5.
-    auto of_icu = text::find_icu_zone(name);
-    if (!of_icu) return {};
     for (const auto& alias : text::list_icu_aliases(name))
         if (auto zone = load_listed(alias)) return zone;
-    return of_icu;
+    return text::find_icu_zone(name);
 }
 
 text::TimeZone Database::load_listed(std::string_view name) const {

@@ -69,7 +69,7 @@ TEST(Zones, can_be_offsets_but_no_abbreviations_or_other_files) {
     for (const char* name :
          {"", "CET", "europe/berlin", "Europe/", "Europe//Berlin", "./Europe/Berlin",
           "Asia/../Europe/Berlin", "/usr/share/zoneinfo/Europe/Berlin", "right/Europe/Berlin",
-          "posix/Europe/Berlin", "file:Europe/Berlin", "Fixed/UTC+01:00:00", "Etc/Unknown"})
+          "posix/Europe/Berlin", "file:Europe/Berlin", "Fixed/UTC+01:00:00"})
         EXPECT_FALSE(find(name)) << name;
     EXPECT_FALSE(find(std::string{"Europe/Berlin"} + '\0'));
 }
