@@ -1,11 +1,11 @@
 jot_module(os USES base LINKS OpenSSL::Crypto Threads::Threads)
-jot_module(zones USES text os LINKS ${CCTZ})
 jot_module(store USES base disk engine api os)
 jot_module(swarm USES base wire os LINKS jot_libtorrent OpenSSL::SSL Threads::Threads
     TESTS_LINK jot_libtorrent)
 jot_module(miner HOT USES base LINKS Threads::Threads)
 jot_module(wallet USES base jose text os TESTS_USE ledger LINKS OpenSSL::Crypto)
 jot_module(log USES base os)
+jot_module(zones USES text os log LINKS ${CCTZ})
 jot_module(http USES base jose api store log os LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.

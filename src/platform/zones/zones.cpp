@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "log/notes.hpp"
 #include "os/own_program.hpp"
 #include "os/whole_file.hpp"
 
@@ -48,15 +49,18 @@ std::map<std::string, std::string, std::less<>> list_files(const std::string& li
     return files;
 }
 
-std::vector<std::filesystem::path> list_folders() {
-    if (const char* chosen = std::getenv("TZDIR"); chosen != nullptr && *chosen != '\0')
-        return {chosen};
+}  // namespace
+
+std::vector<std::filesystem::path> list_folders(const char* chosen) {
+    if (chosen != nullptr && *chosen != '\0') {
+        if (!read_version(read_list(chosen)).empty()) return {chosen};
+        logging::write_note("warning: The folder in TZDIR has no file tzdata.zi, so jotchain takes "
+                            "the time zones from the usual place.");
+    }
     std::vector<std::filesystem::path> folders{"/usr/share/zoneinfo"};
     if (const auto archive = os::archive_folder()) folders.push_back(*archive / "share/zoneinfo");
     return folders;
 }
-
-}  // namespace
 
 Database::Database(std::span<const std::filesystem::path> folders) {
     for (const auto& folder : folders) {
@@ -67,6 +71,9 @@ Database::Database(std::span<const std::filesystem::path> folders) {
         version_ = std::move(version);
         files_ = list_files(list);
     }
+    if (files_.empty())
+        logging::write_note("warning: This machine has no rules of time zones, so jotchain uses "
+                            "older ones, and a time can be an hour wrong. Install tzdata.");
 }
 
 text::TimeZone Database::find(std::string_view name) const {
@@ -89,7 +96,7 @@ text::TimeZone Database::load_listed(std::string_view name) const {
 
 text::TimeZone find(std::string_view name) {
     if (name.empty()) return {};  // a register without a zone needs no list
-    static const Database database{list_folders()};
+    static const Database database{list_folders(std::getenv("TZDIR"))};
     return database.find(name);
 }
 

@@ -8,6 +8,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "text/time_zones.hpp"
 
@@ -16,7 +17,7 @@ namespace zones {
 /// A folder like /usr/share/zoneinfo, whose file tzdata.zi lists the names.
 class Database {
   public:
-    /// Takes the folder that has the newest version.  Without one, it has only ICU's rules.
+    /// Takes the folder that has the newest version.  Without one, it warns, and has ICU's rules.
     explicit Database(std::span<const std::filesystem::path> folders);
 
     /// Takes `Europe/Berlin`, `UTC`, `+01:00` or `UTC+01:00`.  The result is empty for other names.
@@ -31,8 +32,11 @@ class Database {
     std::map<std::string, std::string, std::less<>> files_;  // by the name of a zone or a link
 };
 
-/// Calls Database::find for $TZDIR.  Without that variable, it takes the system's folder or the
-/// copy in the portable archive.
+/// Returns the chosen folder if it has a list.  Otherwise returns the system's folder and the copy
+/// in the portable archive.  `chosen` may be null.
+std::vector<std::filesystem::path> list_folders(const char* chosen);
+
+/// Calls Database::find for the folders of $TZDIR.
 text::TimeZone find(std::string_view name);
 
 /// Whether it is `UTC`, or a name such as `Europe/Berlin` that this machine knows.

@@ -99,6 +99,13 @@ TEST_F(ZoneFolders, give_way_to_the_one_with_the_newest_version) {
     EXPECT_EQ(database.find("Own/City")(kJuly2025), 4 * kHourSeconds);
 }
 
+TEST_F(ZoneFolders, can_be_chosen_only_if_they_have_a_list) {
+    const auto own = make("2001a", "Asia/Tokyo");
+    EXPECT_TRUE(Database{list_folders(own.c_str())}.find("Own/City"));
+    const Database usual{list_folders(root.c_str())};
+    EXPECT_EQ(usual.find("America/Mexico_City")(kJuly2025), -6 * kHourSeconds);
+}
+
 TEST_F(ZoneFolders, are_replaced_by_the_rules_of_icu_if_none_exists) {
     const Database database{std::array{root / "missing"}};
     EXPECT_EQ(database.find("Europe/Berlin")(kJuly2025), 2 * kHourSeconds);

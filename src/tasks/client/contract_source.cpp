@@ -55,9 +55,11 @@ std::string find_mismatch_in(int generation, lang::OperandOrder order, const Jso
 void warn_of_unknown_zone(const Source& source) {
     for (const auto& label : source.contract.file.labels)
         if (label.language == registers::kZoneLanguage && !zones::is_known_name(label.text))
-            logging::write_note(fmt::format("warning: {} names the unknown time zone {}, which has "
-                                            "no effect. Write a name such as Europe/Berlin.",
-                                            source.file, base::quote_json(label.text)));
+            logging::write_note(
+                fmt::format("warning: {} names the unknown time zone {}. The "
+                            "register would then have no zone, and each command "
+                            "would use that of its machine. Write a name such as Europe/Berlin.",
+                            source.file, base::quote_json(label.text)));
 }
 
 Source compile_user_file(const std::string& file, int generation, bool may_be_old) {

@@ -85,7 +85,8 @@ void choose_time_zone(const ImportChoices& choices, FieldReader::Settings& setti
     if (!is_chosen && settings.zone) settings.proposed_zone = choices.own_time_zone;
     if (is_chosen && !settings.zone)
         throw ImportError{{"bad_choice",
-                           "--time-zone must be a name such as Europe/Berlin, UTC, or an offset "
+                           "--time-zone names an unknown zone. It must be a name such as "
+                           "Europe/Berlin, UTC, or an offset "
                            "such as +01:00.",
                            Json::object({{"option", "time-zone"}, {"value", choices.time_zone}})}};
 }

@@ -12,6 +12,7 @@
 #include "base/json.hpp"
 #include "client/changes/compared_contract.hpp"
 #include "client/client.hpp"
+#include "client/errors.hpp"
 #include "client/files/file_arguments.hpp"
 #include "client/sign_in.hpp"
 #include "design/source_edits.hpp"
@@ -174,8 +175,11 @@ TEST_F(RegisterInBerlin, reads_the_argument_of_a_command_only_if_it_is_one_time)
             clerk.node, "create_visit", {"id=A", "begins=" + typed}, false, update, files));
     };
     EXPECT_THAT(read("2027-07-01 09:30"), HasSubstr("2027-07-01T07:30:00Z"));
-    EXPECT_ANY_THROW(read("2027-10-31 02:30"));
-    EXPECT_ANY_THROW(read("2027-03-28 02:30"));
+    EXPECT_THAT([&] { read("2027-10-31 02:30"); },
+                testing::ThrowsMessage<client::RefusedError>(HasSubstr("occurs twice")));
+    EXPECT_THAT(read("2027-10-31T02:30+01:00"), HasSubstr("2027-10-31T01:30:00Z"));
+    EXPECT_THAT([&] { read("2027-03-28 02:30"); },
+                testing::ThrowsMessage<client::RefusedError>(HasSubstr("put forward")));
 }
 
 TEST_F(RegisterInBerlin, shows_local_times_to_people_and_utc_to_programs) {

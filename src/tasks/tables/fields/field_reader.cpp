@@ -5,6 +5,7 @@
 
 #include "base/loose_json.hpp"
 #include "client/clock.hpp"
+#include "client/errors.hpp"
 #include "registers/read_value.hpp"
 #include "registers/types/value_type.hpp"
 #include "tables/fields/currencies.hpp"
@@ -432,6 +433,11 @@ std::string read_local_spelling(const client::ArgumentField& field, const std::s
     if (reader.finish_survey()) return text;
     std::vector<Remark> warnings;
     const auto read = reader.read(cell, warnings);
+    if (!read && read.error().code == "skipped_time")
+        throw client::RefusedError{read.error().message};
+    if (std::ranges::count(warnings, "repeated_time", &Remark::code) > 0)
+        throw client::RefusedError{field.path + " occurs twice, because the clocks were put back. "
+                                                "Add its offset, as in 2027-10-31T02:30+02:00."};
     // The caller knows that the field is one time, and earlier releases took such an offset.
     // It also decides about an early year.
     std::erase_if(warnings, [](const Remark& one) {

@@ -107,7 +107,7 @@ std::string write_today(const client::Clock& clock);
 
 /// Converts a `date`, a `decimal` or a `time` that is given alone, such as 29.02.2004 or 1,5.  A
 /// time without a zone is in that of this machine.  Returns the text itself for other fields, and
-/// if there is any doubt.
+/// if there is any doubt.  Throws RefusedError for a time that the clocks skip or repeat.
 std::string read_local_spelling(const client::ArgumentField& field, const std::string& text,
                                 const client::Clock& clock = client::machine_clock());
 
