@@ -29,6 +29,7 @@
 #include "client/home_owner.hpp"
 #include "client/user_files.hpp"
 #include "client/wallets/key_files.hpp"
+#include "client/wallets/wallet_files.hpp"
 #include "hosting/account.hpp"
 #include "hosting/pending_setup.hpp"
 #include "hosting/plan.hpp"
@@ -274,7 +275,9 @@ class ServerSetup {
                                     ? choose_passphrase(read_passphrase(file), wallet_file_)
                                     : generate_passphrase_file(file);
         const ActingAsOwner owner{home_};
-        wallet::create_key_file(owner.home() + "/wallet.jwe", passphrase->bytes, bits);
+        const auto signer =
+            wallet::create_key_file(owner.home() + "/wallet.jwe", passphrase->bytes, bits);
+        save_unused_key(owner.home(), signer->key().id());
     }
 
     void leave_for_service(const char* name, const std::string& text) const {

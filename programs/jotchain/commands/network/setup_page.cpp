@@ -35,14 +35,16 @@ using base::Json;
 namespace {
 
 /// The wallet exists if the command was interrupted before, or if the operator has prepared it.
-UnlockedKey open_or_create_node_wallet(const SetupOptions& options) {
+UnlockedKey open_or_create_node_wallet(const SetupOptions& options, const store::DataDir& dir) {
     const auto& common = options.node.common;
     const auto path = wallet_path(common);
     if (std::filesystem::exists(path)) return unlock_key(common, path);
     if (!common.json)
         print("The node gets a wallet of its own, which it needs at each start. You make your "
               "personal wallet in the browser afterwards.");
-    return create_file_wallet(common, options.sheet, "", choose_node_key_bits(options));
+    auto key = create_file_wallet(common, options.sheet, "", choose_node_key_bits(options));
+    if (common.wallet.empty()) save_unused_key(dir, key.signer->key().id());
+    return key;
 }
 
 /// Returns the origin of the API for other machines, or an empty string if they cannot use it.
@@ -96,7 +98,7 @@ class SetupSession {
         : options_{options},
           home_{options.node.common.home},
           dir_{home_},
-          key_{open_or_create_node_wallet(options)},
+          key_{open_or_create_node_wallet(options, dir_)},
           server_{server} {
         options.node.passphrase = key_.passphrase;
     }

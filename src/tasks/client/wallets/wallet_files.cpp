@@ -63,7 +63,11 @@ std::vector<std::filesystem::path> list_wallets_with_agent(const WalletLocation&
 
 void save_unused_key(const std::string& home, const base::KeyId& key) {
     if (store::find_lock_owner(home)) return;  // a node without a wallet runs here
-    store::VoteStore{store::DataDir{home}, {}, key}.write({});
+    save_unused_key(store::DataDir{home}, key);
+}
+
+void save_unused_key(const store::DataDir& dir, const base::KeyId& key) {
+    store::VoteStore{dir, {}, key}.write({});
 }
 
 bool is_unused_key(const std::string& home, const base::KeyId& key) {

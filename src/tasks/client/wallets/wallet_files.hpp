@@ -9,6 +9,7 @@
 #include "client/clock.hpp"
 #include "client/wallets/wallet_location.hpp"
 #include "jose/jws.hpp"
+#include "store/data_dir.hpp"
 
 namespace client {
 
@@ -43,6 +44,8 @@ std::vector<std::filesystem::path> list_wallets_with_agent(const WalletLocation&
 /// A witness whose last vote is not known waits for a final block before it votes.  If all first
 /// witnesses of a network did that, no block would ever become final.
 void save_unused_key(const std::string& home, const base::KeyId& key);
+/// Does the same for a caller that has locked the data directory.
+void save_unused_key(const store::DataDir& dir, const base::KeyId& key);
 /// Returns true after `save_unused_key`, until the key has voted.
 bool is_unused_key(const std::string& home, const base::KeyId& key);
 
