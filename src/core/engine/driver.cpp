@@ -99,7 +99,7 @@ void Driver::receive(wire::SwarmEvent event) {
     std::visit(base::Overloaded{
                    [this](wire::PeerUp& up) {
                        scheduler_.add_peer(up.peer, std::move(up.address_group));
-                       handle(PeerUp{up.peer, up.tls_key, up.knows_new_block});
+                       handle(PeerUp{up.peer, up.tls_key, up.knows_new_block, up.protocol_version});
                    },
                    [this](wire::PeerDown& down) {
                        scheduler_.remove_peer(down.peer);
@@ -206,6 +206,7 @@ void Driver::apply(Effects effects) {
         if (!host_.may_continue()) return;
         std::visit(base::Overloaded{
                        [this](SignVote& vote) { votes_.push_back(host_.sign(vote)); },
+                       [this](SignNote& note) { note_ = host_.sign_note(note); },
                        [this](RequestDraft& request) { request_draft(request); },
                        [this](StartMining& start) {
                            if (start.draft.is_follow_up)
@@ -231,6 +232,7 @@ void Driver::apply(Effects effects) {
         host_.before_vote(vote);
         handle(VoteSigned{std::move(vote)});
     }
+    if (!note_.empty()) handle(NoteSigned{std::exchange(note_, {})});
 }
 
 }  // namespace engine

@@ -46,6 +46,10 @@ class Host {
     virtual void apply(const StoreSecondCopy&) {}
     /// Only a host that can start from a snapshot needs this effect.
     virtual void apply(ForwardHistory) {}
+    /// Only a host that sets Options::site needs these two effects.  `sign_note` returns the token,
+    /// or an empty text if it cannot sign now.
+    virtual void apply(const SendSiteMessage&) {}
+    virtual std::string sign_note(const SignNote&) { return {}; }
     virtual void apply(PublishView effect) = 0;
     virtual void apply(const LogLine& effect) = 0;
     /// Writes to the disk for what the vote is, then signs it.  Returns the token.
@@ -132,6 +136,7 @@ class Driver {
     Effects held_;
     std::size_t held_count_ = 0;      // of their transactions
     std::vector<std::string> votes_;  // signed, but not yet given to the engine
+    std::string note_;                // likewise
 };
 
 }  // namespace engine

@@ -28,8 +28,9 @@ Engine::Engine(Options options, chain::ValidBlockPtr genesis)
       transactions_{context_, connections_, options.unfinal_bytes_max},
       private_values_{context_, connections_, transactions_.pool(), clock_, options.exchange},
       submissions_{context_, transactions_, private_values_, clock_},
-      voting_(context_, connections_, private_values_, sync_, options.witnesses, options.restored,
-              options.is_only_member),
+      roll_call_{context_, connections_, private_values_, options.site},
+      voting_(context_, connections_, private_values_, roll_call_, sync_, options.witnesses,
+              options.restored, options.is_only_member),
       mining_(context_, connections_.peers(), transactions_.pool(), voting_, sync_, clock_,
               MinerPolicy{options.miner, options.alone}),
       updates_{context_, chain_, connections_, transactions_, voting_, mining_},
@@ -108,6 +109,8 @@ void Engine::dispatch(Event event) {
             connections_.set_link_token(std::move(tokens.token));
             private_values_.set_reader_token(std::move(tokens.reader_token));
         },
+        [this](NoteSigned& note) { roll_call_.on(note); },
+        [this](SiteMessage& message) { roll_call_.on(message); },
         [this](TokenSubmitted& submitted) { submissions_.on(submitted); },
         [this](TransactionRestored& restored) { transactions_.on(restored); },
         [this](DraftAllowed& allowed) {
@@ -187,6 +190,7 @@ void Engine::tick() {
     block_gossip_.tick();
     connections_.update_wallets();  // link tokens expire
     private_values_.tick();
+    roll_call_.tick(mining_.has_key(), voting_.find_readiness());
     voting_.tick();
     connections_.check_deadlines();
     file_transfers_.tick();
@@ -203,6 +207,7 @@ void Engine::publish_view() {
     updates_.describe(*view);
     transactions_.describe(*view);
     connections_.describe(*view);
+    roll_call_.describe(*view);
     voting_.describe(*view);
     mining_.describe(*view);
     downloads_.describe(*view);

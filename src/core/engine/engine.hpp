@@ -17,6 +17,7 @@
 #include "engine/gossip/entry_gossip.hpp"
 #include "engine/peers/connections.hpp"
 #include "engine/peers/peer_requests.hpp"
+#include "engine/sites/roll_call.hpp"
 #include "engine/sync/downloads.hpp"
 #include "engine/sync/file_transfers.hpp"
 #include "engine/transactions/private_values.hpp"
@@ -46,7 +47,8 @@ struct Options {
     std::vector<ledger::Checkpoint> further_pins = {};                          // see PinFork
     std::optional<base::Time> held_time = std::nullopt;                         // see ClockGuard
     std::int64_t unfinal_bytes_max = std::numeric_limits<std::int64_t>::max();  // see UnfinalMemory
-    std::function<void()> beat = {};  // see ledger::ValidationCache
+    std::function<void()> beat = {};                  // see ledger::ValidationCache
+    std::optional<SiteIdentity> site = std::nullopt;  // see RollCall
 };
 
 /// Makes all decisions of a node: events in, effects out.  Pure: it uses no clock, disk, network,
@@ -125,6 +127,7 @@ class Engine {
     Transactions transactions_;
     PrivateValues private_values_;
     Submissions submissions_;
+    RollCall roll_call_;
     Voting voting_;
     Mining mining_;
     ChainUpdates updates_;

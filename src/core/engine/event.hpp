@@ -40,6 +40,15 @@ struct LinkSigned {
     std::string token;
     std::string reader_token = {};  // if the node keeps private values
 };
+/// The node has signed the note that SignNote requested.
+struct NoteSigned {
+    std::string token;
+};
+/// A member has sent a message of the service `sites` (see RollCall).
+struct SiteMessage {
+    wire::PeerId peer;
+    std::string text;
+};
 /// A peer has sent a message.
 struct PeerMessage {
     wire::PeerId peer;
@@ -58,6 +67,7 @@ struct PeerUp {
     wire::PeerId peer;
     base::Hash tls_key = {};  // see wire::PeerUp
     bool knows_new_block = false;
+    std::int64_t protocol_version = 1;
 };
 /// The connection to a peer is closed.
 struct PeerDown {
@@ -133,7 +143,7 @@ using Event =
                  wire::MessageProgress, InvalidMessage, PeerUp, PeerDown, DownloadProgress,
                  DownloadFailed, FileBlock, FileEnd, BlockRestored, TransactionRestored,
                  SegmentsRestored, BlockSaved, PauseChanged, ExportRequested, DraftAllowed,
-                 SnapshotsShared, BlockForwarded, ClockConfirmed, Tick>;
+                 SnapshotsShared, BlockForwarded, ClockConfirmed, NoteSigned, SiteMessage, Tick>;
 
 // Answers to requests.
 
@@ -227,6 +237,16 @@ struct SignVote {
     base::Height source;
     base::Height target;
 };
+/// Sign this payload as a `link+jwt` with the key of the node, and send NoteSigned.  If that fails,
+/// the engine asks again.
+struct SignNote {
+    std::string payload;
+};
+/// Send a message of the service `sites` to a member.
+struct SendSiteMessage {
+    wire::PeerId peer;
+    std::string text;
+};
 /// Append a block to the block log.
 struct StoreBlock {
     std::string lines;
@@ -263,10 +283,10 @@ struct LogLine {
     std::string text;
     bool is_debug = false;  // the line is too frequent for the normal log
 };
-using Effect =
-    std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile, ShareFile,
-                 RequestDraft, StartMining, StopMining, SignVote, StoreBlock, StorePrivate,
-                 StorePending, PinFork, StoreSecondCopy, ForwardHistory, PublishView, LogLine>;
+using Effect = std::variant<Reply, SendMessage, Disconnect, SetPeerWallet, DownloadFile, RemoveFile,
+                            ShareFile, RequestDraft, StartMining, StopMining, SignVote, StoreBlock,
+                            StorePrivate, StorePending, PinFork, StoreSecondCopy, ForwardHistory,
+                            SignNote, SendSiteMessage, PublishView, LogLine>;
 /// The node performs effects in order.
 using Effects = std::vector<Effect>;
 

@@ -11,6 +11,7 @@
 
 #include "chain/chain.hpp"
 #include "engine/pauses.hpp"
+#include "engine/sites/site_table.hpp"
 #include "engine/transactions/lost_transactions.hpp"
 #include "wire/messages.hpp"
 
@@ -96,6 +97,7 @@ struct View {
     };
     std::map<wire::PeerId, Member> members;           // those of them that have proved a wallet
     std::map<base::WalletId, base::Time> departures;  // when a member's connection last ended
+    std::shared_ptr<const SiteTable> sites = SiteTable::make_empty();  // up to a second old
 
     chain::ValidBlockPtr final;       // the last final block
     chain::ValidBlockPtr justified;   // the highest justified checkpoint

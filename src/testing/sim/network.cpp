@@ -142,6 +142,7 @@ std::vector<std::int64_t> SimNetwork::draw_delays(NodeIndex from, NodeIndex to) 
 }
 
 void SimNetwork::connect(NodeIndex a, NodeIndex b) {
+    if (closed_ports_.contains(a) && closed_ports_.contains(b)) return;
     if (nodes_[a]->up() && nodes_[b]->up() && groups_[a] == groups_[b])
         net_.connect(nodes_[a]->swarm(), nodes_[b]->swarm());
 }

@@ -83,7 +83,9 @@ class SimNetwork {
     void heal(std::int64_t connect_within);
     /// Moves a node to the other one of two groups.  Requires: the node is not running.
     void move_to_other_group(NodeIndex index);
-    /// Connects two nodes if both are running and in the same group.
+    /// From now on, the node accepts no connections, as behind NAT.
+    void close_port(NodeIndex index) { closed_ports_.insert(index); }
+    /// Connects two nodes if both are running and in the same group, and one accepts connections.
     void connect(NodeIndex a, NodeIndex b);
     void disconnect(NodeIndex a, NodeIndex b);
 
@@ -122,6 +124,7 @@ class SimNetwork {
     std::vector<std::int64_t> hash_rates_;
     std::set<NodeIndex> may_equivocate_;
     std::set<NodeIndex> impatient_;
+    std::set<NodeIndex> closed_ports_;
     /// By time, then in the order in which they were scheduled.
     std::map<std::pair<std::int64_t, std::uint64_t>, Action> scheduled_;
     std::uint64_t next_action_ = 0;

@@ -14,6 +14,13 @@
 
 namespace sim {
 
+namespace {
+
+/// No message of the engine begins with this.  A real node has a swarm::ServiceChannel.
+constexpr std::string_view kSiteMessagePrefix = "sites ";
+
+}  // namespace
+
 Node::Node(wire::MemoryNetwork& net, const Genesis& genesis, jose::Signer& signer, std::string name,
            std::uint64_t seed)
     : storage{genesis.genesis, seed},
@@ -36,6 +43,7 @@ void Node::start() {
         options.witnesses.push_back({previous_signer_->key().id(), previous_vote_});
     if (std::exchange(is_restored, false)) options.restored = engine::VoteMemory{};
     options.alone = alone;
+    if (has_roll_call) options.site = engine::SiteIdentity{signer_->key().id(), "0.0.0"};
     driver_ = std::make_unique<engine::Driver>(options, genesis_.genesis, *this);
     swarm_ = std::make_unique<wire::MemorySwarm>(
         net_, name_, [this](wire::SwarmEvent event) { on_swarm_event(std::move(event)); });
@@ -158,8 +166,12 @@ void Node::on_swarm_event(wire::SwarmEvent event) {
         if (peers_.erase(down->peer) == 0) return;
         slots_.remove(down->peer);
     }
-    if (const auto* message = std::get_if<wire::MessageReceived>(&event))
+    if (const auto* message = std::get_if<wire::MessageReceived>(&event)) {
+        if (message->bytes.starts_with(kSiteMessagePrefix))
+            return handle(engine::SiteMessage{message->peer,
+                                              message->bytes.substr(kSiteMessagePrefix.size())});
         ++peers_.at(message->peer).received;
+    }
     if (const auto* file = std::get_if<wire::FileFetched>(&event)) {
         read_download(*file);
     } else {
@@ -232,6 +244,10 @@ void Node::after_step() {
 }
 
 void Node::apply(engine::SendMessage effect) { swarm_->send(effect.peer, std::move(effect.bytes)); }
+
+void Node::apply(const engine::SendSiteMessage& effect) {
+    swarm_->send(effect.peer, std::string{kSiteMessagePrefix} + effect.text);
+}
 
 void Node::apply(const engine::Disconnect& effect) {
     disconnects_.push_back(std::string{base::rule(effect.why.fault).number} + ' ' +

@@ -112,7 +112,8 @@ class Node final : public engine::Host {
     Storage storage;
     std::optional<engine::VoteMemory> last_vote;  // none: `votes.json` is missing
     bool is_restored = false;                     // `restored.json` exists at the next start
-    bool alone = false;  // mine without peers too; takes effect at the next start
+    bool alone = false;          // mine without peers too; takes effect at the next start
+    bool has_roll_call = false;  // false: as 0.7.0; takes effect at the next start
     /// The processor is slower than a real one by this factor.  Budgets fill more slowly by the
     /// same factor, so they remain the same share of the processor.
     std::int64_t slowdown = 1;
@@ -158,6 +159,10 @@ class Node final : public engine::Host {
     void apply(engine::StorePrivate) override {}  // simulated nodes keep no private values
     void apply(engine::PublishView effect) override { set_view(std::move(effect.view)); }
     void apply(const engine::LogLine&) override {}
+    void apply(const engine::SendSiteMessage& effect) override;
+    std::string sign_note(const engine::SignNote& note) override {
+        return jose::sign_token(*signer_, jose::Typ::link, note.payload);
+    }
     std::string sign(const engine::SignVote& vote) override;
     bool may_continue() override;
     void after_step() override;

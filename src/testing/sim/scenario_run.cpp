@@ -69,9 +69,13 @@ void ScenarioRun::schedule_submission() {
     });
 }
 
-void ScenarioRun::submit_as_user(NodeIndex index) {
-    const auto id = network_.node(index).submit(
+std::optional<base::EntryId> ScenarioRun::submit_unmeasured(NodeIndex index) {
+    return network_.node(index).submit(
         participants_.actions(static_cast<int>(index), ++submitted_[index]));
+}
+
+void ScenarioRun::submit_as_user(NodeIndex index) {
+    const auto id = submit_unmeasured(index);
     if (id && measuring_) pending_[index].push_back({*id, network_.now()});
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -57,10 +58,13 @@ class ScenarioRun {
     }
     /// From now on, no user submits at this node.
     void remove_users(NodeIndex index) { without_users_.insert(index); }
+    void stop_users() { submitting_ = false; }
     /// Sets the mean time between two transactions of users.
     void set_submission_interval(std::int64_t interval) { submission_interval_ = interval; }
     /// Submits a user's next transaction, and measures it if the node accepts it.
     void submit_as_user(NodeIndex index);
+    /// Does the same without measuring.  Returns the id if the node accepts it.
+    std::optional<base::EntryId> submit_unmeasured(NodeIndex index);
     /// Returns true if all honest nodes have the same tip, and nothing waits for a block or votes.
     [[nodiscard]] bool is_settled() const;
     /// Submits a transaction at an honest node.  It is a fault if the node refuses it.

@@ -10,6 +10,7 @@
 #include "sim/leader_scenarios.hpp"
 #include "sim/organisation_scenarios.hpp"
 #include "sim/scenario_run.hpp"
+#include "sim/site_scenarios.hpp"
 
 namespace sim {
 
@@ -271,6 +272,7 @@ const std::vector<Scenario>& scenarios() {
         auto list = witness_scenarios();
         std::ranges::move(leader_scenarios(), std::back_inserter(list));
         std::ranges::move(organisation_scenarios(), std::back_inserter(list));
+        std::ranges::move(site_scenarios(), std::back_inserter(list));
         list.push_back(admin_steps_scenario());
         return list;
     }();

@@ -14,18 +14,25 @@ namespace {
 /// needs a younger final one.  An idle network would need hours for these blocks, and the next
 /// failure of a witness would delay users.
 bool does_witness_need_blocks(const Voting& voting, const chain::Chain& chain) {
-    const auto& recovery = voting.recovery();
     const auto& tip = *chain.tip();
-    if (!recovery || recovery->state() != VoteRecovery::State::done ||
-        !chain::has_follow_ups(tip.rules))
-        return false;
-    const bool skips_next = tip.height() <= recovery->found().target;
+    if (!voting.has_recovered() || !chain::has_follow_ups(tip.rules)) return false;
+    const bool skips_next = tip.height() <= voting.recovery().value().found().target;
     const bool do_others_vote = tip.height().value - chain.justified()->height().value <
                                 chain::follow_up_window(tip.params());
     return std::ranges::any_of(voting.voters(), [&](const Voter& voter) {
-        return voter.status(chain) != WitnessStatus::not_active &&
-               (skips_next || (do_others_vote && voter.needs_new_block(chain)));
+        return (skips_next || (do_others_vote && voter.needs_new_block(chain))) &&
+               voting.is_witness(voter);
     });
+}
+
+/// Returns the keys that further blocks can make witnesses.  A key that may not vote would ask for
+/// blocks without end.  In version 1, these blocks also end the wait after a recovery.
+std::vector<base::KeyId> list_ready_keys(const Voting& voting, const chain::ValidBlock& tip) {
+    std::vector<base::KeyId> keys;
+    for (const auto& voter : voting.voters())
+        if (voter.last_vote() || (voting.has_recovered() && !chain::has_follow_ups(tip.rules)))
+            keys.push_back(voter.key());
+    return keys;
 }
 
 }  // namespace
@@ -35,7 +42,7 @@ const Leadership& Mining::judge_leader() {
     // Other miners do not know that the witness of this node needs blocks.  So unless the node can
     // add them, nothing is in progress, and no leader is late.
     const bool may_mine = policy_.permission(tip, now_, cache_).may_sign;
-    const auto own_keys = may_mine ? voting_.keys() : std::vector<base::KeyId>{};
+    const auto own_keys = may_mine ? list_ready_keys(voting_, tip) : std::vector<base::KeyId>{};
     situation_ = {.is_catching_up = sync_.is_catching_up(now_),
                   .clock_is_wrong = is_clock_wrong(),
                   .has_peers = !peers_.empty(),

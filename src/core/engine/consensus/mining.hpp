@@ -32,6 +32,7 @@ class Mining : public Handler {
     void update();
     /// Returns nullopt if the node no longer wants to mine.
     std::optional<chain::Draft> make_draft(std::int64_t gas_max);
+    [[nodiscard]] bool has_key() const { return policy_.key().has_value(); }
     void block_mined() { policy_.block_mined(); }
     void block_added(const chain::ValidBlock& block) { leadership_.block_added(block); }
     void tip_changed(const chain::ValidBlock& common) {

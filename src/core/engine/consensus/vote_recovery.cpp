@@ -25,7 +25,8 @@ bool VoteRecovery::update_peer(const Peer& peer, const chain::Chain& chain) {
 }
 
 void VoteRecovery::tick(const std::vector<Peer>& peers, const std::set<base::WalletId>& members,
-                        const chain::Chain& chain, bool is_busy) {
+                        const chain::Chain& chain, bool is_busy,
+                        const std::set<base::WalletId>& working) {
     ++seconds_;
     idle_seconds_ = is_busy ? 0 : idle_seconds_ + 1;
     std::erase_if(seconds_in_sync_, [&](const auto& known) {
@@ -52,6 +53,8 @@ void VoteRecovery::tick(const std::vector<Peer>& peers, const std::set<base::Wal
         if (!is_only_member_ && !asked_.contains(member) &&
             std::ranges::count(peers, member, &Peer::wallet) == 0)
             awaited_.push_back(member);
+    has_asked_all_ = awaited_.empty();
+    std::erase_if(awaited_, [&](const auto& member) { return working.contains(member); });
     if (waits_for_member || claimed_by_members_ > justified)
         state_ = State::waits_for_member;
     else if ((waits_for_stranger || claimed_by_strangers_ > justified) &&

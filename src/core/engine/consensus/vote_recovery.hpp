@@ -27,6 +27,11 @@ inline constexpr std::int64_t kRecoveryStallSeconds = 20;      // without the vo
 /// network would wait permanently.  So after a restore, when the operator has confirmed that the
 /// old node signs no further votes, it continues above the votes that it has found.
 ///
+/// Behind NAT, a node can never connect to some members.  If the roll call shows them, and the
+/// other witnesses finalise, the recovery ends without them.  A note cannot prove that no vote is
+/// hidden, so the witness then always waits for a new final block.  That alone prevents a second
+/// final chain.
+///
 /// A peer says in `hello` which checkpoint is justified.  The recovery waits for this checkpoint
 /// even if the peer disconnects.  Anyone can claim one, so the recovery gives up on strangers after
 /// kRecoveryStrangerSeconds.  It never gives up on a member, because an operator can end a delay,
@@ -58,15 +63,19 @@ class VoteRecovery {
     /// Requires: a key of this node has signed the vote.
     void vote_found(const ledger::Vote& vote);
     /// Call this once per second.  `is_busy` says that blocks arrive, or that the node cannot take
-    /// any now.  `members` are the wallets whose nodes must answer.
+    /// any now.  `members` are the wallets whose nodes must answer, and `working` those for which
+    /// a new final block can stand in.
     void tick(const std::vector<Peer>& peers, const std::set<base::WalletId>& members,
-              const chain::Chain& chain, bool is_busy);
+              const chain::Chain& chain, bool is_busy,
+              const std::set<base::WalletId>& working = {});
 
     [[nodiscard]] State state() const { return state_; }
     /// The highest source and the highest target of the votes so far.
     [[nodiscard]] const VoteMemory& found() const { return found_; }
     /// The members whose nodes the recovery has not reached in its first seconds.
     [[nodiscard]] const std::vector<base::WalletId>& awaited() const { return awaited_; }
+    /// Returns false if the recovery has ended without the answer of a working member.
+    [[nodiscard]] bool has_asked_all() const { return has_asked_all_; }
     /// Returns a line for the log.
     [[nodiscard]] std::string describe() const;
 
@@ -78,6 +87,7 @@ class VoteRecovery {
     bool is_only_member_;
     bool is_restored_;
     State state_ = State::starting;
+    bool has_asked_all_ = true;
     std::int64_t seconds_ = 0;
     std::int64_t idle_seconds_ = 0;  // since the node was last busy
     /// For each connected peer: for how long the node has had its blocks.

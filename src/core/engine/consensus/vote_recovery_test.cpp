@@ -150,4 +150,21 @@ TEST_F(VoteRecoveryTest, the_votes_of_a_key_are_needed_only_if_it_is_a_voter) {
     EXPECT_FALSE(are_votes_needed({net.key("bob").id()}, *net.chain));
 }
 
+// Threat: old-backup
+TEST_F(VoteRecoveryTest, ends_without_a_working_member_but_says_that_it_was_not_asked) {
+    const base::WalletId near{base::sha256("near")};
+    const base::WalletId far{base::sha256("far")};
+    const auto hello = hello_of(net);
+    VoteRecovery recovery{{}, false};
+    const auto run = [&](const std::set<base::WalletId>& working) {
+        for (int second = 0; second < kRecoveryConnectSeconds; ++second)
+            recovery.tick({{kPeer, &hello, near}}, {near, far}, *net.chain, false, working);
+    };
+    run({near});
+    EXPECT_EQ(recovery.state(), State::waits_for_absent);
+    run({near, far});
+    EXPECT_EQ(recovery.state(), State::done);
+    EXPECT_FALSE(recovery.has_asked_all());
+}
+
 }  // namespace engine

@@ -10,10 +10,14 @@
 namespace engine {
 
 Voting::Voting(const Context& context, const Connections& connections,
-               const PrivateValues& private_values, const Sync& sync,
+               const PrivateValues& private_values, const RollCall& roll_call, const Sync& sync,
                const std::vector<Witness>& witnesses, const std::optional<VoteMemory>& restored,
                bool is_only_member)
-    : Handler{context}, connections_{connections}, private_values_{private_values}, sync_{sync} {
+    : Handler{context},
+      connections_{connections},
+      private_values_{private_values},
+      roll_call_{roll_call},
+      sync_{sync} {
     auto found = restored.value_or(VoteMemory{});
     for (auto witness : witnesses) {
         // On a disk that was rolled back, the saved vote is only one of the earlier ones.
@@ -57,12 +61,29 @@ void Voting::tip_changed(const chain::ValidBlock& common) {
     for (auto& voter : voters_) voter.tip_changed(common, *chain_.tip());
 }
 
+bool Voting::is_witness(const Voter& voter) const {
+    if (voter.status(chain_) != WitnessStatus::not_active) return true;
+    const auto own = ledger::find_voting_key(chain_.tip()->state, voter.key(), cache_);
+    return own && own->has_role;
+}
+
+SiteVoting Voting::find_readiness() const {
+    if (voters_.empty()) return SiteVoting::no;
+    return voters_.front().last_vote() ? SiteVoting::yes : SiteVoting::waits;
+}
+
+std::set<base::WalletId> Voting::list_working_members() const {
+    std::set<base::WalletId> members;
+    if (const auto& table = roll_call_.table(); table.do_others_finalise())
+        for (const auto& [wallet, site] : table.sites())
+            if (site.is_present()) members.insert(wallet);
+    return members;
+}
+
 std::set<base::WalletId> Voting::members_to_ask() const {
     const auto& tip = *chain_.tip();
     const auto can_vote = [&](const Voter& voter) {
-        const auto own = ledger::find_voting_key(tip.state, voter.key(), cache_);
-        return (own && own->has_role) ||
-               std::ranges::binary_search(tip.finality.voters, voter.key());
+        return is_witness(voter) || std::ranges::binary_search(tip.finality.voters, voter.key());
     };
     if (std::ranges::none_of(voters_, can_vote)) return {};
     std::set<base::WalletId> members;
@@ -79,7 +100,7 @@ std::set<base::WalletId> Voting::members_to_ask() const {
 
 void Voting::tick() {
     if (!recovery_) return;
-    if (recovery_->state() == VoteRecovery::State::done) return end_useless_wait();
+    if (has_recovered()) return end_useless_wait();
     std::vector<VoteRecovery::Peer> peers;
     for (const auto peer : connections_.peers().all()) {
         const auto* hello = connections_.peers().hello(peer);
@@ -93,14 +114,14 @@ void Voting::tick() {
     other_pauses.set(Pause::vote_recovery, false);
     const auto before = recovery_->state();
     recovery_->tick(peers, members_to_ask(), chain_,
-                    other_pauses.any() || sync_.is_catching_up(now_));
+                    other_pauses.any() || sync_.is_catching_up(now_), list_working_members());
     if (is_restored && recovery_->state() != before) outbox_.log(recovery_->describe());
-    if (recovery_->state() != VoteRecovery::State::done) return;
+    if (!has_recovered()) return;
     pauses_.set(Pause::vote_recovery, false);
-    may_end_wait_ = is_restored;
+    may_end_wait_ = is_restored && recovery_->has_asked_all();
     // If the other witnesses can make a block final, it is safer to wait for that block.
     for (auto& voter : voters_)
-        if (voter.last_vote() || (is_restored && are_votes_needed(keys(), chain_)))
+        if (voter.last_vote() || (may_end_wait_ && are_votes_needed(keys(), chain_)))
             voter.continue_after(recovery_->found());
         else
             voter.continue_later_after(recovery_->found());

@@ -29,7 +29,7 @@ Connections::Connections(const Context& context, Sync& sync, Relay& relay, const
 
 void Connections::on(const PeerUp& event) {
     peers_.add(event.peer, now_);
-    peers_.set_handshake(event.peer, event.tls_key, event.knows_new_block);
+    peers_.set_handshake(event.peer, event.tls_key, event.knows_new_block, event.protocol_version);
     sync_.add_peer(event.peer);
     relay_.remove_peer(event.peer);
     wallets_.add_peer(event.peer, event.tls_key);

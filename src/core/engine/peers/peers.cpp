@@ -11,9 +11,11 @@ void Peers::add(wire::PeerId peer, base::Time now) {
     peers_[peer].since = now;
 }
 
-void Peers::set_handshake(wire::PeerId peer, const base::Hash& tls_key, bool knows_new_block) {
+void Peers::set_handshake(wire::PeerId peer, const base::Hash& tls_key, bool knows_new_block,
+                          std::int64_t protocol_version) {
     peers_.at(peer).tls_key = tls_key;
     peers_.at(peer).knows_new_block = knows_new_block;
+    peers_.at(peer).protocol_version = protocol_version;
 }
 
 bool Peers::remove(wire::PeerId peer) { return peers_.erase(peer) > 0; }

@@ -22,7 +22,12 @@ inline constexpr std::int64_t kListSeconds = 10;  // between two lists of all pe
 class Peers {
   public:
     void add(wire::PeerId peer, base::Time now);
-    void set_handshake(wire::PeerId peer, const base::Hash& tls_key, bool knows_new_block);
+    void set_handshake(wire::PeerId peer, const base::Hash& tls_key, bool knows_new_block,
+                       std::int64_t protocol_version = 1);
+    /// The highest that the program of the peer implements, as it says.
+    [[nodiscard]] std::int64_t protocol_version(wire::PeerId peer) const {
+        return peers_.at(peer).protocol_version;
+    }
     [[nodiscard]] bool knows_new_block(wire::PeerId peer) const {
         return peers_.at(peer).knows_new_block;
     }
@@ -70,6 +75,7 @@ class Peers {
         int faults = 0;
         base::Hash tls_key = {};
         bool knows_new_block = false;
+        std::int64_t protocol_version = 1;
     };
     std::map<wire::PeerId, Peer> peers_;
 };
