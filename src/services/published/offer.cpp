@@ -9,6 +9,7 @@
 #include "base/hash.hpp"
 #include "base/loose_json.hpp"
 #include "base/percent.hpp"
+#include "ledger/protocol_version.hpp"
 #include "os/whole_file.hpp"
 #include "private_data/acceptances.hpp"
 #include "store/small_file.hpp"
@@ -74,6 +75,15 @@ Json Offer::describe_switch(const engine::View& node) const {
 bool Offer::save_switch(const engine::View& node, const std::string& wallet, bool is_on) const {
     return node.acceptances != nullptr &&
            node.acceptances->save(name_decision(name), {contract->token, wallet, is_on, is_on});
+}
+
+std::optional<std::string> find_node_obstacle(const engine::View& node) {
+    if (const auto own = api::find_node_wallet(node); !own || own->revoked)
+        return "A node publishes nothing while it has no registered wallet.";
+    if (!ledger::supports_protocol(node.tip->rules.version))
+        return "This node does not learn of corrections and erasures until it is upgraded, because "
+               "the network uses a newer protocol version.";
+    return std::nullopt;
 }
 
 bool may_be_on(const engine::View& node, const ViewName& name) {

@@ -3,6 +3,7 @@
 // for this node.  The node keeps that decision beside its acceptances of reading rights.
 #pragma once
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "base/json.hpp"
@@ -36,6 +37,9 @@ struct Offer {
     [[nodiscard]] bool save_switch(const engine::View& node, const std::string& wallet,
                                    bool is_on) const;
 };
+
+/// Says why this node can serve no offer at all.  The sentence is not for strangers.
+std::optional<std::string> find_node_obstacle(const engine::View& node);
 
 /// Whether the view was switched on for any version.  It reads no contract, so it is cheap, and
 /// takes as long for a view that is off as for one that does not exist.

@@ -45,15 +45,15 @@ const registers::Column& Publication::find_column(const registers::TableColumn& 
 }
 
 std::optional<std::string> Publication::find_obstacle(const engine::View& node) const {
-    const auto own = api::find_node_wallet(node);
-    if (!own || own->revoked) return "A node publishes nothing while it has no registered wallet.";
+    if (auto obstacle = find_node_obstacle(node)) return obstacle;
+    const auto own = api::find_node_wallet(node).value();
     if (const auto owner = ledger::find_collection_owner(node.tip->state, view.collection);
-        owner && owner->has_owned_records && !own->staff)
+        owner && owner->has_owned_records && !own.staff)
         return "The records of " + view.collection +
                " belong to organisations, and this node belongs to none. Each organisation can "
                "publish its records on its own node.";
     api::Caller itself;
-    itself.wallet = own->id;
+    itself.wallet = own.id;
     return find_closed_table(view, itself, node);
 }
 

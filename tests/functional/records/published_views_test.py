@@ -9,7 +9,7 @@ import re
 import signal
 import urllib.request
 
-from harness import Node, fetch, wait_for
+from harness import Node, clock_ahead, fetch, wait_for
 from outgrown_view import BOARD_PATH, BOARD_SWITCH, outgrow_view
 from releases.register import CORRECTED, DELETED, ERASED, wait_until_readable
 from signin import call
@@ -123,3 +123,18 @@ def test_the_list_and_the_status_name_a_view_beyond_its_limit(usual_register: No
         node.cli("submit", *change, "id=0")
         assert fetch(node.api + BOARD_PATH + "?limit=1", retries=0)[0] == status
         expect_obstacle(status == 503)
+
+
+def test_a_node_that_lacks_the_protocol_publishes_nothing(usual_register: Node) -> None:
+    node = usual_register
+    outgrow_view(node)
+    node.cli("submit", "delete_notice", "id=0")
+    changes = {"protocol_version": node.status()["protocol_version"] + 1}
+    switch = {"action": "set_params", "after": 64, "changes": changes}
+    node.cli("submit", json.dumps({"action": "propose_change", "actions": [switch]}))
+    assert fetch(node.api + BOARD_PATH + "?limit=1")[0] == 200
+    node.env = clock_ahead(int(node.env["CLOCK_AHEAD"]) + 600)
+    restart(node, "members")
+    wait_for("the node to stop", lambda: "has stopped at block" in str(node.status()["advice"]))
+    assert fetch(node.api + BOARD_PATH + "?limit=1", retries=0)[0] == 503
+    assert "until it is upgraded" in node.get("/v1/published")["views"][0]["obstacle"]

@@ -42,8 +42,8 @@ OfferedForm::OfferedForm(const registers::SharedRegister& owner, const registers
 }
 
 std::optional<std::string> OfferedForm::find_obstacle(const engine::View& node) const {
-    const auto own = api::find_node_wallet(node);
-    if (!own || own->revoked) return "A node takes no entries while it has no registered wallet.";
+    if (auto obstacle = find_node_obstacle(node)) return obstacle;
+    const auto own = api::find_node_wallet(node).value();
     if (table.is_closed() || contract->find_action(table.name, registers::Verb::create) == nullptr)
         return "Nobody could accept an entry, because " + form.collection +
                " is being retired, or no role has the right to add records to it.";
@@ -52,7 +52,7 @@ std::optional<std::string> OfferedForm::find_obstacle(const engine::View& node) 
              {registers::TableColumn{form.collection, path.substr(0, path.find('.'))},
               contract->follow_path(form.collection, path)})
             if (auto obstacle =
-                    find_column_obstacle(contract->table(step.collection), step.name, *own))
+                    find_column_obstacle(contract->table(step.collection), step.name, own))
                 return obstacle;
     return std::nullopt;
 }
