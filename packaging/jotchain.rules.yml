@@ -32,6 +32,14 @@ groups:
           summary: "Blocks do not become final at {{ $labels.instance }}. {{ $value }} blocks are waiting."
           description: "`jotchain status` names the witnesses that do not vote. Start or connect their nodes."
 
+      - alert: JotchainWitnessAbsent
+        # The node has already waited for two minutes.
+        expr: jotchain_absent_witnesses > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach {{ $value }} of the witnesses."
+          description: "`jotchain status` names them, and says how many more nodes may fail."
+
       - alert: JotchainTransactionsWaiting
         expr: jotchain_pending_wait_seconds > 10 * jotchain_block_interval_seconds
         for: 5m

@@ -74,6 +74,12 @@ def fill_disk(size):
         file.write(bytes(size))
 
 
+def start_miner():
+    miner.start(*OPTIONS, "--api-port", 8002, "--api-name", "miner.example.org", "--tls-cert", FOLDER / "valid.crt",
+                "--tls-key", FOLDER / "valid.key", link=witness.magnet,
+                environment={**preloading("skip_time"), "SKIPPED_SECONDS": str(skipped)})
+
+
 assert "SUCCESS" in run(f"promtool check rules --lint-fatal {RULES}")
 alerts = set(re.findall(r"- alert: (\w+)", RULES.read_text()))
 assert alerts == set(re.findall(r"^\| `(Jotchain\w+)`", (TESTS.parent / "docs/OPERATIONS.md").read_text(), re.M))
@@ -90,9 +96,7 @@ skipped = FOLDER / "skipped_seconds"
 authorities = make_certificate("expiring", 2) + make_certificate("valid", 90)
 OPTIONS = ("--api", "0.0.0.0", "--disk-reserve", 8)
 witness.start(*OPTIONS, "--api-port", 8001, "--api-name", "witness.example.org")
-miner.start(*OPTIONS, "--api-port", 8002, "--api-name", "miner.example.org", "--tls-cert", FOLDER / "valid.crt",
-            "--tls-key", FOLDER / "valid.key", link=witness.magnet,
-            environment={**preloading("skip_time"), "SKIPPED_SECONDS": str(skipped)})
+start_miner()
 
 guide = textwrap.dedent(re.search(r"```yaml\n(.*?) *```", (TESTS.parent / "docs/OPERATIONS.md").read_text(), re.S)[1])
 head, heading, entry = guide.partition("scrape_configs:\n")
@@ -157,5 +161,11 @@ expect_alert("JotchainLoopStuck", WITNESS)
 witness.cli("metrics-token", "revoke", "prometheus")
 expect_alert("JotchainDown", WITNESS)
 wait_for("the reason", lambda: any("401" in target["lastError"] for target in ask("targets")["activeTargets"]))
+
+witness.kill()
+start_miner()
+wait_for("the table of sites", lambda: miner.get("/v1/sites", signed_in=True)["sites"])
+skipped.write_bytes(bytes(240))
+expect_alert("JotchainWitnessAbsent", MINER)
 
 assert fired == alerts, f"Produce the causes of these alerts: {alerts - fired}"

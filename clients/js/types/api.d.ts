@@ -1097,7 +1097,7 @@ export interface components {
             /** @description The next step towards a network that depends on no single node or wallet. */
             next?: {
                 /** @enum {string} */
-                step: "start" | "invite" | "promote" | "grant" | "read" | "backup" | "files" | "admins" | "alone";
+                step: "start" | "invite" | "promote" | "connect" | "grant" | "read" | "backup" | "files" | "admins" | "alone";
                 text: string;
                 wallets: components["schemas"]["Thumbprint"][];
                 roles: string[];
@@ -1107,6 +1107,43 @@ export interface components {
                 };
                 organisation?: string;
             };
+        };
+        SiteList: {
+            /** @description False if a present node has release 0.7.0 or older, or if this node has no wallet. Not all connections are known then. */
+            complete: boolean;
+            /** @description How many more nodes may fail while changes still become final, whichever they are. 2 means at least two. Absent if the present nodes do not suffice, or without `complete`. */
+            may_fail?: number;
+            sites: components["schemas"]["Site"][];
+        };
+        /** @description The node of a member. It is up to about ten seconds old, and a member can lie about its own node. */
+        Site: {
+            connections: components["schemas"]["Thumbprint"][];
+            /** @description Its wallet has the role. */
+            miner: boolean;
+            /** @description It is a present miner, and ready to mine. */
+            mines: boolean;
+            /** @description It is a witness that has been absent for two minutes. */
+            missed: boolean;
+            name: string;
+            organisation?: string;
+            /** @description It is the node that answers. */
+            own: boolean;
+            /**
+             * @description Without `complete`, a node that is not present is `unknown`.
+             * @enum {string}
+             */
+            presence: "present" | "absent" | "unknown";
+            /** @description The highest that its program supports. */
+            protocol_version?: number;
+            /** @description Absent for 0.7.0 and older, and for a node that has not been seen. */
+            release?: string;
+            /** @description The Unix time at which it came or left, or at which the answering node started. */
+            since: number;
+            /** @description It is a present witness whose votes count, and ready to vote. */
+            votes: boolean;
+            wallet: components["schemas"]["Thumbprint"];
+            /** @description Its wallet has the role, or its votes still count. */
+            witness: boolean;
         };
         JoinRequestList: {
             join_requests: components["schemas"]["JoinRequest"][];
@@ -3391,6 +3428,8 @@ export type JoinRequest = components['schemas']['JoinRequest'];
 export type OrganisationRequest = components['schemas']['OrganisationRequest'];
 export type RequestState = components['schemas']['RequestState'];
 export type Survival = components['schemas']['Survival'];
+export type SiteList = components['schemas']['SiteList'];
+export type Site = components['schemas']['Site'];
 export type JoinRequestList = components['schemas']['JoinRequestList'];
 export type Jwk = components['schemas']['Jwk'];
 export type JwkSet = components['schemas']['JwkSet'];

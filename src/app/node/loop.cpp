@@ -54,9 +54,14 @@ Loop::Loop(LastingParts node, Network& network, Storage& storage, const GenesisB
       resources_{node.options.home},
       miner_{node.options.mining_threads,
              [this](miner::Solution solution) { node_.queue.push(std::move(solution)); }},
-      driver_{engine_options(), first_blocks.genesis, *this} {}
+      driver_{engine_options(), first_blocks.genesis, *this} {
+    network_.services().open(engine::kSitesService, [] {});  // each tick takes its messages
+}
 
-Loop::~Loop() { node_.api.close(); }
+Loop::~Loop() {
+    network_.services().close(engine::kSitesService);
+    node_.api.close();
+}
 
 engine::Options Loop::engine_options() {
     const auto& options = node_.options;
@@ -68,6 +73,7 @@ engine::Options Loop::engine_options() {
     to.pauses.set(Pause::unvalidated_history, true);
     to.pauses.set(Pause::second_copy, second_copy_.exists());
     to.wallet_key = key;
+    if (key) to.site = engine::SiteIdentity{*key, JOT_VERSION};
     to.verifiers = &verifiers_;
     to.alone = options.alone;
     to.is_only_member = options.only_member;
@@ -288,6 +294,8 @@ void Loop::tick() {
         driver_.handle(engine::VoteSigned{std::move(vote)});
     renew_link_token();
     update_circumstances();
+    for (auto& message : network_.services().take(engine::kSitesService))
+        driver_.handle(engine::SiteMessage{message.from.peer, std::move(message.body)});
     driver_.handle(engine::Tick{});
     check_clock();
     for (auto& transaction : abandoned_file_.take_due(*node_.api.view()))
@@ -360,6 +368,15 @@ void Loop::log_role() {
     role_log_.update(*node_.api.view(), info, node_.log);
 }
 
+void Loop::log_warnings(const api::NodeInfo& info) {
+    const auto view = node_.api.view();
+    if (view == nullptr) return;
+    const auto earlier = std::exchange(logged_warnings_, api::list_warnings(*view, info));
+    for (const auto& text : logged_warnings_)
+        if (std::ranges::count(earlier, text) == 0)
+            node_.log.write("log", text, Json::object(), logging::Level::warning);
+}
+
 /// Events quote records, which must not reach a file or a log collector.  A container can record
 /// its terminal too, so the values of a closed network appear nowhere.
 void Loop::begin_action_log() {
@@ -385,9 +402,7 @@ void Loop::refresh_info() {
     info.storage.repairs += node_.repairs.total();
     node_.signers.describe(info);
     network_.describe(info, node_.api.view().get(), node_.api.addresses());
-    if (!std::exchange(has_logged_warnings_, true))
-        for (const auto& text : api::list_warnings(info))
-            node_.log.write("log", text, Json::object(), logging::Level::warning);
+    log_warnings(info);
     resources_.measure(info, static_cast<std::int64_t>(miner_.hashes_done()));
     node_.api.publish(std::move(info));
 }
@@ -558,6 +573,10 @@ void Loop::apply(engine::StorePrivate) {
 
 void Loop::apply(engine::ForwardHistory answer) {
     if (history_) history_->receive(std::move(answer));
+}
+
+void Loop::apply(const engine::SendSiteMessage& message) {
+    network_.services().send(message.peer, engine::kSitesService, message.text);
 }
 
 void Loop::apply(engine::PublishView what) {

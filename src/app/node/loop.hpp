@@ -4,6 +4,7 @@
 #include <map>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "engine/driver.hpp"
 #include "miner/miner.hpp"
@@ -86,6 +87,10 @@ class Loop final : engine::Host {
     void apply(const engine::PinFork& what) override { fork_ = what.block; }
     void apply(const engine::StoreSecondCopy& what) override;
     void apply(engine::ForwardHistory answer) override;
+    void apply(const engine::SendSiteMessage& message) override;
+    std::string sign_note(const engine::SignNote& note) override {
+        return node_.signers.sign_note(note);
+    }
     void apply(engine::PublishView what) override;
     void apply(const engine::LogLine& line) override;
     std::string sign(const engine::SignVote& vote) override;
@@ -122,6 +127,7 @@ class Loop final : engine::Host {
     void resume_if_allowed();
     void log_protocol_advice();
     void log_role();
+    void log_warnings(const api::NodeInfo& info);
     void begin_action_log();
     void refresh_info();
     [[nodiscard]] bool has_whole_chain() const { return !history_ && !replay_.lacks_blocks(); }
@@ -147,6 +153,7 @@ class Loop final : engine::Host {
     SecondCopyFile second_copy_{node_.options.home};
     ProtocolVersionFile protocol_version_{node_.options.home};
     std::string logged_protocol_advice_;
+    std::vector<std::string> logged_warnings_;
     RoleLog role_log_;
     std::optional<ActionLog> action_log_;  // set after the blocks of the disk were restored
     VerifierThreads verifiers_;
@@ -162,7 +169,6 @@ class Loop final : engine::Host {
     bool is_disk_full_ = false;
     bool has_export_failed_ = false;  // the next ExportResult is not true
     bool has_mined_ = false;
-    bool has_logged_warnings_ = false;
     bool reopen_ = false;
     engine::Driver driver_;
     Replay replay_{node_.options.home, storage_, driver_, node_.log};

@@ -127,6 +127,14 @@ std::optional<engine::LinkSigned> Signers::renew_link(const base::NetworkId& net
     }
 }
 
+std::string Signers::sign_note(const engine::SignNote& note) {
+    try {
+        return jose::sign_token(*key_, jose::Typ::link, note.payload);
+    } catch (const SigningError&) {
+        return {};
+    }
+}
+
 std::string Signers::sign_join_request(const base::NetworkId& network) const {
     return options_.sign_join_request ? options_.sign_join_request(*key_, network) : "";
 }

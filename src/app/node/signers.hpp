@@ -15,8 +15,8 @@
 
 namespace node {
 
-/// Signs blocks, votes and link tokens with the keys of the node.  Only the loop thread may use
-/// this class.
+/// Signs blocks, votes, notes and link tokens with the keys of the node.  Only the loop thread may
+/// use this class.
 class Signers {
   public:
     /// Both keys may be null.  See Node for their meaning.
@@ -51,6 +51,8 @@ class Signers {
     /// Returns new tokens if they are due.  `is_reader` says that the node keeps private values.
     std::optional<engine::LinkSigned> renew_link(const base::NetworkId& network,
                                                  const base::Hash& tls_key, bool is_reader);
+    /// Returns an empty text if the HSM fails.  Requires: the node has a wallet.
+    std::string sign_note(const engine::SignNote& note);
     /// Returns a wallet token, or an empty text if the options have no function for it.
     [[nodiscard]] std::string sign_join_request(const base::NetworkId& network) const;
 

@@ -47,6 +47,7 @@
 #include "api/status/health.hpp"
 #include "api/status/protocol_switch.hpp"
 #include "api/status/sign_on_status.hpp"
+#include "api/status/sites.hpp"
 #include "api/status/status.hpp"
 #include "api/status/stop_guard.hpp"
 #include "api/status/waiting_views.hpp"
@@ -233,6 +234,8 @@ Outcome get_network(const NodeRequest& request) {
 Outcome get_status(const NodeRequest& request) {
     return document(status_document(request.view, request.info));
 }
+
+Outcome get_sites(const NodeRequest& request) { return document(describe_sites(request.view)); }
 
 Outcome get_switch_warnings(const NodeRequest& request) {
     const auto json = base::parse_json(request.http.body);
@@ -445,6 +448,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/v1/status", get_status, anyone,
              "Returns the status of this node, and what its operator should do.", kNoBody,
              kAlsoDuringRebuild},
+    Endpoint{"GET", "/v1/sites", get_sites, signed_in,
+             "Returns the nodes of all members, and how many more of them may fail."},
     Endpoint{"GET", "/v1/chain", get_chain, anyone, "Returns the best chain and its branches."},
     Endpoint{"GET", "/v1/events", get_events, anyone,
              "Sends changes of blocks, records and transactions as server-sent events."},

@@ -21,6 +21,7 @@
 #include "os/whole_file.hpp"
 #include "programs/jotchain/cli/exit_code.hpp"
 #include "programs/jotchain/cli/io.hpp"
+#include "programs/jotchain/commands/network/status_sites.hpp"
 #include "store/data_dir.hpp"
 
 namespace programs {
@@ -360,7 +361,7 @@ std::string describe_release(const Json& status) {
     return "jotchain " + (version == "0.1.0" ? "0.3.0 or older" : version);
 }
 
-void print_status(const Json& status) {
+void print_status(const Json& status, const std::vector<std::string>& sites) {
     print_row("network", text_of(status, "name") + "  " + text_of(status, "network"));
     if (status.find("closed") != nullptr && flag_of(status, "closed"))
         print_row("", "closed: only members can read it");
@@ -386,6 +387,8 @@ void print_status(const Json& status) {
             (flag_of(status, "listens_locally") ? ", only for this machine; see --listen" : ""));
     if (const Json* tls = status.find("tls"))
         print_row("certificate", "SHA-256 " + text_of(*tls, "fingerprint"));
+    for (const char* name = "sites"; const auto& line : sites)
+        print_row(std::exchange(name, ""), line);
     print_row("peers", describe_peers(status));
     for (const auto& line : list_peers(status)) print_row("", line);
     for (const char* name = "survival"; const auto& line : describe_survival(status))
@@ -467,7 +470,7 @@ void show_status(const cli::CommonOptions& common) {
     } else {
         print(advice.empty() ? "The node works normally."
                              : "The node needs attention. The end of this output says what to do.");
-        print_status(status);
+        print_status(status, describe_sites(common.node()));
     }
     if (const auto network = find_network(common); network.find("contract_notices"))
         for (const auto& text : texts_of(network, "contract_notices")) print_error("note: " + text);

@@ -19,6 +19,7 @@
 #include "api/status/recovery_advice.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/sign_on_status.hpp"
+#include "api/status/sites.hpp"
 #include "api/status/storage_status.hpp"
 #include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
@@ -211,6 +212,15 @@ std::string approval_advice(const engine::View& view, const NodeInfo& info) {
            "change can apply it alone after 90 days.";
 }
 
+std::string warn_of_libtorrent(const NodeInfo& info) {
+    if (!info.has_faulty_libtorrent || info.listens_locally) return {};
+    return "This program uses the libtorrent of the system, in which a peer can overwrite memory. "
+           "Anyone who reaches TCP port " +
+           std::to_string(info.swarm_port) +
+           " and knows the link of the network can try that. Install the package or the archive "
+           "of jotchain, which have a corrected one.";
+}
+
 }  // namespace
 
 bool is_role_advice(const std::string& text) {
@@ -288,13 +298,11 @@ bool is_cut_off(const engine::View& view, const NodeInfo& info) {
     return of_witnesses.value_or(view.best_peer_height).value == 0;
 }
 
-std::vector<std::string> list_warnings(const NodeInfo& info) {
-    if (!info.has_faulty_libtorrent || info.listens_locally) return {};
-    return {"This program uses the libtorrent of the system, in which a peer can overwrite memory. "
-            "Anyone who reaches TCP port " +
-            std::to_string(info.swarm_port) +
-            " and knows the link of the network can try that. Install the package or the archive "
-            "of jotchain, which have a corrected one."};
+std::vector<std::string> list_warnings(const engine::View& view, const NodeInfo& info) {
+    std::vector texts{warn_of_libtorrent(info), warn_of_empty_blocks(view),
+                      warn_of_missed_witnesses(view)};
+    std::erase(texts, "");
+    return texts;
 }
 
 std::vector<std::string> advice(const engine::View& view, const NodeInfo& info) {

@@ -14,8 +14,9 @@ namespace api {
 /// says what is wrong and how to solve it.
 std::vector<std::string> advice(const engine::View& view, const NodeInfo& info);
 
-/// Dangers that do not keep the node from working.  Each text says how to remove one.
-std::vector<std::string> list_warnings(const NodeInfo& info);
+/// Dangers that do not keep the node from working.  Each text says how to remove one, and does not
+/// change with the time.
+std::vector<std::string> list_warnings(const engine::View& view, const NodeInfo& info);
 
 /// Why the wallet of this node cannot do its task, and what to do about it.  Empty if it can, or if
 /// it only has to wait because of `miner_spacing`.

@@ -9,6 +9,7 @@
 
 #include "api/status/advice.hpp"
 #include "api/status/backup_status.hpp"
+#include "api/status/sites.hpp"
 #include "api/vouchers/voucher_info.hpp"
 #include "engine/transactions/unfinal_memory.hpp"
 #include "private_data/snapshot.hpp"
@@ -244,6 +245,9 @@ std::vector<Metric> finality_metrics() {
         {"jotchain_checkpoint_missing_votes", gauge,
          "Votes that the newest checkpoint lacks for two thirds.",
          [](Sources in) { return sample(missing_votes(in.view)); }},
+        {"jotchain_absent_witnesses", gauge,
+         "Witnesses that this node has not reached for two minutes, not even through other nodes.",
+         [](Sources in) { return sample(list_missed_witnesses(in.view).size()); }},
         {"jotchain_voting", gauge,
          "1 if this node votes as a witness.",
          read_voting},

@@ -9,6 +9,8 @@
 
 #include "api/status/advice.hpp"
 #include "api/status/future_block.hpp"
+#include "api/status/sites.hpp"
+#include "api/status/wallet_names.hpp"
 #include "base/time_text.hpp"
 #include "engine/consensus/clock_check.hpp"
 #include "engine/consensus/miner_policy.hpp"
@@ -60,6 +62,8 @@ MinerState state_of_miner(const engine::View& view, const NodeInfo& info,
     if (is_own) return state_of_own_miner(view, info);
     if (is_connected_member(view, miner.id))
         return {"is connected but sends no block, so run `jotchain status` there", true};
+    if (find_running_site(view, miner.id) != nullptr)
+        return {"runs but sends no block, so run `jotchain status` there", true};
     return {"is not connected to this node"};
 }
 
@@ -133,9 +137,30 @@ std::string slow_miner_advice(const engine::View& view) {
         ledger::find_wallet(view.tip->state, view.tip->miner_wallet).value().name);
 }
 
+std::string warn_of_empty_blocks(const engine::View& view) {
+    // A change of the parameters or of the witnesses needs fewer.
+    constexpr std::int64_t kEmptyBlocksMax = 200;
+    constexpr std::int64_t kRecentBlocks = 10;
+    const auto& tip = *view.tip;
+    if (tip.height().value - std::max(tip.last_transaction, tip.first_height()).value <
+        kEmptyBlocksMax)
+        return {};
+    const auto are_fast = [&](std::int64_t blocks) {  // ten times as fast as in an idle network
+        const auto since = tip.summary_at({tip.height().value - blocks}).header().iat;
+        return 10 * (view.now.seconds - since.seconds) < blocks * engine::kIdleSeconds;
+    };
+    if (!are_fast(kRecentBlocks) || !are_fast(kEmptyBlocksMax)) return {};
+    return fmt::format(
+        "The chain keeps growing without transactions, which fills the disk of every node. The "
+        "last block is from {}. Run `jotchain status` on that node and on the witnesses. If they "
+        "name no cause, upgrade that node, or let an admin take its role miner.",
+        name_of_wallet(tip.state, tip.miner_wallet));
+}
+
 bool may_be_mining(const engine::View& view, const NodeInfo& info, const base::WalletId& wallet) {
     if (const auto own = find_own_wallet(view, info); own && own->id == wallet)
         return info.task == NodeInfo::Task::mine;
+    if (const auto* site = find_running_site(view, wallet)) return site->would_mine();
     return is_connected_member(view, wallet) ||
            (view.ready_peers > 0 && view.tip->miner_wallet == wallet &&
             view.now.seconds - view.tip->header().iat.seconds < kPendingSecondsMin);

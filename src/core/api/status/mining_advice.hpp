@@ -21,6 +21,9 @@ std::string clock_advice(const engine::View& view);
 /// Explains waiting transactions by a miner whose clock is a few seconds behind.
 std::string slow_miner_advice(const engine::View& view);
 
+/// Returns an empty text unless the chain keeps growing without transactions.
+std::string warn_of_empty_blocks(const engine::View& view);
+
 /// Returns false if nothing suggests that a node mines with this wallet.
 bool may_be_mining(const engine::View& view, const NodeInfo& info, const base::WalletId& wallet);
 

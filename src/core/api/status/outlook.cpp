@@ -10,6 +10,7 @@
 
 #include "api/status/advice.hpp"
 #include "api/status/mining_advice.hpp"
+#include "api/status/sites.hpp"
 #include "ledger/members.hpp"
 #include "ledger/witnesses.hpp"
 
@@ -62,12 +63,9 @@ bool may_be_voting(const engine::View& view, const NodeInfo& info, const base::K
     const auto own = own_key ? find_key_owner(view.tip->state, *own_key) : std::nullopt;
     if (own && own->id == wallet->id && view.witness != engine::WitnessStatus::none)
         return view.witness != engine::WitnessStatus::no_vote_history;
-    if (is_connected_member(view, wallet->id)) return true;
-    // The last votes of a node that has just been stopped are still recent.
-    const auto left = view.departures.find(wallet->id);
-    return (left == view.departures.end() ||
-            view.now.seconds - left->second.seconds > kRecentVoteSeconds) &&
-           has_voted_lately(view, key);
+    if (!has_just_left(view, wallet->id) && has_voted_lately(view, key)) return true;
+    const auto* site = find_running_site(view, wallet->id);
+    return site != nullptr ? site->would_vote() : is_connected_member(view, wallet->id);
 }
 
 }  // namespace

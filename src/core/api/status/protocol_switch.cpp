@@ -4,12 +4,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 #include <map>
+#include <ranges>
+#include <set>
 #include <vector>
 
 #include "api/status/advice.hpp"
 #include "api/status/change_warnings.hpp"
+#include "api/status/mining_advice.hpp"
+#include "api/status/sites.hpp"
+#include "api/status/wallet_names.hpp"
 #include "base/time_text.hpp"
 #include "ledger/members.hpp"
 #include "ledger/protocol_version.hpp"
@@ -30,8 +34,8 @@ std::optional<std::int64_t> find_new_value(const Json::Array& actions, const cha
     return last;
 }
 
-/// Returns the highest protocol version of each wallet that this node or a peer has proved.  If
-/// a wallet has several nodes, the oldest program counts.
+/// Returns the highest protocol version of each wallet, as far as it is known.  If a wallet has
+/// several nodes, the oldest program counts.  What a peer says is newer than the roll call.
 std::map<base::WalletId, std::int64_t> find_program_versions(const engine::View& view,
                                                              const NodeInfo& info) {
     std::map<base::WalletId, std::int64_t> versions;
@@ -44,6 +48,8 @@ std::map<base::WalletId, std::int64_t> find_program_versions(const engine::View&
             versions.emplace(member->second.wallet, peer.protocol_version).first->second;
         version = std::min(version, peer.protocol_version);
     }
+    for (const auto& [wallet, site] : view.sites->sites())
+        if (site.protocol_version) versions.try_emplace(wallet, *site.protocol_version);
     return versions;
 }
 
@@ -53,7 +59,7 @@ Json warn_of_wallets(const char* code, fmt::format_string<std::string> text, con
     std::string names;
     Json::Array wallets;
     for (const auto& id : ids) {
-        names += (names.empty() ? "" : ", ") + ledger::find_wallet(state, id)->name;
+        names += (names.empty() ? "" : ", ") + name_of_wallet(state, id);
         wallets.emplace_back(base::text(id));
     }
     auto warning = make_warning(code, fmt::format(text, std::move(names)));
@@ -70,8 +76,10 @@ Json::Array warn_of_programs(std::int64_t version, const engine::View& view, con
     };
     const auto miners = ledger::wallets_with_role(state, "miner");
     const auto witnesses = ledger::wallets_with_role(state, "witness");
-    WalletIds all;
-    std::ranges::set_union(miners, witnesses, std::back_inserter(all));
+    std::set<base::WalletId> all{miners.begin(), miners.end()};
+    all.insert(witnesses.begin(), witnesses.end());
+    for (const auto& id : view.sites->sites() | std::views::keys) all.insert(id);
+    for (const auto& id : versions | std::views::keys) all.insert(id);
     WalletIds older;
     WalletIds unseen;
     for (const auto& id : all)
@@ -81,14 +89,14 @@ Json::Array warn_of_programs(std::int64_t version, const engine::View& view, con
     if (!older.empty())
         warnings.push_back(warn_of_wallets(
             "older_programs",
-            "These miners and witnesses still run an older program: {}. Upgrade their nodes.",
-            older, state));
+            "These nodes still run an older program: {}. Upgrade them, or they stop.", older,
+            state));
     if (!unseen.empty())
-        warnings.push_back(warn_of_wallets(
-            "unseen_programs",
-            "These miners and witnesses are not connected to this node, so it cannot see which "
-            "program they run: {}. Ask their operators.",
-            unseen, state));
+        warnings.push_back(
+            warn_of_wallets("unseen_programs",
+                            "This node does not reach these nodes, so it cannot see which "
+                            "program they run: {}. Ask their operators.",
+                            unseen, state));
     const auto ready = static_cast<std::size_t>(std::ranges::count_if(witnesses, is_ready));
     if (std::ranges::none_of(miners, is_ready) || !ledger::two_thirds(ready, witnesses.size()))
         warnings.push_back(make_warning(
@@ -137,14 +145,21 @@ std::string older_programs_advice(const engine::View& view, const NodeInfo& info
     const auto plan = ledger::read_plan(tip.state);
     const auto version = plan ? plan->rules.version : tip.rules.version;
     if (version < 2 || !ledger::supports_protocol(version)) return {};
-    const auto warnings = warn_of_programs(version, view, info);
-    if (warnings.empty() || *warnings.front().find("code") != Json{"older_programs"}) return {};
+    WalletIds older;
+    for (const auto& [id, highest] : find_program_versions(view, info))
+        if (highest < version &&
+            (is_connected_member(view, id) || find_running_site(view, id) != nullptr))
+            if (const auto wallet = ledger::find_wallet(tip.state, id);
+                wallet && (wallet->has_role("miner") || wallet->has_role("witness")))
+                older.push_back(id);
+    if (older.empty()) return {};
     const auto start = plan && version > tip.rules.version
                            ? ' ' + describe_start(plan->from, plan->not_before)
                            : "";
     return fmt::format("The network uses protocol version {}{}, under which an older program can "
-                       "neither mine nor vote. {}",
-                       version, start, *warnings.front().find("message")->string());
+                       "neither mine nor vote. These miners and witnesses still run an older "
+                       "program: {}. Upgrade their nodes.",
+                       version, start, list_wallet_names(tip.state, older));
 }
 
 std::string describe_start(base::Height from, std::optional<base::Time> not_before) {

@@ -10,13 +10,13 @@
 
 namespace api {
 
-/// Returns the warnings (change_warnings.hpp) that depend on the programs of the miners and
-/// witnesses, those about parameters that keep version 2 slow, and that about the beginning of
+/// Returns the warnings (change_warnings.hpp) that depend on the programs of the nodes,
+/// those about parameters that keep version 2 slow, and that about the beginning of
 /// trails.  The actions need not be valid.
 base::Json::Array warn_of_switch(const base::Json::Array& actions, const engine::View& view,
                                  const NodeInfo& info);
 
-/// Names the connected miners and witnesses whose program lacks the protocol version that applies
+/// Names the running miners and witnesses whose program lacks the protocol version that applies
 /// or is planned.  Otherwise returns an empty text.
 std::string older_programs_advice(const engine::View& view, const NodeInfo& info);
 

@@ -90,9 +90,8 @@ ledger::Params params_with_interval(std::int64_t checkpoint_interval) {
 
 }  // namespace
 
-TEST(ProtocolSwitch, names_the_miners_and_witnesses_that_are_older_or_not_connected) {
+TEST(ProtocolSwitch, names_the_nodes_that_are_older_or_not_connected) {
     SwitchingNetwork node{1, params_with_interval(1)};
-    node.connect("bob", 1);  // has no role
     node.connect("alice", 2);
     EXPECT_THAT(node.warn(kSwitch), ElementsAre("unseen_programs founder", "too_few_programs"));
     node.info.wallet = base::text(node.net.key("founder").id());
@@ -106,6 +105,20 @@ TEST(ProtocolSwitch, names_the_miners_and_witnesses_that_are_older_or_not_connec
     node.propose(SwitchingNetwork::set_params(kSwitch));
     EXPECT_THAT(node.warn_of_open_change(),
                 ElementsAre("protocol_version", "proposer_alone", "older_programs alice"));
+}
+
+TEST(ProtocolSwitch, names_a_node_without_a_role_that_is_older_or_unknown) {
+    SwitchingNetwork node{1, params_with_interval(1)};
+    node.connect("founder", 2);
+    node.connect("alice", 2);
+    engine::SiteReports reports{.sites = {{node.id("bob"), {}}}};
+    node.view.sites = std::make_shared<engine::SiteTable>(reports, *node.view.sites, node.view.now);
+    EXPECT_THAT(node.warn(kSwitch), ElementsAre("unseen_programs bob"));
+    reports.sites.at(node.id("bob")).facts = engine::SiteFacts{.protocol_version = 2};
+    node.view.sites = std::make_shared<engine::SiteTable>(reports, *node.view.sites, node.view.now);
+    EXPECT_THAT(node.warn(kSwitch), IsEmpty());
+    node.connect("bob", 1);
+    EXPECT_THAT(node.warn(kSwitch), ElementsAre("older_programs bob"));
 }
 
 TEST(ProtocolSwitch, names_the_parameters_that_keep_version_2_slow) {

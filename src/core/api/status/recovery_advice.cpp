@@ -7,24 +7,17 @@
 #include <ranges>
 #include <set>
 
+#include "api/status/wallet_names.hpp"
 #include "base/time_text.hpp"
-#include "ledger/members.hpp"
 #include "private_data/snapshot.hpp"
 
 namespace api {
 
 namespace {
 
-constexpr std::size_t kNamesShownMax = 8;  // anyone can request the status
-
-std::string name_of_wallet(const engine::View& view, const base::WalletId& id) {
-    const auto wallet = ledger::find_wallet(view.tip->state, id);
-    return wallet ? wallet->name : base::text(id);
-}
-
 std::string name_of_peer(const engine::View& view, const NodeInfo& info, wire::PeerId peer) {
     if (const auto member = view.members.find(peer); member != view.members.end())
-        return "The node of " + name_of_wallet(view, member->second.wallet);
+        return "The node of " + name_of_wallet(view.tip->state, member->second.wallet);
     const auto known = std::ranges::find(info.peers, peer.value, &PeerInfo::connection);
     return known == info.peers.end() ? "A peer" : "The peer " + known->address;
 }
@@ -77,14 +70,11 @@ std::string vote_recovery_advice(const engine::View& view) {
                "blocks and votes of every peer that it can reach, which takes at least 20 seconds. "
                "If it takes longer, its log says what it waits for, and whether it needs a start "
                "with --only-member.";
-    std::string names;
-    for (const auto& id : view.awaited | std::views::take(kNamesShownMax))
-        names += (names.empty() ? "" : ", ") + name_of_wallet(view, id);
-    if (view.awaited.size() > kNamesShownMax) names += ", and others";
     return std::string{is_restored
                            ? "This node was restored from a backup, and neither mines nor votes."
                            : "This node does not vote, because votes.json was missing."} +
-           " It waits for the nodes of these members, which may have its earlier votes: " + names +
+           " It waits for the nodes of these members, which may have its earlier votes: " +
+           list_wallet_names(view.tip->state, view.awaited) +
            ". Start them, or pass their addresses with --peer. If each of them is gone for good, "
            "or has a final block that is newer than the loss of this node, restart this one once "
            "with --only-member.";
@@ -108,10 +98,11 @@ std::vector<std::string> deposit_advice(const engine::View& view) {
             "The encrypted private values that this node keeps for {} use {} % of its "
             "--deposit-limit of {} MiB. Above it, their new values get no copy here. Raise the "
             "limit, and restart this node.",
-            name_of_wallet(view, wallet), (100 * bytes + limit / 2) / limit, limit >> 20));
+            name_of_wallet(view.tip->state, wallet), (100 * bytes + limit / 2) / limit,
+            limit >> 20));
     std::set<std::string> keepers;
     for (const auto& wallet : values->full_keepers | std::views::take(kNamesShownMax))
-        keepers.insert(name_of_wallet(view, wallet));
+        keepers.insert(name_of_wallet(view.tip->state, wallet));
     if (!keepers.empty() && values->only_here > 0)
         texts.push_back(fmt::format(
             "Private values without a recoverable copy on another node: {}. The node of {} takes "

@@ -201,7 +201,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
         document.set("cannot_save", std::move(*obstacle));
     if (auto survival = describe_survival(view, info))
         document.set("survival", std::move(*survival));
-    if (const auto warnings = list_warnings(info); !warnings.empty())
+    if (const auto warnings = list_warnings(view, info); !warnings.empty())
         document.set("warnings", Json::Array(warnings.begin(), warnings.end()));
     if (is_cut_off(view, info)) document.set("cut_off", true);
     if (!info.tls.fingerprint.empty())

@@ -361,4 +361,32 @@ TEST(Status, shows_the_clock_the_difficulty_of_the_next_block_and_the_lowest) {
         chain::next_difficulty(chain::header_parent(*node.view.tip), node.view.tip->params()));
 }
 
+TEST(Status, warns_while_the_chain_grows_without_transactions) {
+    StatusSources node;
+    node.mine_to(200);
+    EXPECT_TRUE(list_warnings(node.view, node.info).empty());
+    node.mine_to(210);
+    ASSERT_EQ(list_warnings(node.view, node.info).size(), 1U);
+    EXPECT_TRUE(list_warnings(node.view, node.info).front().contains("is from founder."));
+    node.view.now.seconds += 600;
+    EXPECT_TRUE(list_warnings(node.view, node.info).empty());
+}
+
+TEST(Status, warns_of_a_witness_after_two_minutes_and_gives_no_advice) {
+    StatusSources node;
+    const base::WalletId own{node.net.key("founder").id().hash};
+    const engine::SiteReports reports{
+        .own = own,
+        .sites = {{own, {.facts = engine::SiteFacts{}}},
+                  {{node.net.key("alice").id().hash}, {.voters = 1}},
+                  {{node.net.key("bob").id().hash}, {.is_miner = true}}}};
+    node.view.sites = std::make_shared<engine::SiteTable>(reports, *node.view.sites, node.view.now);
+    node.view.now.seconds += 119;
+    EXPECT_TRUE(list_warnings(node.view, node.info).empty());
+    node.view.now.seconds += 1;
+    ASSERT_EQ(list_warnings(node.view, node.info).size(), 1U);
+    EXPECT_TRUE(list_warnings(node.view, node.info).front().contains("two minutes: alice. Ask"));
+    EXPECT_TRUE(advice(node.view, node.info).empty());
+}
+
 }  // namespace api

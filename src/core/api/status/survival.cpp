@@ -17,6 +17,7 @@
 #include "api/status/advice.hpp"
 #include "api/status/backup_status.hpp"
 #include "api/status/mining_advice.hpp"
+#include "api/status/sites.hpp"
 #include "base/loose_json.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
@@ -73,8 +74,16 @@ Json make_invitation_step() {
 Json make_start_step(const Wallets& idle) {
     return make_step("start",
                      "Wait for these miners and witnesses: " + join_wallet_names(idle) +
-                         ". Their nodes must run with --mine, and be connected to this one.",
+                         ". Their nodes must run with --mine, and be connected to the network.",
                      idle);
+}
+
+Json make_connection_step(const Wallets& bottlenecks) {
+    return make_step("connect",
+                     "Other nodes reach each other only through " + join_wallet_names(bottlenecks) +
+                         ". Open the port of a further node in its firewall or router, and give "
+                         "its address to the others with --peer.",
+                     bottlenecks);
 }
 
 /// Returns, for example, "students (name, born) and transcripts".
@@ -95,6 +104,8 @@ class RemainingNetwork {
         : view_{view}, info_{info}, state_{view.tip->state}, founder_{std::move(founder)} {
         std::set<base::WalletId> running;
         for (const auto& member : view.members | std::views::values) running.insert(member.wallet);
+        for (const auto& id : view.sites->sites() | std::views::keys)
+            if (find_running_site(view, id) != nullptr) running.insert(id);
         if (const auto own = find_own_wallet(view, info)) {
             running.insert(own->id);
             is_at_founder_ = own->id == founder_.id;
@@ -103,6 +114,9 @@ class RemainingNetwork {
         for (const auto& id : running)
             if (auto wallet = ledger::find_wallet(state_, id); wallet && !wallet->revoked)
                 nodes_.push_back(std::move(*wallet));
+        for (const auto& id : list_bottlenecks(view) | std::views::take(kStepWalletsMax))
+            if (auto wallet = ledger::find_wallet(state_, id))
+                bottlenecks_.push_back(std::move(*wallet));
         find_unshared_roles();
     }
 
@@ -110,7 +124,9 @@ class RemainingNetwork {
         const auto admins = ledger::wallets_with_role(state_, "admin").size();
         Json::Array gaps;
         if (!can_mine()) gaps.emplace_back("mining");
-        if (count_missing_witnesses() > 0) gaps.emplace_back("finality");
+        if (count_missing_witnesses() > 0 ||
+            std::ranges::count(bottlenecks_, founder_.id, &ledger::Wallet::id) > 0)
+            gaps.emplace_back("finality");
         if (!unshared_roles_.empty() || loses_own_values()) gaps.emplace_back("values");
         if (loses_files()) gaps.emplace_back("files");
         if (founder_.has_role("admin") && admins - 1 < ledger::approvals_needed(admins))
@@ -126,6 +142,7 @@ class RemainingNetwork {
 
     [[nodiscard]] std::optional<Json> choose_step() const {
         if (!can_mine() || count_missing_witnesses() > 0) return choose_node_step();
+        if (!bottlenecks_.empty()) return make_connection_step(bottlenecks_);
         if (!unshared_roles_.empty()) return choose_reader_step();
         if (loses_own_values())
             return make_step("backup", "Back up this node. Other nodes keep the private values of "
@@ -332,7 +349,8 @@ class RemainingNetwork {
     const ledger::State& state_;
     const ledger::Wallet founder_;
     bool is_at_founder_ = false;
-    Wallets nodes_;                            // that run, without the founder's
+    Wallets nodes_;  // that run, without the founder's
+    Wallets bottlenecks_;
     std::vector<std::string> unshared_roles_;  // with which only the founder's node reads; sorted
 };
 

@@ -14,8 +14,8 @@
 
 namespace api {
 
-/// Counts only this node and those that are connected to it.  Only the founder's node knows which
-/// of its own values and files have copies.  Returns nullopt while the node catches up.
+/// Counts the nodes that this one reaches, also through others.  Only the founder's node knows
+/// which of its own values and files have copies.  Returns nullopt while the node catches up.
 std::optional<base::Json> describe_survival(const engine::View& view, const NodeInfo& info);
 
 }  // namespace api

@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -111,6 +112,29 @@ TEST_F(SurvivalTest, a_witness_counts_only_while_it_is_connected) {
     EXPECT_EQ(summarise(), "admins: admins 0");
     view.members.erase(view.members.begin());
     EXPECT_EQ(summarise(), "mining finality admins: start 1");
+}
+
+TEST_F(SurvivalTest, two_nodes_that_cannot_connect_need_an_open_port) {
+    promote_both();
+    const auto describe = [](std::map<base::WalletId, std::int64_t> connections) {
+        return engine::Site{
+            engine::SiteFacts{"0.8.0", 4, true, engine::SiteVoting::yes, std::move(connections)},
+            true, 1};
+    };
+    engine::SiteReports reports{.voters = 3};
+    reports.sites = {{id("founder"), describe({{id("alice"), 4}, {id("bob"), 4}})},
+                     {id("alice"), describe({{id("founder"), 4}})},
+                     {id("bob"), describe({{id("founder"), 4}})}};
+    for (const char* own : {"founder", "alice"}) {
+        info.wallet = base::text(net.key(own).id());
+        reports.own = id(own);
+        reports.connections = reports.sites.at(id(own)).facts.value().connections;
+        view.members.clear();
+        view.sites = std::make_shared<engine::SiteTable>(reports, *view.sites, view.now);
+        EXPECT_EQ(summarise(), "admins: admins 0") << "they may still be connecting";
+        view.now.seconds += 30;
+        EXPECT_EQ(summarise(), "finality admins: connect 1");
+    }
 }
 
 TEST_F(SurvivalTest, private_values_and_files_need_a_second_node) {

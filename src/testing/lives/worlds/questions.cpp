@@ -514,7 +514,7 @@ std::vector<Topic> list_topics() {
         {success, ask_proofs, {"/v1/proofs"}},
         {success, ask_applied, {"/v1/applied"}},
         {success, ask_about_others, {"/v1/rights", "/v1/attention", "/v1/transactions"}},
-        {success, ask_plainly, {"/v1/status", "/v1/network", "/v1/welcome", "/v1/chain",
+        {success, ask_plainly, {"/v1/status", "/v1/sites", "/v1/network", "/v1/welcome", "/v1/chain",
             "/v1/blocks", "/v1/blocks/{block}", "/v1/transactions/{transaction}", "/v1/functions",
             "/v1/functions/{function}", "/v1/contracts", "/v1/contracts/{contract}",
             "/v1/organisations", "/v1/uploads/{wallet}", "/v1/wallets/{wallet}", "/v1/collections",

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "api/status/sites.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <tuple>
+#include <utility>
+
+#include "api/status/wallet_names.hpp"
+#include "base/loose_json.hpp"
+#include "ledger/members.hpp"
+#include "ledger/organisations/organisation.hpp"
+#include "ledger/organisations/record_lists.hpp"
+
+namespace api {
+
+using base::Json;
+
+namespace {
+
+constexpr std::int64_t kMissedSeconds = 120;   // a restart or an upgrade takes less
+constexpr std::int64_t kSettlingSeconds = 30;  // until all notes show a change
+
+bool is_missed_witness(const engine::Site& site, base::Time now) {
+    return site.voters > 0 && site.presence == engine::Presence::absent &&
+           now.seconds - site.since.seconds >= kMissedSeconds;
+}
+
+const char* name_presence(engine::Presence presence) {
+    switch (presence) {
+        case engine::Presence::present: return "present";
+        case engine::Presence::absent: return "absent";
+        case engine::Presence::unknown: return "unknown";
+    }
+    std::unreachable();
+}
+
+Json describe_site(const ledger::Wallet& wallet, const engine::Site& site,
+                   const engine::View& view) {
+    const std::vector neighbours(site.neighbours.begin(), site.neighbours.end());
+    auto json = Json::object({{"connections", ledger::ids_to_json(neighbours)},
+                              {"miner", site.is_miner},
+                              {"mines", site.is_miner && site.is_present() && site.would_mine()},
+                              {"missed", is_missed_witness(site, view.now)},
+                              {"name", wallet.name},
+                              {"own", wallet.id == view.sites->own()},
+                              {"presence", name_presence(site.presence)},
+                              {"since", site.since.seconds},
+                              {"votes", site.voters > 0 && site.is_present() && site.would_vote()},
+                              {"wallet", base::text(wallet.id)},
+                              {"witness", site.voters > 0 || wallet.has_role("witness")}});
+    if (wallet.staff) json.set("organisation", wallet.organisation());
+    if (site.facts) json.set("release", site.facts->release);
+    if (site.protocol_version) json.set("protocol_version", *site.protocol_version);
+    return json;
+}
+
+}  // namespace
+
+Json describe_sites(const engine::View& view) {
+    Json::Array sites;
+    for (const auto& [id, site] : view.sites->sites())
+        if (const auto wallet = ledger::find_wallet(view.tip->state, id))
+            sites.push_back(describe_site(*wallet, site, view));
+    std::ranges::stable_sort(sites, {}, [](const Json& site) {
+        return std::tuple{base::loose::text_or_empty(site, "organisation"),
+                          base::loose::text_or_empty(site, "name")};
+    });
+    auto json =
+        Json::object({{"complete", view.sites->is_complete()}, {"sites", std::move(sites)}});
+    if (const auto count = view.sites->may_fail()) json.set("may_fail", *count);
+    return json;
+}
+
+bool has_just_left(const engine::View& view, const base::WalletId& wallet) {
+    const auto left = view.departures.find(wallet);
+    return left != view.departures.end() &&
+           view.now.seconds - left->second.seconds <= kSettlingSeconds;
+}
+
+const engine::Site* find_running_site(const engine::View& view, const base::WalletId& wallet) {
+    const auto* site = view.sites->find(wallet);
+    return site != nullptr && site->is_present() && !has_just_left(view, wallet) ? site : nullptr;
+}
+
+std::vector<base::WalletId> list_missed_witnesses(const engine::View& view) {
+    std::vector<base::WalletId> missed;
+    for (const auto& [wallet, site] : view.sites->sites())
+        if (is_missed_witness(site, view.now)) missed.push_back(wallet);
+    return missed;
+}
+
+std::string warn_of_missed_witnesses(const engine::View& view) {
+    const auto missed = list_missed_witnesses(view);
+    if (missed.empty()) return {};
+    return fmt::format(
+        "These witnesses have been absent for more than two minutes: {}.{} Ask their operators to "
+        "start or connect their nodes.",
+        list_wallet_names(view.tip->state, missed),
+        view.sites->may_fail() == 0 ? " The next failure can stop the network." : "");
+}
+
+std::vector<base::WalletId> list_bottlenecks(const engine::View& view) {
+    const auto& table = *view.sites;
+    if (view.now.seconds - table.changed().seconds < kSettlingSeconds) return {};
+    return {table.bottlenecks().begin(), table.bottlenecks().end()};
+}
+
+}  // namespace api
