@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The page names the true cause when the node cannot publish a view or save a change.
+// The page names the true cause when the node cannot publish a view or save a change, and it
+// says when a witness is missing.
 import {expect} from "@playwright/test";
+import {checkAccessibility} from "./accessibility.js";
 import {test} from "./fixtures.js";
 import {follow, openTable, takePicture, typeInto} from "./grid.js";
 
@@ -18,6 +20,26 @@ test.describe("a view beyond its limit", () => {
     await takePicture(office, "sharing_outgrown");
     await card.getByRole("button", {name: "Switch off"}).click();
     await expect(card.locator(".pill")).toHaveText("Switched off");
+  });
+});
+
+test.describe("a witness that is off", () => {
+  test.use({nodeScript: "absent_witness.py"});
+
+  test("needs attention, and is in the table of sites", async ({office}) => {
+    await follow(office, "Home");
+    const task = office.locator(".todo li", {hasText: "No contact with Hill"});
+    await expect(task).toContainText("The next failure can stop the network.");
+    await takePicture(office, "sites_home");
+    await task.getByRole("link").click();
+    const rows = office.getByRole("table", {name: "Sites"}).getByRole("row");
+    await expect(rows.filter({hasText: "Valley"})).toContainText(/Present since.*\d\.\d\.\dYes/);
+    await expect(rows.filter({hasText: "Hill"})).toContainText(/Absent since.*Not at present/);
+    await checkAccessibility(office, "sites_network");
+    const blocks = office.getByRole("table", {name: "Blocks"});
+    await expect(blocks).toBeHidden();
+    await office.getByText("Connections, blocks and torrents").click();
+    await expect(blocks).toBeVisible();
   });
 });
 

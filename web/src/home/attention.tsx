@@ -3,14 +3,17 @@
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
 import {
-  attention, isForMe, isManager, listUnanswered, listWaiting, me, organisations, status,
+  attention, isForMe, isManager, listUnanswered, listWaiting, looksAfterNode, me, organisations,
+  status,
 } from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
 import {linkTo} from "../state/router";
+import {useSites} from "../state/sites";
 import {type Counts, type Task, template} from "../state/template";
 import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import {asSentence, formatList, labelOfView} from "../texts/format";
+import {showInvisible} from "../texts/names";
 import {Button, Icon} from "../ui/basics";
 
 const STATUS_MS = 10_000;
@@ -41,6 +44,15 @@ function* listNetworkTasks(): Generator<Task> {
     title: t.home.requests(requests.length), action: t.home.answer};
 }
 
+/** A warning says when a witness is missed, so only then does this ask for the sites. */
+function useSiteTasks(): Task[] {
+  const list = useSites(looksAfterNode() && !!status.value.warnings);
+  const names = list?.sites.filter(({missed}) => missed).map(({name}) => showInvisible(name)) ?? [];
+  return names.length === 0 ? [] : [{icon: "warn", link: "#network",
+    title: t.home.missed(formatList(names)),
+    text: list?.may_fail === 0 ? t.home.missedLast : t.home.missedAdvice}];
+}
+
 const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
   icon: "filter", link: linkTo("views", view.collection, view.name), title: labelOfView(view.name),
   text: asSentence(t.home.waiting(view.count, showWaiting([view]))),
@@ -58,7 +70,7 @@ export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean})
     return () => clearInterval(timer);
   }, []);
   const tasks = [...inbox.value?.listTasks() ?? [], ...listViewTasks(), ...listNetworkTasks(),
-    ...template.value.useTasks?.(counts) ?? []];
+    ...useSiteTasks(), ...template.value.useTasks?.(counts) ?? []];
   if (isQuiet && tasks.length === 0) return null;
   return <section>
     <h2>{t.home.attention}</h2>

@@ -6,6 +6,7 @@ import {status} from "../state/network";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client} from "../state/session";
+import {useSites} from "../state/sites";
 import {t} from "../texts";
 import "../texts/en_pages";
 import {Button, Copyable, Heading, NotFound, Note} from "../ui/basics";
@@ -15,6 +16,7 @@ import {Backups} from "./backups";
 import {BlockPage} from "./block";
 import {BlockList} from "./block_list";
 import {Incidents} from "./incidents";
+import {Sites} from "./sites";
 import {Advice, Figures, Peers, PrivateValues, ThisNode, Torrents} from "./status";
 
 const STATUS_MS = 3000;
@@ -40,19 +42,22 @@ function Overview() {
     return () => clearInterval(timer);
   }, []);
   const node = status.value;
+  const sites = useSites(true);
+  const hasSites = !!sites && sites.sites.length > 1;
+  const traffic = <><Peers peers={node.peers}/><BlockList/><Torrents torrents={node.torrents}/></>;
   return <>
     <Heading title={t.navigation.network} under={t.network.audience}>
       <Button icon="plus" onClick={() => showDialog(<ConnectSheet/>)}>{t.network.connect}</Button>
     </Heading>
     <Advice node={node}/>
+    {hasSites && <Sites list={sites}/>}
     <Figures node={node}/>
-    <Peers peers={node.peers}/>
-    <BlockList/>
+    {!hasSites && traffic}
     <ThisNode node={node}/>
     <Backups/>
     <Incidents/>
     {node.private && <PrivateValues held={node.private} copies={node.organisation_copies}/>}
-    <Torrents torrents={node.torrents}/>
+    {hasSites && <details><summary>{t.network.traffic}</summary>{traffic}</details>}
   </>;
 }
 

@@ -17,9 +17,11 @@ function formatBytes(count: number) {
   return `${(count / size).toLocaleString(t.locale, {maximumFractionDigits: 1})} ${unit}`;
 }
 
-export function Advice({node: {advice, fetching, last_refusal: refusal}}: {node: Status}) {
+export function Advice({node}: {node: Status}) {
+  const {advice, fetching, last_refusal: refusal, warnings = []} = node;
   const problems = [...fetching ? [t.network.downloading] : [],
-    ...[...advice, ...network.value.contract_notices].map((text) => <span lang="en">{text}</span>)];
+    ...[...advice, ...warnings, ...network.value.contract_notices]
+      .map((text) => <span lang="en">{text}</span>)];
   return <>
     {problems.length === 0 && !offlineSince.value && <Note kind="good" title={t.network.works}/>}
     {problems.map((text) => <Note kind="warn" title="">{text}</Note>)}

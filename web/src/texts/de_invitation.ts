@@ -71,11 +71,14 @@ const texts: InvitationTexts = {
     next: "Nächster Schritt:",
     steps: {
       start: (names) =>
-        `Warten Sie auf ${names}. Jeder muss mit --mine laufen und mit diesem ` +
-        "Knoten verbunden sein.",
+        `Warten Sie auf ${names}. Jeder muss mit --mine laufen und mit dem ` +
+        "Netzwerk verbunden sein.",
       invite: () =>
         "Laden Sie eine Organisation mit eigenem Knoten ein. Das Netzwerk braucht drei.",
       promote: (names) => `Beteiligen Sie ${names} an der Arbeit des ersten Knotens.`,
+      connect: (names) =>
+        `Andere Knoten erreichen einander nur über ${names}. Lassen Sie den Port eines weiteren ` +
+        "Knotens öffnen, und geben Sie den anderen seine Adresse.",
       grant: (names) =>
         `Erlauben Sie der Organisation von ${names}, die privaten Werte zu lesen, ` +
         "damit ihr Knoten sie aufbewahren kann.",

@@ -419,11 +419,11 @@ const texts: PageTexts = {
     ],
     older_programs: (names) => [
       `Diese nutzen noch ein älteres Programm: ${names}.`,
-      "Sie sind Miner oder Zeugen. Ihre Knoten sollten vor der Freigabe aktualisiert werden.",
+      "Sie würden anhalten. Ihre Knoten sollten vor der Freigabe aktualisiert werden.",
     ],
     unseen_programs: (names) => [
       `Dieser Knoten sieht nicht, welches Programm diese nutzen: ${names}.`,
-      "Sie sind Miner oder Zeugen und nicht mit ihm verbunden. Fragen Sie dort nach.",
+      "Er erreicht sie nicht. Fragen Sie dort nach.",
     ],
     too_few_programs: () => [
       "Ohne sie wird nach dem Wechsel nichts mehr endgültig.",
@@ -610,6 +610,27 @@ const texts: PageTexts = {
     stranger: "Unbekannter",
     started: "Läuft seit",
     version: "Version",
+    sites: {
+      title: "Standorte",
+      columns: ["Knoten", "Organisation", "Erreichbarkeit", "Version", "Stimmt ab"],
+      own: "Dieser Knoten",
+      present: (time: string) => `Erreichbar seit ${time}`,
+      absent: (time: string) => `Nicht erreichbar seit ${time}`,
+      unknown: "Unbekannt",
+      oldRelease: "0.7.0 oder älter",
+      votes: "Ja",
+      votesNotNow: "Zurzeit nicht",
+      noWitness: "Nein",
+      incomplete:
+        "Nicht alle Verbindungen sind bekannt. Daher ist offen, wie viele Knoten ausfallen dürfen.",
+      tooFew: "Dieser Knoten sieht nicht genug Miner und Zeugen bei der Arbeit.",
+      mayFail: [
+        "Der nächste Ausfall kann das Netzwerk anhalten.",
+        "1 weiterer Knoten darf ausfallen.",
+        "Mindestens 2 weitere Knoten dürfen ausfallen.",
+      ],
+    },
+    traffic: "Verbindungen, Blöcke und Torrents",
     peerColumns: ["Wallet", "Adresse", "Verbindung"],
     outgoing: "ausgehend",
     incoming: "eingehend",

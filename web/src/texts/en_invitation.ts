@@ -67,9 +67,12 @@ const texts = {
     next: "Next step:",
     steps: {
       start: (names: string) =>
-        `Wait for ${names}. Each must run with --mine, and be connected to this node.`,
+        `Wait for ${names}. Each must run with --mine, and be connected to the network.`,
       invite: (_: string) => "Invite an organisation that runs a node. The network needs three.",
       promote: (names: string) => `Let ${names} share the work of the first node.`,
+      connect: (names: string) =>
+        `Other nodes reach each other only through ${names}. Let the operator of a further node ` +
+        "open its port, and give its address to the others.",
       grant: (names: string) =>
         `Allow the organisation of ${names} to read the private values, ` +
         "so that its node can keep them.",
