@@ -50,7 +50,9 @@ std::vector<std::string> list_icu_zones() {
 std::vector<std::string> list_icu_aliases(std::string_view name) {
     const auto id = from_utf8(name);
     std::vector<std::string> aliases;
-    for (std::int32_t index = 0; index < icu::TimeZone::countEquivalentIDs(id); ++index)
+    const auto count = icu::TimeZone::countEquivalentIDs(id);
+    aliases.reserve(static_cast<std::size_t>(count));
+    for (std::int32_t index = 0; index < count; ++index)
         aliases.push_back(to_utf8(icu::TimeZone::getEquivalentID(id, index)));
     return aliases;
 }
