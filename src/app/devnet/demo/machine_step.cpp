@@ -82,14 +82,13 @@ std::vector<std::string> explain_call(const DemoPeer& peer, const std::string& t
     if (!trace.report.refusal.empty()) throw client::RefusedError{trace.report.refusal};
 
     std::vector<std::string> lines{
-        "   The only instruction subtracts cell A from cell B, and jumps to C if the result is not "
-        "positive.",
-        "   An empty C is the next instruction, L33 is cell 33, and -1 ends the call.",
+        "   The only instruction subtracts cell A from cell B.",
+        "   It jumps to C if the result is not positive. An empty C is the next instruction.",
+        "   L33 is cell 33, and -1 ends the call.",
         "   A cell minus itself is 0, so such an instruction clears the cell, and always jumps.",
-        "   Names such as HAS are ports, which reach records and JSON. X takes an argument, and R "
-        "has the result.",
-        "   The instructions are sorted by source line. Those that end the call are in later "
-        "cells."};
+        "   Names such as HAS are ports, which reach records and JSON.",
+        "   The port X takes an operand, and R has the result.",
+        "   The instructions are sorted by source line. Those that end a call are in later cells."};
     add_listing(source, action, lines);
     lines.push_back(fmt::format("   With the checks of its table, which are not shown, {} has {} "
                                 "instructions. The call for S001 executed {}.",
