@@ -99,4 +99,6 @@ page.see("Ivo Petrov Not yet", "aside")
 page.see("seconds and at least 100 blocks after the last approval.")
 page.go("#network")
 page.see("Leader Anna Lindqvist")
+page.see("The next failure can stop the network.")  # With --alone, the node needs no other miner.
+page.run("document.querySelector('main summary').click()")
 page.see("Follow-up block", "[aria-label=Blocks]")

@@ -235,7 +235,9 @@ Outcome get_status(const NodeRequest& request) {
     return document(status_document(request.view, request.info));
 }
 
-Outcome get_sites(const NodeRequest& request) { return document(describe_sites(request.view)); }
+Outcome get_sites(const NodeRequest& request) {
+    return document(describe_sites(request.view, request.info));
+}
 
 Outcome get_switch_warnings(const NodeRequest& request) {
     const auto json = base::parse_json(request.http.body);

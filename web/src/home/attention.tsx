@@ -3,17 +3,15 @@
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
 import {
-  attention, isForMe, isManager, listUnanswered, listWaiting, looksAfterNode, me, organisations,
-  status,
+  attention, isForMe, isManager, listUnanswered, listWaiting, me, organisations, status,
 } from "../state/network";
 import {describeWriteObstacle} from "../state/obstacle";
+import {useQuery} from "../state/query";
 import {linkTo} from "../state/router";
-import {useSites} from "../state/sites";
 import {type Counts, type Task, template} from "../state/template";
 import {inbox, showWaiting, waitingViews} from "../state/waiting";
 import {t} from "../texts";
 import {asSentence, formatList, labelOfView} from "../texts/format";
-import {showInvisible} from "../texts/names";
 import {Button, Icon} from "../ui/basics";
 
 const STATUS_MS = 10_000;
@@ -44,15 +42,6 @@ function* listNetworkTasks(): Generator<Task> {
     title: t.home.requests(requests.length), action: t.home.answer};
 }
 
-/** A warning says when a witness is missed, so only then does this ask for the sites. */
-function useSiteTasks(): Task[] {
-  const list = useSites(looksAfterNode() && !!status.value.warnings);
-  const names = list?.sites.filter(({missed}) => missed).map(({name}) => showInvisible(name)) ?? [];
-  return names.length === 0 ? [] : [{icon: "warn", link: "#network",
-    title: t.home.missed(formatList(names)),
-    text: list?.may_fail === 0 ? t.home.missedLast : t.home.missedAdvice}];
-}
-
 const listViewTasks = (): Task[] => waitingViews.value.map((view) => ({
   icon: "filter", link: linkTo("views", view.collection, view.name), title: labelOfView(view.name),
   text: asSentence(t.home.waiting(view.count, showWaiting([view]))),
@@ -69,8 +58,10 @@ export function Attention({counts, isQuiet}: {counts: Counts; isQuiet: boolean})
     const timer = setInterval(() => document.hidden || notify([":status"]), STATUS_MS);
     return () => clearInterval(timer);
   }, []);
+  const missed = useQuery([":status"], async () =>
+    status.value.warnings && (await import("./safety")).listSiteTasks(), [!status.value.warnings]);
   const tasks = [...inbox.value?.listTasks() ?? [], ...listViewTasks(), ...listNetworkTasks(),
-    ...useSiteTasks(), ...template.value.useTasks?.(counts) ?? []];
+    ...missed.data ?? [], ...template.value.useTasks?.(counts) ?? []];
   if (isQuiet && tasks.length === 0) return null;
   return <section>
     <h2>{t.home.attention}</h2>

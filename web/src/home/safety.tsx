@@ -1,14 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 // What admins and managers must know about the loss of a node.  The first page does not load it.
+import type {SiteList} from "jotchain/api";
 import type {VNode} from "preact";
 import {Backups} from "../network/backups";
 import {KeysPrompt, PublishingPrompt} from "../sharing/prompts";
 import {offlineSince} from "../state/events";
-import {members, status} from "../state/network";
+import {looksAfterNode, members, status} from "../state/network";
+import {client} from "../state/session";
+import type {Task} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_invitation";
+import {formatList} from "../texts/format";
+import {showInvisible} from "../texts/names";
 import {AfterRestore} from "./after_restore";
 import {Survival} from "./survival";
+
+/** Returns the task that names the witnesses that have been absent for two minutes. */
+export async function listSiteTasks(): Promise<Task[]> {
+  if (!looksAfterNode()) return [];
+  const {sites, may_fail: reserve}: SiteList = await client.request("/v1/sites");
+  const names = sites.filter(({missed}) => missed).map(({name}) => showInvisible(name));
+  if (names.length === 0) return [];
+  const text = reserve === 0 ? t.survival.missedLast : t.survival.missedAdvice;
+  return [{icon: "warn", link: "#network", title: t.survival.missed(formatList(names)), text}];
+}
 
 export const Prompts = (): VNode => (
   <div class="prompts unprinted">

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pages for auditors and operators: #network, and #network/block/HEIGHT or ID.
+import type {SiteList} from "jotchain/api";
 import {useEffect} from "preact/hooks";
 import {notify} from "../state/events";
 import {status} from "../state/network";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
-import {client} from "../state/session";
-import {useSites} from "../state/sites";
+import {client, walletId} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_pages";
 import {Button, Copyable, Heading, NotFound, Note} from "../ui/basics";
@@ -42,7 +42,8 @@ function Overview() {
     return () => clearInterval(timer);
   }, []);
   const node = status.value;
-  const sites = useSites(true);
+  const sites = useQuery<SiteList | undefined>([":status"], async (signal) =>
+    walletId.value ? client.request("/v1/sites", {signal}) : undefined, [walletId.value]).data;
   const hasSites = !!sites && sites.sites.length > 1;
   const traffic = <><Peers peers={node.peers}/><BlockList/><Torrents torrents={node.torrents}/></>;
   return <>

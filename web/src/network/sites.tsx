@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import type {Site, SiteList} from "jotchain/api";
 import type {JSX} from "preact";
-import {showOrganisation} from "../members/common";
+import {nameOrganisation} from "../state/network";
 import {t} from "../texts";
 import {formatTime} from "../texts/format";
-import {showInvisible} from "../texts/names";
 import {TableSection} from "./table";
 
 function describePresence({own, presence, since}: Site): string {
@@ -31,8 +30,8 @@ export function Sites({list}: {list: SiteList}): JSX.Element {
   const rows = list.sites.map((site) => ({
     key: site.wallet,
     cells: [
-      <bdi title={site.wallet}>{showInvisible(site.name)}</bdi>,
-      site.organisation ? showOrganisation(site.organisation) : t.network.none,
+      <bdi title={site.wallet}>{site.name}</bdi>,
+      site.organisation ? <bdi>{nameOrganisation(site.organisation)}</bdi> : t.network.none,
       describePresence(site),
       site.release ?? (site.presence === "present" ? texts.oldRelease : texts.unknown),
       describeVoting(site),

@@ -219,9 +219,6 @@ const texts: Texts = {
     approvals: (count: number) =>
       `${count} ${count === 1 ? "Vorschlag wartet" : "Vorschläge warten"} auf Sie`,
     proposedBy: (names: string) => `Vorgeschlagen von ${names}.`,
-    missed: (names: string) => `Kein Kontakt zu ${names}`,
-    missedAdvice: "Änderungen brauchen die Stimmen der Zeugen. Lassen Sie den Knoten starten.",
-    missedLast: "Der nächste Ausfall kann das Netzwerk anhalten. Lassen Sie den Knoten starten.",
     requests: (count: number) =>
       `${count} ${count === 1 ? "Person möchte" : "Personen möchten"} beitreten`,
     answer: "Antworten",

@@ -68,6 +68,9 @@ const texts: InvitationTexts = {
       admins: "Die Admins brauchen sein Wallet für ihre Zustimmungen.",
     },
     twoWitnesses: "Mit zwei Zeugen wird nichts endgültig, solange einer ausfällt.",
+    missed: (names) => `Kein Kontakt zu ${names}`,
+    missedAdvice: "Änderungen brauchen die Stimmen der Zeugen. Lassen Sie den Knoten starten.",
+    missedLast: "Der nächste Ausfall kann das Netzwerk anhalten. Lassen Sie den Knoten starten.",
     next: "Nächster Schritt:",
     steps: {
       start: (names) =>

@@ -164,9 +164,6 @@ const texts = {
     approvals: (count: number) =>
       `${count} ${count === 1 ? "proposal is" : "proposals are"} waiting for you`,
     proposedBy: (names: string) => `Proposed by ${names}.`,
-    missed: (names: string) => `No contact with ${names}`,
-    missedAdvice: "Changes need the votes of the witnesses. Ask the operator to start the node.",
-    missedLast: "The next failure can stop the network. Ask the operator to start the node.",
     requests: (count: number) =>
       `${count} ${count === 1 ? "person is asking" : "people are asking"} to join`,
     answer: "Answer",

@@ -64,6 +64,9 @@ const texts = {
       admins: "The admins need its wallet for their approvals.",
     },
     twoWitnesses: "With two witnesses, nothing becomes final while either is offline.",
+    missed: (names: string) => `No contact with ${names}`,
+    missedAdvice: "Changes need the votes of the witnesses. Ask the operator to start the node.",
+    missedLast: "The next failure can stop the network. Ask the operator to start the node.",
     next: "Next step:",
     steps: {
       start: (names: string) =>

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <tuple>
 #include <utility>
 
@@ -13,6 +14,7 @@
 #include "ledger/members.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "ledger/witnesses.hpp"
 
 namespace api {
 
@@ -57,9 +59,19 @@ Json describe_site(const ledger::Wallet& wallet, const engine::Site& site,
     return json;
 }
 
+/// The table assumes that a miner waits for a peer, because no note says otherwise.
+std::optional<std::int64_t> count_reserve(const engine::View& view, const NodeInfo& info) {
+    const auto& table = *view.sites;
+    if (table.may_fail() || !info.alone || !table.is_complete()) return table.may_fail();
+    const auto& own = *table.find(table.own().value());
+    const bool suffices = own.is_miner && own.would_mine() && own.would_vote() &&
+                          ledger::two_thirds(own.voters, view.tip->finality.voters.size());
+    return suffices ? std::optional<std::int64_t>{0} : std::nullopt;
+}
+
 }  // namespace
 
-Json describe_sites(const engine::View& view) {
+Json describe_sites(const engine::View& view, const NodeInfo& info) {
     Json::Array sites;
     for (const auto& [id, site] : view.sites->sites())
         if (const auto wallet = ledger::find_wallet(view.tip->state, id))
@@ -70,7 +82,7 @@ Json describe_sites(const engine::View& view) {
     });
     auto json =
         Json::object({{"complete", view.sites->is_complete()}, {"sites", std::move(sites)}});
-    if (const auto count = view.sites->may_fail()) json.set("may_fail", *count);
+    if (const auto count = count_reserve(view, info)) json.set("may_fail", *count);
     return json;
 }
 

@@ -4,13 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "api/status/node_info.hpp"
 #include "base/json.hpp"
 #include "engine/view.hpp"
 
 namespace api {
 
 /// Answers GET /v1/sites.
-base::Json describe_sites(const engine::View& view);
+base::Json describe_sites(const engine::View& view, const NodeInfo& info);
 
 /// Returns true if a connection to this member has ended in the last seconds.  Its last votes are
 /// then still recent, and the notes of others may still list it.
