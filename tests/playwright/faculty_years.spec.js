@@ -171,7 +171,10 @@ const STEPS = {
     await act(office, "records/students/S2", "Has left");
     await act(office, "records/students/S1", "Has graduated");
     await takePicture(office, "student_record");
-    await act(zoe, "records/courses/C1", "Enrol", {Student: "S1"}, "has left or graduated");
+    await go(zoe, "records/courses/C1");
+    await click(zoe.locator("main"), "Enrol");
+    await expect(dialogOf(zoe).getByRole("combobox")).toHaveValue(/S1|Zoë/);
+    await submit(zoe, {}, "has left or graduated");
     await act(office, "records/students/S1", "Add degree", {Degree: "Bachelor of Science"});
     const Address = `${await readFile(`${node.folder}/site_url`, "utf8")}/degrees`;
     await act(office, "certified/degree_awards", "Set the address", {Address});

@@ -143,11 +143,11 @@ test("an admin makes a role, and sees what it means", async ({office, usualRegis
     await expect(main).toContainText("Nora can open further records of Visits to themselves.");
   });
 
-  await test.step("a wallet with 16 roles gets no further one", async () => {
-    await admit(node, "Max", ["admin", ...Array.from({length: 15}, (_, at) => `role_${at}`)]);
+  await test.step("a wallet with 320 roles gets no further one", async () => {
+    await admit(node, "Max", ["admin", ...Array.from({length: 319}, (_, at) => `role_${at}`)]);
     await expect(main.getByRole("link", {name: "Max"}).first()).toBeVisible();
     await click("People with the role inspector");
-    await expect(dialog.getByRole("checkbox", {name: "Max Has 16 roles"})).toBeDisabled();
+    await expect(dialog.getByRole("checkbox", {name: "Max Has 320 roles"})).toBeDisabled();
     await click("Cancel");
   });
 
