@@ -14,7 +14,7 @@ namespace lang {
 /// Comments name the source line of each instruction.  `lines` is CompiledAction::lines.
 std::string disassemble(const oisc::Image& image, const std::vector<int>& lines);
 
-/// Returns the three operands of the instruction at `pc`, as they stand in that text.
+/// Returns the three operands of the instruction at `pc`, as that text shows them.
 std::string disassemble_instruction(const oisc::Image& image, std::int64_t pc);
 
 /// Returns the constants of a compiled program by the addresses of their cells.

@@ -64,7 +64,7 @@ class VoteRecovery {
     void vote_found(const ledger::Vote& vote);
     /// Call this once per second.  `is_busy` says that blocks arrive, or that the node cannot take
     /// any now.  `members` are the wallets whose nodes must answer, and `working` those for which
-    /// a new final block can stand in.
+    /// a new final block can replace the answer.
     void tick(const std::vector<Peer>& peers, const std::set<base::WalletId>& members,
               const chain::Chain& chain, bool is_busy,
               const std::set<base::WalletId>& working = {});
