@@ -43,15 +43,24 @@ def contradicts_ledger(answer: Answer, ledger: Ledger) -> bool:
     return answer.is_final and (answer.height is None or not shows_block(answer, ledger, answer.height))
 
 
-def has_whole_transactions(answer: Answer, history: History) -> bool:
-    for key, note in answer.notes.items():
+def may_show_later_erasure(read: Read, eraser: str, ledger: Ledger) -> bool:
+    """An erased value is missing at earlier heights too, and a plain list cannot tell that from a record without it.
+    The erasure must have reached the node during the request."""
+    has_arrived = read.tip not in ledger.blocks or ledger.find_note(eraser, read.tip.height) is not None
+    return read.kind is Kind.PLAIN_LIST and not read.is_steady and has_arrived
+
+
+def has_whole_transactions(read: Read, history: History) -> bool:
+    notes = read.answer.notes
+    for key, note in notes.items():
         if note not in LIFE_OF_NOTE:
             return False
         eraser = history.erasers.get(key)
         if note and eraser is None and not note.has_text:
             return False
-        if note and eraser and eraser in answer.notes and note.has_text != (answer.notes[eraser] is None):
-            return False
+        if note and eraser and eraser in notes and note.has_text != (notes[eraser] is None):
+            if note.has_text or not may_show_later_erasure(read, eraser, history.ledger):
+                return False
     return True
 
 
@@ -69,7 +78,7 @@ def check_one_block(history: History) -> Iterator[Read]:
     for read in history.reads:
         height = find_height_read(read, history.ledger)
         differs = height is not None and not shows_block(read.answer, history.ledger, height)
-        if differs or not has_whole_transactions(read.answer, history):
+        if differs or not has_whole_transactions(read, history):
             yield read
 
 
