@@ -161,10 +161,16 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
     command
         .add_list("--announce HOST:PORT", node.announce,
                   "address of this node in the magnet link, if it differs from --listen and "
-                  "--port")
+                  "--port; the other members save the first one")
         .if_wrong("Nodes that join with the link cannot reach this node.");
     command.add_list("--peer HOST:PORT", node.peers, "also connect to this peer")
         .if_empty("The node uses the peers that it has saved or found in the magnet link.");
+    command
+        .add_flag("--private-peers", node.private_peers,
+                  "also connect to members whose announced name leads to a private address, as "
+                  "in an intranet")
+        .if_off("In an intranet, the node can lose a partner whose address has changed.")
+        .if_on("A member can make the node open connections to any address of your intranet.");
     command
         .add_list("--tracker URL", node.trackers,
                   "also find peers with this BitTorrent tracker; can be repeated, and the node "

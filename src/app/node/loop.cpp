@@ -73,7 +73,9 @@ engine::Options Loop::engine_options() {
     to.pauses.set(Pause::unvalidated_history, true);
     to.pauses.set(Pause::second_copy, second_copy_.exists());
     to.wallet_key = key;
-    if (key) to.site = engine::SiteIdentity{*key, JOT_VERSION};
+    if (key)
+        to.site = engine::SiteIdentity{*key, JOT_VERSION,
+                                       options.announce.empty() ? "" : options.announce.front()};
     to.verifiers = &verifiers_;
     to.alone = options.alone;
     to.is_only_member = options.only_member;

@@ -66,6 +66,7 @@ struct Options {
     bool dht = false;                 // publish the info-hash in the DHT (BEP 5)
     bool lsd = false;                 // announce the info-hash in the local network (BEP 14)
     bool no_lsd = false;              // do not search the local network if no saved peer answers
+    bool private_peers = false;       // also dial private addresses that members announce
     bool upnp = false;                // ask the router to forward the port
     std::int64_t upload_limit = 0;    // KiB per second; 0: no limit
     std::int64_t download_limit = 0;  // KiB per second; 0: no limit

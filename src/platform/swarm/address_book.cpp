@@ -46,6 +46,12 @@ std::vector<lt::tcp::endpoint> resolve(const std::string& host_port, int flags) 
 
 }  // namespace
 
+std::string write_endpoint(const lt::tcp::endpoint& endpoint) {
+    const auto address = endpoint.address();
+    const std::string host = address.to_string();
+    return (address.is_v6() ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
+}
+
 struct AddressBook::State {
     mutable std::mutex mutex;
     std::condition_variable changed;
@@ -68,6 +74,7 @@ void AddressBook::State::resolve_names() {
     while (!stopping) {
         name_added = false;
         for (const auto& [name, resolved] : std::map{names}) {
+            if (!names.contains(name)) continue;  // it was removed during a lookup
             if (is_connected(entries[name]) && LookupClock::now() - resolved < kResolveAgain)
                 continue;
             names[name] = LookupClock::now();
@@ -75,7 +82,7 @@ void AddressBook::State::resolve_names() {
             auto endpoints = resolve(name, 0);
             lock.lock();
             if (stopping) return;
-            if (!endpoints.empty()) entries[name] = std::move(endpoints);
+            if (!endpoints.empty() && names.contains(name)) entries[name] = std::move(endpoints);
         }
         changed.wait_for(lock, kResolveUnreachable, [this] { return stopping || name_added; });
     }
@@ -100,6 +107,16 @@ void AddressBook::add(const std::string& host_port) {
     // The thread is not joined, because a DNS request can take long and cannot be interrupted.  It
     // uses only the state, which it shares.
     std::thread{[state = state_] { state->resolve_names(); }}.detach();
+}
+
+void AddressBook::replace(const std::set<std::string>& addresses) {
+    {
+        const std::scoped_lock lock{state_->mutex};
+        const auto is_removed = [&](const auto& entry) { return !addresses.contains(entry.first); };
+        std::erase_if(state_->entries, is_removed);
+        std::erase_if(state_->names, is_removed);
+    }
+    for (const auto& address : addresses) add(address);
 }
 
 void AddressBook::set_connected(std::vector<lt::tcp::endpoint> endpoints) {

@@ -3,12 +3,16 @@
 #pragma once
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
 #include <libtorrent/socket.hpp>
 
 namespace swarm {
+
+/// Returns IP:PORT.
+std::string write_endpoint(const lt::tcp::endpoint& endpoint);
 
 /// Addresses to which the node connects for as long as it runs.  DNS names are resolved in a thread
 /// of the class, and again every minute, or every ten seconds while the peer is not connected.  Any
@@ -22,6 +26,8 @@ class AddressBook {
     AddressBook& operator=(const AddressBook&) = delete;
 
     void add(const std::string& host_port);
+    /// Removes all other addresses, and adds these.
+    void replace(const std::set<std::string>& addresses);
     /// Sets the endpoints at which the connected peers listen.
     void set_connected(std::vector<lt::tcp::endpoint> endpoints);
     /// Returns true if there are addresses, but no connected peer has one of them.

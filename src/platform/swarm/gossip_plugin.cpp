@@ -27,6 +27,7 @@
 #include <optional>
 
 #include "base/hash.hpp"
+#include "swarm/address_book_lt.hpp"
 #include "swarm/guarded_peer_lt.hpp"
 #include "wire/message_stream.hpp"
 
@@ -51,12 +52,6 @@ constexpr seconds kStallMax{120};         // without progress of the queue
 constexpr seconds kAvoid{600};            // before we dial a peer again that broke a rule
 constexpr microseconds kBufferPoll{250};  // at least, while libtorrent's buffer stays full
 constexpr std::size_t kLostMax = 64;
-
-std::string text(const lt::tcp::endpoint& endpoint) {
-    const auto address = endpoint.address();
-    const std::string host = address.to_string();
-    return (address.is_v6() ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
-}
 
 /// Returns true if libtorrent closes a connection only because it does not need it for a download.
 bool is_without_use(const lt::error_code& why) {
@@ -229,7 +224,7 @@ void GossipPeer::go_up() {
     state_->peers[id_] = weak_from_this();
     state_->handled.add_peer(id_);
     const auto listening = state_->listening.at(id_);
-    const std::string address = text(listening);
+    const std::string address = write_endpoint(listening);
     {
         const std::scoped_lock lock{state_->mutex};
         state_->stats[id_] = {id_, base::hex(node_), address, connection_.is_outgoing(), 0,

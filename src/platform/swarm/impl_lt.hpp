@@ -51,6 +51,7 @@ struct TorrentSwarm::Impl final : PlainSwarm {
     std::shared_ptr<SharedState> state =
         std::make_shared<SharedState>(options.connections_per_address);
     AddressBook addresses;
+    AddressBook announced;  // apart, so that a member's slow name delays none of the operator's
     std::unique_ptr<lt::session> session;
     std::optional<PeerClasses> classes;
     std::optional<SessionAttachments> attachments;

@@ -6,6 +6,8 @@
 #include <libtorrent/alert_types.hpp>
 #include <libtorrent/torrent_info.hpp>
 
+#include <algorithm>
+#include <iterator>
 #include <system_error>
 #include <thread>
 
@@ -66,6 +68,8 @@ void TorrentSwarm::Impl::announce_locally() {
 
 void TorrentSwarm::Impl::dial() {
     auto endpoints = addresses.endpoints();
+    std::ranges::copy_if(announced.endpoints(), std::back_inserter(endpoints), options.may_dial,
+                         write_endpoint);
     {
         const std::scoped_lock lock{state->mutex};
         std::erase_if(state->lost, [now = Clock::now()](const auto& entry) {

@@ -388,6 +388,17 @@ void TorrentSwarm::connect(const std::string& host_port) {
     impl_->addresses.add(host_port);
     impl_->dial();
 }
+void TorrentSwarm::connect_announced(const std::set<std::string>& addresses) {
+    impl_->announced.replace(addresses);
+}
+std::set<std::string> TorrentSwarm::list_refused() const {
+    std::set<std::string> refused;
+    for (const auto& [address, endpoints] : impl_->announced.entries())
+        if (!endpoints.empty() &&
+            std::ranges::none_of(endpoints, impl_->options.may_dial, write_endpoint))
+            refused.insert(address);
+    return refused;
+}
 std::vector<DialAttempt> TorrentSwarm::attempts() const {
     std::vector<DialAttempt> all;
     const auto entries = impl_->addresses.entries();

@@ -5,6 +5,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -34,6 +35,9 @@ struct SwarmOptions {
     /// effect if `listen` is a loopback address.
     bool local_search = false;
     std::int64_t protocol_version = 1;  // the highest that this program implements
+    /// Decides for each IP:PORT that `connect_announced` leads to, whenever it would be dialled.
+    /// Any thread may call it.
+    std::function<bool(const std::string&)> may_dial = [](const std::string&) { return false; };
 };
 
 /// The folder of a data directory with the files that a closed network seeds.
@@ -156,6 +160,10 @@ class TorrentSwarm final : public wire::Swarm {
     /// Connects to HOST:PORT, and again whenever the connection is lost.  The genesis torrent can
     /// be added later.
     void connect(const std::string& host_port);
+    /// Like `connect`, for addresses that others have chosen.  They replace those of the last call.
+    void connect_announced(const std::set<std::string>& addresses);
+    /// Returns those of them that lead only to what SwarmOptions::may_dial refuses.
+    [[nodiscard]] std::set<std::string> list_refused() const;
     /// Returns the result for each address that was passed to `connect`.  This explains why the
     /// genesis file has not arrived.  After it is complete, the results are no longer kept.
     [[nodiscard]] std::vector<DialAttempt> attempts() const;

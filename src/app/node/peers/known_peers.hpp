@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <functional>
+#include <map>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "engine/sites/site_table.hpp"
 #include "store/data_dir.hpp"
 
 namespace node {
@@ -14,10 +18,16 @@ namespace node {
 ///
 /// The file begins with up to 8 further addresses that have host names.  Only the operator supplies
 /// names, so no peer can add or replace one.
+///
+/// It ends with an object for each *site*: the address that a member has announced in its last
+/// note. With those, a node finds the others although they have moved and the node of its link is
+/// gone. A member chooses that address freely, so the caller must check where it leads.
 class KnownPeers {
   public:
+    using IsRevoked = std::function<bool(const base::WalletId&)>;
+
     explicit KnownPeers(const store::DataDir& dir) : dir_{dir} {}
-    /// Reads the file.  Ignores everything in it that is not an address.
+    /// Reads the file.  Ignores everything in it that is not an address.  Returns no sites.
     std::vector<std::string> load();
     /// Adds the address of a peer of this network if there is a free slot.
     void add(const std::string& address);
@@ -26,6 +36,10 @@ class KnownPeers {
     void add_member(const std::string& address);
     /// Adds those of the addresses that have host names.  They replace the oldest names.
     void add_names(const std::vector<std::string>& addresses);
+    void update_sites(const engine::SiteTable& table, const IsRevoked& is_revoked);
+    /// Returns HOST:PORT of each site that has no connection to this node.
+    [[nodiscard]] std::set<std::string> list_unconnected_sites(
+        const engine::SiteTable& table) const;
     [[nodiscard]] bool is_empty() const { return names_.empty() && addresses_.empty(); }
 
   private:
@@ -35,6 +49,7 @@ class KnownPeers {
     const store::DataDir& dir_;
     std::vector<std::string> names_;
     std::vector<std::string> addresses_;
+    std::map<base::WalletId, std::string> sites_;
 };
 
 }  // namespace node

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/peers/known_peers.hpp"
+#include "base/hash.hpp"
 
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -19,6 +20,32 @@ struct KnownPeersTest : testing::Test {
     const std::string folder = testing::TempDir() + "jot_known_peers_" + std::to_string(::getpid());
     const store::DataDir dir{folder};
     KnownPeers peers{dir};
+};
+
+struct KnownSitesTest : KnownPeersTest {
+    using Addresses = std::set<std::string>;
+
+    KnownSitesTest() {
+        reports.own = own;
+        announce(own, "own.example:1");
+        announce(alpha, "alpha.example:1");
+        announce(beta, "beta.example:1");
+    }
+    void announce(const base::WalletId& wallet, const std::string& address) {
+        reports.sites[wallet].facts = engine::SiteFacts{.address = address};
+    }
+    Addresses update_and_restart() {
+        const engine::SiteTable table{reports, {}, {}};
+        peers.update_sites(table, [&](const auto& wallet) { return wallet == revoked; });
+        EXPECT_TRUE(peers.load().empty()) << "a site is not among the addresses without a check";
+        return peers.list_unconnected_sites(table);
+    }
+
+    const base::WalletId own{base::sha256("own")};
+    const base::WalletId alpha{base::sha256("alpha")};
+    const base::WalletId beta{base::sha256("beta")};
+    engine::SiteReports reports;
+    base::WalletId revoked;
 };
 
 std::string address(int port) { return "10.0.0.1:" + std::to_string(port); }
@@ -55,6 +82,23 @@ TEST_F(KnownPeersTest, replaces_host_names_only_by_other_host_names) {
     ASSERT_EQ(list.size(), 8U + 32U);
     EXPECT_EQ(list[0], "node.example:2");
     EXPECT_EQ(list[7], "node.example:9");
+}
+
+TEST_F(KnownSitesTest, keeps_an_address_until_a_note_replaces_it) {
+    EXPECT_EQ(update_and_restart(), (Addresses{"alpha.example:1", "beta.example:1"}));
+    reports.sites.erase(alpha);
+    announce(beta, "moved.example:2");
+    EXPECT_EQ(update_and_restart(), (Addresses{"alpha.example:1", "moved.example:2"}));
+    announce(beta, "");
+    EXPECT_EQ(update_and_restart(), Addresses{"alpha.example:1"});
+}
+
+TEST_F(KnownSitesTest, leaves_out_connected_and_revoked_members) {
+    update_and_restart();
+    reports.sites[own].facts.value().connections[alpha] = 1;
+    EXPECT_EQ(update_and_restart(), Addresses{"beta.example:1"});
+    reports.sites.erase(revoked = beta);
+    EXPECT_EQ(update_and_restart(), Addresses{});
 }
 
 }  // namespace node

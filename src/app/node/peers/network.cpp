@@ -4,6 +4,7 @@
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
 #include "http/addresses.hpp"
+#include "ledger/state.hpp"
 #include "node/files/genesis_file.hpp"
 #include "node/peers/join_message.hpp"
 #include "node/peers/join_report.hpp"
@@ -75,6 +76,26 @@ void Network::join(const chain::ValidBlock& genesis, const std::string& genesis_
         known_peers_.add_names(link->peers);
     }
     known_peers_.add_names(options_.peers);
+    torrents_.connect_announced(known_peers_.list_unconnected_sites({}));
+}
+
+void Network::connect_to_sites(const engine::View& view) {
+    if (std::exchange(sites_, view.sites) != view.sites) {
+        known_peers_.update_sites(*sites_, [&](const base::WalletId& id) {
+            const auto wallet = ledger::find_wallet(view.tip->state, id);
+            return wallet && wallet->revoked;
+        });
+        torrents_.connect_announced(known_peers_.list_unconnected_sites(*sites_));
+    }
+    auto refused = torrents_.list_refused();
+    for (const auto& address : refused)
+        if (!refused_addresses_.contains(address))
+            log_.write("private_address",
+                       "A member announces " + address +
+                           ", which leads to a private address. To "
+                           "connect to it, use --peer, or --private-peers in an intranet.",
+                       base::Json::object(), logging::Level::warning);
+    refused_addresses_ = std::move(refused);
 }
 
 void Network::observe(const wire::SwarmEvent& event) {
@@ -124,8 +145,10 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     const auto stats = torrents_.stats();
     links_.set_addresses(options_, torrents_.port(), stats.peers);
     links_.set_final(view);
+    if (view != nullptr) connect_to_sites(*view);
     info.magnet = links_.link();
     info.magnet_is_local = wire::works_only_locally(links_.magnet);
+    if (!options_.api_origins.empty()) info.origin = options_.api_origins.front();
     info.v1_magnet = links_.v1_link(apis);
     info.listens_locally = http::is_loopback_host(options_.listen);
     info.has_faulty_libtorrent = swarm::describe_library().trusts_hash_messages();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -58,6 +59,8 @@ class Network {
     [[nodiscard]] const InviteLinks& links() const { return links_; }
 
   private:
+    void connect_to_sites(const engine::View& view);
+
     const Options& options_;
     EventQueue& queue_;
     logging::Logger& log_;
@@ -69,6 +72,8 @@ class Network {
          [this](wire::PeerId peer, std::size_t bytes) { torrents_.release(peer, bytes); }}};
     TorrentFiles files_;
     KnownPeers known_peers_;
+    std::shared_ptr<const engine::SiteTable> sites_;  // the last that `known_peers_` has got
+    std::set<std::string> refused_addresses_;         // that are in the log
     InviteLinks links_;
     TrackerLog tracker_log_{log_};
     std::map<wire::PeerId, std::string> addresses_;  // of the connected peers

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "http/addresses.hpp"
 #include "ledger/protocol_version.hpp"
 #include "node/options.hpp"
 #include "swarm/torrent_swarm.hpp"
@@ -27,6 +28,11 @@ inline swarm::SwarmOptions swarm_options(const Options& options, const base::Tor
     to.upload_limit = options.upload_limit;
     to.download_limit = options.download_limit;
     to.protocol_version = ledger::highest_protocol_version();
+    to.may_dial = [allows_private = options.private_peers](const std::string& ip_and_port) {
+        const auto address = http::parse_ip_address(ip_and_port);
+        return address && (address->scope == http::Scope::global ||
+                           (address->scope == http::Scope::site && allows_private));
+    };
     return to;
 }
 

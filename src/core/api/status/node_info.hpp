@@ -174,6 +174,7 @@ struct NodeInfo {
     std::string wallet;  // id of the key of the node; empty if it has none
     std::string magnet;
     std::string v1_magnet;
+    std::string origin;            // the first of --api-origin; may be empty
     bool magnet_is_local = false;  // the link works only on this machine
     bool listens_locally = false;  // other machines cannot connect to the swarm
     bool has_faulty_libtorrent = false;

@@ -24,6 +24,7 @@ inline constexpr std::int64_t kCountersSeconds = 30;  // between two lists of co
 struct SiteIdentity {
     base::KeyId key;
     std::string release;
+    std::string address = {};  // as in SiteFacts
 };
 
 /// Exchanges signed notes with the members, and keeps the SiteTable.

@@ -7,6 +7,7 @@
 
 #include "base/json.hpp"
 #include "base/loose_json.hpp"
+#include "wire/magnet.hpp"
 
 namespace engine {
 
@@ -14,6 +15,7 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kVotingWords{"no", "waits", "yes"};
 constexpr std::size_t kReleaseBytesMax = 32;
+constexpr std::size_t kSiteAddressBytesMax = 260;
 constexpr std::int64_t kNotedVersionMax = 1'000'000;
 
 /// The release appears in terminals and pages.
@@ -46,6 +48,8 @@ std::optional<SiteFacts> read_site_facts(const base::Json& payload) {
         if (!wallet || !theirs) return std::nullopt;
         facts.connections[*wallet] = *theirs;
     }
+    if (auto address = loose::text_or_empty(payload, "address"); is_site_address(address))
+        facts.address = std::move(address);
     return facts;
 }
 
@@ -53,12 +57,17 @@ std::optional<SiteFacts> read_site_facts(const base::Json& payload) {
 
 std::string_view name(SiteVoting voting) { return kVotingWords.at(std::to_underlying(voting)); }
 
+bool is_site_address(std::string_view text) {
+    return text.size() <= kSiteAddressBytesMax && wire::is_host_port(text);
+}
+
 std::string write_site_payload(const base::NetworkId& network, std::int64_t counter,
                                const SiteFacts& facts) {
     auto connections = base::Json::object();
     for (const auto& [wallet, version] : facts.connections)
         connections.set(base::text(wallet), version);
-    return base::write_json(base::Json::object({{"aud", network.hex()},
+    return base::write_json(base::Json::object({{"address", facts.address},
+                                                {"aud", network.hex()},
                                                 {"connections", std::move(connections)},
                                                 {"counter", counter},
                                                 {"mines", facts.mines},

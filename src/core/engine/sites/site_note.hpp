@@ -31,6 +31,7 @@ struct SiteFacts {
     SiteVoting voting = SiteVoting::no;
     /// The connected members, with the highest protocol version of each.
     std::map<base::WalletId, std::int64_t> connections = {};
+    std::string address = {};  // HOST:PORT, at which it announces to accept peers; may be empty
     bool operator==(const SiteFacts&) const = default;
 };
 
@@ -39,6 +40,9 @@ struct SiteNote {
     std::int64_t counter = 0;
     SiteFacts facts;
 };
+
+/// Returns true for a HOST:PORT that a note may have.
+bool is_site_address(std::string_view text);
 
 std::string write_site_payload(const base::NetworkId& network, std::int64_t counter,
                                const SiteFacts& facts);
