@@ -298,7 +298,8 @@ export type WaitingView = Api.WaitingView;
 export type Attention = Pick<Api.Attention, "height"> & {
   truncated?: boolean; changes: OpenChange[];
   waiting: (OpenTransaction & Pick<Api.WaitingTransaction, "expires">)[];
-  refused: (OpenTransaction & Pick<Api.RefusedTransaction, "reason" | "since" | "height">)[];
+  refused: (OpenTransaction &
+    Pick<Api.RefusedTransaction, "reason" | "since" | "height" | "code" | "records">)[];
   /** These are statements of the node.  Show an admin the result of `readJoinRequest`. */
   join_requests: JoinRequest[];
 };

@@ -253,6 +253,10 @@ export interface components {
             source_key?: string;
             /** @description The keys of the records in `epochs` whose `source`, or `part.source`, together give the source. */
             source_keys?: string[];
+            /** @description The lines of actions, functions and constants that differ from the registered version, without comments. A new line begins with `+`, a removed one with `-`, and any other with a space. */
+            changed_code?: string[];
+            /** @description `changed_code` is incomplete, because it has reached 32 KiB. */
+            more_changed_code?: boolean;
             /** @description The source gives exactly this contract. */
             verified?: boolean;
         };
@@ -829,6 +833,8 @@ export interface components {
             voters: number;
             missing: number;
             next_checkpoint: components["schemas"]["Height"];
+            /** @description Too few witnesses vote, so new blocks do not become final. */
+            stalled?: boolean;
             conflict: boolean;
             witness: string;
             evidence: components["schemas"]["Token"][][];
@@ -1085,6 +1091,19 @@ export interface components {
             /** @description False if it was granted or declined, has expired or is unknown. */
             waiting: boolean;
         };
+        /** @description A step towards a network that depends on no single node or wallet. */
+        NextStep: {
+            /** @enum {string} */
+            step: "start" | "invite" | "promote" | "connect" | "grant" | "read" | "backup" | "files" | "admins" | "alone" | "manager";
+            text: string;
+            wallets: components["schemas"]["Thumbprint"][];
+            roles: string[];
+            /** @description With `grant` and `read`: the private columns that the roles open, by table. */
+            opens?: {
+                [key: string]: string[];
+            };
+            organisation?: string;
+        };
         /** @description Whether the network would go on without the node that has created it, as far as this node can tell. */
         Survival: {
             /** @description Present if this is the only node and its backups work. Then there is no next step. */
@@ -1094,19 +1113,9 @@ export interface components {
             /** @description What depends on it. Empty if the network would survive. */
             gaps: ("mining" | "finality" | "values" | "files" | "admins")[];
             witnesses: number;
-            /** @description The next step towards a network that depends on no single node or wallet. */
-            next?: {
-                /** @enum {string} */
-                step: "start" | "invite" | "promote" | "connect" | "grant" | "read" | "backup" | "files" | "admins" | "alone";
-                text: string;
-                wallets: components["schemas"]["Thumbprint"][];
-                roles: string[];
-                /** @description With `grant` and `read`: the private columns that the roles open, by table. */
-                opens?: {
-                    [key: string]: string[];
-                };
-                organisation?: string;
-            };
+            next?: components["schemas"]["NextStep"];
+            /** @description For the managers of this node's organisation: `read` if none of its nodes has a granted reading role, and `manager` while it has only one manager. */
+            own_steps?: components["schemas"]["NextStep"][];
         };
         SiteList: {
             /** @description False if a present node has release 0.7.0 or older, or if this node has no wallet. Not all connections are known then. */
@@ -1296,6 +1305,8 @@ export interface components {
             params: components["schemas"]["NetworkParams"];
             magnet: string;
             magnet_v1: string;
+            /** @description The first address of `api_origin`, at which others reach this node. It can be empty. */
+            origin?: string;
             /** @description The link works only on the machine of the node. */
             magnet_is_local: boolean;
         };
@@ -2110,6 +2121,10 @@ export interface components {
             action: string;
             actions: number;
             reason: string;
+            /** @description The name of the rule that a lost transaction breaks. */
+            code?: string;
+            /** @description Up to 8 records that its arguments name. A key is empty if the contract would have chosen it. */
+            records?: components["schemas"]["RecordKey"][];
             since: components["schemas"]["Time"];
             height?: components["schemas"]["Height"];
         };
@@ -2758,6 +2773,8 @@ export interface components {
             /** @enum {string} */
             organisation_copies?: "second_node" | "backup" | "once";
             api_port: number;
+            /** @description Present while the node runs with `--alone` and gets no blocks from the other members. */
+            may_lack_erasures?: boolean;
             /** @description The members of a closed network send this node no blocks. */
             cut_off?: boolean;
             /** @description Only members can read the network. */
@@ -3427,6 +3444,7 @@ export type JoinCodes = components['schemas']['JoinCodes'];
 export type JoinRequest = components['schemas']['JoinRequest'];
 export type OrganisationRequest = components['schemas']['OrganisationRequest'];
 export type RequestState = components['schemas']['RequestState'];
+export type NextStep = components['schemas']['NextStep'];
 export type Survival = components['schemas']['Survival'];
 export type SiteList = components['schemas']['SiteList'];
 export type Site = components['schemas']['Site'];

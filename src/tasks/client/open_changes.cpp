@@ -10,6 +10,7 @@
 #include "api/records/documents.hpp"
 #include "api/request.hpp"
 #include "api/status/change_warnings.hpp"
+#include "base/loose_json.hpp"
 #include "base/percent.hpp"
 #include "client/changes/rule_changes.hpp"
 #include "client/client.hpp"
@@ -307,6 +308,16 @@ void OpenChanges::describe_action(const Json& action, ChangedRoles& changed,
         sentences.push_back(base::write_json(action));
 }
 
+static void describe_review(const Json& review, std::vector<std::string>& sentences) {
+    std::ranges::copy(texts_of(review, "sentences"), std::back_inserter(sentences));
+    const auto code = base::loose::list_texts(review, "changed_code");
+    if (!code.empty()) sentences.emplace_back("These lines of its code change:");
+    for (const auto& line : code) sentences.push_back("  " + line);
+    if (base::loose::member_or_null(review, "more_changed_code") == Json{true})
+        sentences.emplace_back(
+            "Further lines change. Read them with `jotchain proposals --source`.");
+}
+
 std::vector<std::string> OpenChanges::describe(const Change& change) const {
     std::vector<std::string> sentences;
     ChangedRoles changed;
@@ -317,7 +328,7 @@ std::vector<std::string> OpenChanges::describe(const Change& change) const {
         if (review == contracts.end())
             describe_action(action, changed, sentences);
         else
-            std::ranges::copy(texts_of(*review, "sentences"), std::back_inserter(sentences));
+            describe_review(*review, sentences);
     }
     return sentences;
 }

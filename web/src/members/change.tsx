@@ -17,6 +17,7 @@ import {Avatar, Button, Copyable, Heading, NotFound, Note} from "../ui/basics";
 import {Loaded} from "../widgets/loaded";
 import {Affiliation, RecordBadge} from "../widgets/values";
 import {ChangeWarnings, isForbidden} from "./change_warnings";
+import {ChangedCode} from "./changed_code";
 import {NameWarning, TerminalNote, mayAdminister, nameMember} from "./common";
 import {ContractSentences} from "./contract_sentences";
 import {
@@ -80,6 +81,7 @@ const ActionSection = ({text, title, isOpen}: {text: ActionText; title: string; 
     <h2>{title}</h2>
     <Lines lines={text.lines} isOpen={isOpen}/>
     {text.sentences && <ContractSentences sentences={text.sentences} proposed={text.proposed}/>}
+    {text.code && <ChangedCode {...text.code}/>}
     <p class="after">{text.effects.join(" ")}</p>
     {text.isVerified &&
       <Note kind="good" title={t.contracts.verified}>{t.contracts.verifiedAdvice}</Note>}

@@ -11,6 +11,7 @@ import {client} from "../state/session";
 import {t} from "../texts";
 import {formatNumber, labelOf} from "../texts/format";
 import {showInvisible} from "../texts/names";
+import type {CodeChange} from "./changed_code";
 import {nameMember} from "./common";
 import {
   type ContractAction, type OrganisationAction, describeContract, describeOrganisation,
@@ -35,6 +36,7 @@ export type ActionText = {
   details?: [title: string, text: string][];
   /** The keys of the records in `epochs` that have the source of the contract. */
   sourceKeys?: string[];
+  code?: CodeChange;
 };
 
 type ProtocolAction =

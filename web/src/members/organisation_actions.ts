@@ -61,6 +61,7 @@ export async function describeContract(
     lines: describeTables(proposed),
     effects: [isRegister ? t.plain.effect : t.contracts.registerEffect],
     sourceKeys,
+    code: {lines: account?.changed_code ?? [], isCut: account?.more_changed_code ?? false},
   };
 }
 

@@ -15,6 +15,16 @@ const texts: InvitationTexts = {
     next:
       "Er gibt einen Link zu einem Formular aus. Dort benennen Sie Ihre Organisation und " +
       "legen Ihr Wallet an. Danach nennen Sie der Person, die Sie eingeladen hat, einen Code.",
+    addServer: "Server hinzufügen",
+    serverNext:
+      "Er gibt einen Link zu einer Seite mit einem Code aus. Die Leitung Ihrer Organisation " +
+      "vergleicht den Code hier und kreuzt an, was der Server lesen darf.",
+    serverOf: (id) => `Dieser Server wird zur Organisation „${id}“ gehören.`,
+    serverName: "Name dieses Servers",
+    tellManager: (id, url) =>
+      `Nennen Sie diesen Code der Leitung von „${id}“. Sie findet die Anfrage unter ${url}:`,
+    serverDeclined:
+      "Sprechen Sie mit der Leitung Ihrer Organisation. Danach können Sie erneut anfragen.",
     trial: "Zum Ausprobieren auf Ihrem Computer lassen Sie sudo und --domain NAME weg.",
     manual: "Handbuch lesen",
 
@@ -47,6 +57,13 @@ const texts: InvitationTexts = {
   },
 
   upkeep: {
+    cutOff:
+      "Das Netzwerk weist diesen Knoten ab. Sie sehen alte Einträge, und Änderungen werden " +
+      "nicht gespeichert. Fragen Sie einen Admin, ob Ihre Organisation gesperrt ist.",
+    stalled: "Neue Änderungen können noch rückgängig werden.",
+    stalledAdvice:
+      "Dieser Knoten erreicht zu wenige der anderen. Sie können weiterarbeiten. Sehen Sie aber " +
+      "unter „Ihre Änderungen“ nach, wenn diese Meldung verschwunden ist.",
     works: "Der Knoten meldet kein Problem.",
     hasAdvice: "Der Knoten hat Hinweise für die Person, die ihn betreibt.",
     connected: (count: number) =>
@@ -95,6 +112,9 @@ const texts: InvitationTexts = {
       admins: (names) =>
         `Sorgen Sie für drei Admins${names && `, zum Beispiel mit ${names}`}. ` +
         "Vorschläge brauchen dann zwei, und ein verlorenes Wallet schadet nicht.",
+      manager: () =>
+        "Nehmen Sie eine zweite Person in die Leitung auf. Verliert die einzige ihr Wallet, kann " +
+        "niemand Ihre Beschäftigten ändern, bis die Admins eine neue Leitung ernannt haben.",
       alone: () =>
         "Starten Sie diesen Knoten ohne --alone. Wird er abgetrennt, erzeugt er sonst " +
         "Blöcke, die die anderen ersetzen.",

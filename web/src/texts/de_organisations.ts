@@ -33,9 +33,6 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
   staff: {
     notForYou: (organisations) => `nur für ${organisations}`,
     otherNode: "Dieser Knoten gehört nicht Ihrer Organisation. Melden Sie sich an Ihrem an.",
-    cutOff:
-      "Das Netzwerk weist diesen Knoten ab. Sie sehen alte Einträge, und Änderungen werden " +
-      "nicht gespeichert. Fragen Sie einen Admin, ob Ihre Organisation gesperrt ist.",
     unconfirmed: "Die Admins haben für Ihre Organisation eine Leitung eingesetzt",
     needsConfirmation:
       "Die bisherige Leitung oder der Betreiber des Knotens muss die Einsetzung bestätigen.",
@@ -89,9 +86,7 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
     one: "Organisation",
     needsNode: "Private Werte brauchen einen Knoten Ihrer Organisation. Dieser ist keiner.",
     needsNodeAdvice:
-      "Führen Sie auf seinem Rechner „jotchain wallet new --name NAME“ und diesen " +
-      "Befehl aus. Nehmen Sie das Wallet auf, und wählen Sie, was es lesen darf. Starten Sie " +
-      "dann „jotchain join“ mit --member.",
+      "Melden Sie sich auf dem Server Ihrer Organisation an, oder fügen Sie einen hinzu.",
     about:
       "Jede Organisation verwaltet ihr Personal selbst, mit den Rollen, die ihr die Admins " +
       "gewährt haben.",
@@ -245,6 +240,12 @@ const texts: OrganisationTexts & Pick<Texts, "staff"> = {
       "Tabellen ändern und löschen.",
     retireEffect: "Niemand kann seine Funktionen mehr nutzen. Seine Einträge bleiben.",
     verified: "Der Quelltext stimmt überein.",
+    changedCode: "Geänderter Code",
+    changedCodeAdvice:
+      "Zeilen mit + sind neu, Zeilen mit - entfallen. Sie können ändern, wer was darf. Wenn Sie " +
+      "sie nicht verstehen, fragen Sie vor der Zustimmung einen Entwickler Ihres Vertrauens.",
+    moreCode: "Hier passen nicht alle Änderungen hin.",
+    moreCodeAdvice: "Vergleichen Sie vor der Zustimmung den ganzen Quelltext mit dem bisherigen.",
     verifiedAdvice: "Dieser Knoten hat ihn übersetzt und die vorgeschlagenen Funktionen erhalten.",
     warnings: {
       contract_unverified: "Dieser Knoten hat nicht bestätigt, dass der Quelltext übereinstimmt.",

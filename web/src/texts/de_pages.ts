@@ -569,10 +569,21 @@ const texts: PageTexts = {
     ],
   },
 
+  lost: {
+    advice: "Prüfen Sie den Eintrag, und geben Sie die Änderung bei Bedarf erneut ein.",
+    causes: {
+      seq_gap: "Sie folgte auf eine frühere Änderung von Ihnen, die verloren ging.",
+      seq_used: "Zur selben Zeit hat Ihr Wallet auf einem anderen Knoten etwas anderes geändert.",
+      token_expired: "Sie hat zu lange auf die anderen Knoten gewartet.",
+    },
+  },
   network: {
     audience: "Diese Seite ist für Prüfung und Betrieb gedacht.",
     connect: "Weiteren Knoten verbinden",
     connectAdvice: "Führen Sie dort „jotchain join“ mit diesem Link in Anführungszeichen aus.",
+    containerAdvice:
+      "In einem Container führen Sie stattdessen „jotchain join“ mit diesem Link in " +
+      "Anführungszeichen aus.",
     localLink: "Dieser Link funktioniert nur auf dem Rechner des Knotens.",
     localLinkAdvice: "Um andere einzuladen, starten Sie den Knoten mit --listen 0.0.0.0.",
     works: "Der Knoten meldet keine Probleme.",

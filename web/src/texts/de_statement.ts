@@ -8,6 +8,11 @@ const texts: StatementTexts = {
     about:
       "Eine Datei belegt alle Zeilen an einem Tag, ihre Summen und alle Änderungen. Sie " +
       "enthält eine Arbeitsmappe und die öffentlichen Werte aller früheren Einträge.",
+    exportFirst: "Exportieren Sie zuerst Ihre Einträge.",
+    exportAdvice:
+      "Eine Datei erhält die Einträge, ihre privaten Werte und die Anhänge. Nach dem Austritt " +
+      "kann sie nur noch erstellen, wer Ihren Server betreibt.",
+    export: "Exportieren",
     at: "Zeilen am Ende des Tages",
     from: "Änderungen ab",
     daysHint: "Ohne diese Tage enthält er die jetzigen Zeilen und alle Änderungen.",

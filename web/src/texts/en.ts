@@ -196,8 +196,6 @@ const texts = {
   staff: {
     notForYou: (organisations: string) => `only for ${organisations}`,
     otherNode: "This node does not belong to your organisation. Sign in on a node of yours.",
-    cutOff: "The network refuses this node. You see old records, and changes are not saved. " +
-      "Ask an admin whether your organisation is suspended.",
     unconfirmed: "The admins have appointed a manager for your organisation",
     needsConfirmation: "Another manager or the operator of the node must confirm the appointment.",
     needsAnswer: "A manager must confirm or reject this within 7 days.",

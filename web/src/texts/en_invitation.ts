@@ -12,6 +12,15 @@ const texts = {
     next:
       "It prints a link to a form, in which you name your organisation and make your wallet. " +
       "You then tell one code to the person who invited you.",
+    addServer: "Add a server",
+    serverNext:
+      "It prints a link to a page with a code. A manager of your organisation compares the code " +
+      "here, and ticks what the server may read.",
+    serverOf: (id: string) => `This server will belong to the organisation “${id}”.`,
+    serverName: "Name of this server",
+    tellManager: (id: string, url: string) =>
+      `Tell this code to a manager of “${id}”, who finds the request at ${url}:`,
+    serverDeclined: "Talk to a manager of your organisation. You can then ask again.",
     trial: "To try it on your own computer, leave out sudo and --domain NAME.",
     manual: "Read the manual",
 
@@ -44,6 +53,13 @@ const texts = {
   },
 
   upkeep: {
+    cutOff:
+      "The network refuses this node. You see old records, and changes are not saved. " +
+      "Ask an admin whether your organisation is suspended.",
+    stalled: "New changes can still be undone.",
+    stalledAdvice:
+      "This node reaches too few of the others. You can go on working, but look at “Your " +
+      "changes” when this message has gone.",
     works: "The node reports no problem.",
     hasAdvice: "The node has advice for the person who runs it.",
     connected: (count: number): string =>
@@ -89,6 +105,9 @@ const texts = {
       admins: (names: string) =>
         `Have three admins${names && `, for example with ${names}`}. ` +
         "Proposals then need two, and one lost wallet does no harm.",
+      manager: (_: string) =>
+        "Make a colleague a second manager. If the only manager loses the wallet, nobody can " +
+        "change your staff until the admins have appointed another.",
       alone: (_: string) =>
         "Start this node without --alone. If it is cut off, it mines blocks " +
         "that the others replace.",

@@ -53,10 +53,7 @@ const texts = {
   organisations: {
     one: "Organisation",
     needsNode: "Private values need a node of your organisation, and this is not one.",
-    needsNodeAdvice:
-      "To set one up, run “jotchain wallet new --name NAME” and this command on " +
-      "its machine. Let that wallet in, and tick what it may read. Then run “jotchain join” " +
-      "with --member.",
+    needsNodeAdvice: "Sign in on the server of your organisation, or add one.",
     about: "Each organisation manages its own staff, with the roles that the admins grant it.",
     none: "There are no organisations yet",
     needsVersion: "Organisations need version 2 of the protocol.",
@@ -193,6 +190,12 @@ const texts = {
       "in its tables.",
     retireEffect: "Nobody can use its functions any more. Its records stay.",
     verified: "The source code matches.",
+    changedCode: "Changed code",
+    changedCodeAdvice:
+      "Lines with + are new, and lines with - are removed. They can change who may do what. " +
+      "If you do not understand them, ask a developer whom you trust before you approve.",
+    moreCode: "Not all changes fit here.",
+    moreCodeAdvice: "Compare the whole source code with the present one before you approve.",
     verifiedAdvice: "This node has compiled it, and got the proposed functions.",
     warnings: {
       contract_unverified: "This node has not confirmed that the source code matches.",

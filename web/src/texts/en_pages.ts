@@ -531,10 +531,19 @@ const texts = {
       ],
     ],
   },
+  lost: {
+    advice: "Check the record, and enter the change again if it is still needed.",
+    causes: {
+      seq_gap: "It followed an earlier change of yours that was lost.",
+      seq_used: "At the same time, your wallet made another change on another node.",
+      token_expired: "It has waited too long for the other nodes.",
+    } as Record<string, string | undefined>,
+  },
   network: {
     audience: "This page is for auditors and operators.",
     connect: "Connect another node",
     connectAdvice: "On the other machine, run “jotchain join” with this link in quotes.",
+    containerAdvice: "In a container, run “jotchain join” with this link in quotes instead.",
     localLink: "This link works only on the node’s own machine.",
     localLinkAdvice: "To invite others, start the node with --listen 0.0.0.0.",
     works: "The node reports no problems.",

@@ -9,6 +9,11 @@ const texts = {
     about:
       "One file proves all rows on a day, their totals and all changes. It has a workbook, " +
       "and the public values of all earlier entries.",
+    exportFirst: "Export your records first.",
+    exportAdvice:
+      "One file gets the records, their private values and the attached files. After you have " +
+      "left, only the operator of your server can make it.",
+    export: "Export",
     at: "Rows at the end of",
     from: "Changes from",
     daysHint: "Without these days, it has the present rows and all changes.",

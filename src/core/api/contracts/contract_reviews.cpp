@@ -17,6 +17,7 @@
 #include "ledger/contracts/ownership.hpp"
 #include "ledger/contracts/records.hpp"
 #include "registers/catalog.hpp"
+#include "registers/differences/code_difference.hpp"
 #include "registers/differences/document_difference.hpp"
 #include "registers/role_guards.hpp"
 #include "registers/sentence.hpp"
@@ -65,6 +66,18 @@ Json warn_of_source(const std::string& name, const std::string& problem) {
     return make_warning(
         "contract_unverified",
         fmt::format("The source of the contract {} may not show what it does: {}.", name, problem));
+}
+
+/// All code of a first version is new, and its source shows that.
+void set_changed_code(Json& item, const registers::ContractDraft& draft,
+                      const ledger::State& state) {
+    const auto record = ledger::find_contract(state, draft.parsed->name);
+    if (!record) return;
+    const auto source =
+        ledger::find_contract_source(state, loose::text_or_empty(*record, "source"));
+    const auto code = registers::compare_code(source.value_or(""), draft.source);
+    item.set("changed_code", Json::Array(code.lines.begin(), code.lines.end()));
+    item.set("more_changed_code", code.is_cut);
 }
 
 /// The ids of the description parts also fix the functions.
@@ -228,6 +241,7 @@ void ContractReviews::complete(Review& review, const Json& payload,
     const auto& draft = *uploaded;
     if (!review.mismatch) review.mismatch = find_contract_mismatch(draft, draft.source);
     review.item.set("verified", review.mismatch->empty());
+    set_changed_code(review.item, draft, state_);
     const auto difference = registers::compare_contract(draft, state_, functions_, sources_);
     std::vector sentences{registers::announce_contract(payload, state_)};
     const auto wordings = review_wordings(*draft.parsed, state_);
