@@ -54,9 +54,10 @@ for arguments, code, message in [
         (("--transaction", "0" * 64), 1, "No block contains")]:
     output = node.cli("proof", *arguments, code=code)
     assert message in output, (arguments, output)
+(FOLDER / "receipt.proof").write_text(proofs["receipt"])
+assert "the author is" in node.cli("verify", FOLDER / "receipt.proof", "--node", node.api)
 node.kill()
 ivo.kill()
-
 
 def verify(token, *options, code=0):
     file = FOLDER / "a.proof"
@@ -79,6 +80,10 @@ assert facts(proofs["latest"])["records"] == [record]
 assert facts(proofs["absent"])["records"] == [{"collection": "students", "key": "S001"}]
 assert facts(proofs["nothing"])["records"] == [{"collection": "students", "key": "S999"}]
 assert facts(proofs["receipt"])["receipt"] == transaction["receipt"]
+proven = facts(proofs["receipt"])["transaction"]
+assert proven["key"] == wallet and proven["actions"][0]["student"]["id"] == "S001", proven
+output = verify(proofs["receipt"], "--network", node.network)
+assert f"the wallet with the key {wallet}" in output and '{"action":"register_student"' in output, output
 several = facts(proofs["several"])["records"]
 assert [item["key"] for item in several] == ["S001", "S999", wallet] and several[0] == record, several
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "api/records/documents.hpp"
 #include "archive/zip.hpp"
 #include "base/base64url.hpp"
 #include "base/time_text.hpp"
@@ -79,6 +80,31 @@ std::string describe_basis(const chain::CheckedProof& proof) {
                               proof.final.header.height.value));
 }
 
+/// Returns the `key` that has signed the transaction of the receipt, and its `actions`.  Returns
+/// nullopt if the proof lacks it, or if the entry is a vote.
+std::optional<Json> read_proven_transaction(const chain::ReceiptProof& receipt,
+                                            const DisclosedValues& disclosed) {
+    const auto payload = api::payload_of(receipt.entry);
+    const Json* actions = payload ? payload->find("actions") : nullptr;
+    if (actions == nullptr) return std::nullopt;
+    return Json::object({{"actions", disclosed.reveal(base::write_json(*actions))},
+                         {"key", base::text(jose::parse_jws(receipt.entry).value().kid)}});
+}
+
+void print_receipt(const chain::ReceiptProof& receipt, const std::string& block,
+                   const DisclosedValues& disclosed) {
+    const auto show = [](const Json& fact) {
+        return base::write_json(replace_digests(fact, "not disclosed"));
+    };
+    print(fmt::format("In {}, a transaction had this result: {}", block,
+                      show(disclosed.reveal(receipt.line))));
+    const auto transaction = read_proven_transaction(receipt, disclosed);
+    if (!transaction) return;
+    print_row("its author", "the wallet with the key " + text_of(*transaction, "key"));
+    for (const char* name = "its actions"; const Json& action : list_of(*transaction, "actions"))
+        print_row(std::exchange(name, ""), show(action));
+}
+
 void print_facts(const chain::CheckedProof& proof, const DisclosedValues& disclosed) {
     const auto show = [&disclosed](const std::string& fact) {
         return base::write_json(replace_digests(disclosed.reveal(fact), "not disclosed"));
@@ -86,8 +112,7 @@ void print_facts(const chain::CheckedProof& proof, const DisclosedValues& disclo
     const auto block = fmt::format("block {} ({})", proof.block.header.height.value,
                                    base::readable_time(proof.block.header.iat));
     if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts))
-        return print(
-            fmt::format("In {}, a transaction had this result: {}", block, show(receipt->line)));
+        return print_receipt(*receipt, block, disclosed);
     const auto records = records_of(proof.proof);
     const auto absent = std::ranges::count_if(
         records, [](const auto& record) { return !record.second->text.has_value(); });
@@ -141,6 +166,8 @@ Json result_document(const TrustedProof& trusted) {
     if (proves_network) json.set("network", proof.proof.network.hex());
     if (const auto* receipt = std::get_if<chain::ReceiptProof>(&proof.proof.facts)) {
         json.set("receipt", disclosed.reveal(receipt->line));
+        if (auto transaction = read_proven_transaction(*receipt, disclosed))
+            json.set("transaction", std::move(*transaction));
         return json;
     }
     Json::Array records;
@@ -160,6 +187,13 @@ TrustedProof trust_or_reject(const VerifyOptions& options, std::string_view text
     return std::move(*trusted);
 }
 
+/// A proof has only the key.
+void print_author(const Node& node, const std::string& key) {
+    if (const auto wallet = node.find("/v1/wallets/" + key))
+        print(fmt::format("According to {}, the author is {}.", node.address(),
+                          base::quote_json(text_of(*wallet, "name"))));
+}
+
 void verify_proof(const VerifyOptions& options, std::string_view text) {
     const auto trusted = trust_or_reject(options, text);
     const auto& [proof, disclosed, vouchers, proves_network] = trusted;
@@ -174,6 +208,9 @@ void verify_proof(const VerifyOptions& options, std::string_view text) {
         for (const auto& statement : vouchers.vouched) print("recorded " + statement);
         for (const auto& note : vouchers.notes) print("note: " + note);
     }
+    if (const auto* transaction = result.find("transaction");
+        transaction != nullptr && options.trust.node && !options.common.json)
+        print_author(*options.trust.node, text_of(*transaction, "key"));
     if (options.trust.node) result.set("changes", compare_with_node(options, proof));
     if (options.common.json) print_json(result);
 }
