@@ -3,6 +3,8 @@
 //
 // The admins create the organisation and register the node in one change.  They cannot add anyone
 // to its staff.  So the node leaves a request in its own list, and the manager's page grants it.
+//
+// A further server of an existing organisation asks as its staff, so only a manager can admit it.
 #pragma once
 #include <optional>
 #include <string>
@@ -19,7 +21,7 @@ namespace setup {
 /// Has the request while it waits, so that a restart continues with it.
 inline constexpr const char* kJoiningFile = "joining.json";
 
-/// The node of an organisation that is not a member yet.  Not thread-safe.
+/// A node that is not a member yet.  Not thread-safe.
 class ApplyingNode {
   public:
     /// Continues with the request in `dir` if it is for this network.  An empty `name` lets the
@@ -34,7 +36,8 @@ class ApplyingNode {
     [[nodiscard]] std::string describe_wait() const;
 
     /// Sends what the page has sent: {"token": TOKEN OF THE MANAGER, "name": NAME OF THE
-    /// ORGANISATION}.  Throws UsageError, RefusedError and http::ConnectionError.
+    /// ORGANISATION}, or only the name of a further server.  Throws UsageError, RefusedError and
+    /// http::ConnectionError.
     void send(const std::string& body);
 
     /// Asks the inviting node.  Returns the link to the network once a block has admitted
@@ -42,6 +45,12 @@ class ApplyingNode {
     std::optional<wire::Magnet> check();
 
   private:
+    [[nodiscard]] bool is_further_server() const { return !invitation_.organisation.empty(); }
+    void send_as_organisation(const std::string& name, const std::string& manager_token);
+    void send_as_server(const std::string& name);
+    /// Call it before sending.  After a crash in between, the request counts as declined.
+    void save_request(const char* member, base::Json request) const;
+    void leave_request_for_manager(const std::string& access_token) const;
     std::optional<wire::Magnet> ask_inviter();
     std::optional<wire::Magnet> enter();
     [[nodiscard]] wire::Magnet check_magnet(const std::string& text) const;
@@ -50,7 +59,8 @@ class ApplyingNode {
     jose::Signer& signer_;
     const std::string name_;
     const store::DataDir& dir_;
-    std::optional<api::OrganisationRequest> request_;
+    std::string code_;  // of the last request; empty before the first
+    std::optional<api::OrganisationRequest> request_;  // unless it is a further server
     /// Until the inviter answers, the node's own key has the best guess of the size.
     Welcome welcome_{{}, signer_.key().bits()};
     std::string problem_;

@@ -11,6 +11,7 @@
 #include "client/errors.hpp"
 #include "client/links/pasted_link.hpp"
 #include "client/node.hpp"
+#include "contract/contract.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/key_sizes.hpp"
 
@@ -32,7 +33,8 @@ bool is_plain_path(std::string_view path) {
 }  // namespace
 
 std::string write_invitation(const Invitation& invitation) {
-    return invitation.url + std::string{kInvitationPage} + invitation.network.hex();
+    return invitation.url + std::string{kInvitationPage} + invitation.network.hex() +
+           (invitation.organisation.empty() ? "" : '/' + invitation.organisation);
 }
 
 Invitation parse_invitation(const std::string& text) {
@@ -42,16 +44,27 @@ Invitation parse_invitation(const std::string& text) {
         throw client::UsageError{
             "--join needs the link that `jotchain organisation invite` prints, such as "
             "'https://HOST/#welcome/organisation/ID'. A magnet link is for `jotchain join`."};
-    const auto network = base::id_from_hex<base::NetworkId>(
-        client::unwrap_hex_id(link.substr(page + kInvitationPage.size())));
+    const auto names = link.substr(page + kInvitationPage.size());
+    const auto slash = names.find('/');
+    const auto network =
+        base::id_from_hex<base::NetworkId>(client::unwrap_hex_id(names.substr(0, slash)));
+    const auto organisation = slash == std::string::npos ? "" : names.substr(slash + 1);
     const auto url = link.substr(0, page);
     const auto path = std::min(url.find('/', std::string_view{"https://"}.size()), url.size());
     const auto origin = api::parse_origin(url.substr(0, path));
-    if (!network || !origin || !is_plain_path(url.substr(path)))
+    if (!network || !origin || !is_plain_path(url.substr(path)) ||
+        (slash != std::string::npos && !contract::is_name(organisation)))
         throw client::UsageError{"The link of --join is damaged or cut off. Copy all of it."};
     if (!origin->is_secure())
         throw client::UsageError{"The link of --join must begin with https://."};
-    return {origin->text + url.substr(path), *network};
+    return {origin->text + url.substr(path), *network, organisation};
+}
+
+std::string warn_of_setup_link(const std::string& invitation) {
+    const std::string start = "Do not share it: the person who uses it ";
+    if (invitation.empty()) return start + "becomes the admin.";
+    return start + (parse_invitation(invitation).organisation.empty() ? "becomes the manager."
+                                                                      : "names this server.");
 }
 
 Welcome request_welcome(const Invitation& invitation) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The link with which a network invites organisations.  It has no secret and gives no rights.
+// The link with which a network invites organisations, or an organisation a further server.  It has
+// no secret and gives no rights.
 #pragma once
 #include <string>
 
@@ -10,12 +11,16 @@ namespace setup {
 struct Invitation {
     std::string url;  // of a node; it has a path if a proxy serves the node under one
     base::NetworkId network;
+    std::string organisation = {};  // that gets a further server; empty for a new organisation
 };
 
-/// Returns URL/#welcome/organisation/NETWORK.
+/// Returns URL/#welcome/organisation/NETWORK, and then /ORGANISATION if there is one.
 std::string write_invitation(const Invitation& invitation);
 /// Reads a link as a mail program has left it.  Throws UsageError.
 Invitation parse_invitation(const std::string& text);
+
+/// Says why the link to the page of `jotchain setup` is a secret.  `invitation` may be empty.
+std::string warn_of_setup_link(const std::string& invitation);
 
 /// What a node tells those who are not members yet.
 struct Welcome {

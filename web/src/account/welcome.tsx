@@ -168,7 +168,7 @@ export function WelcomePage({args}: PageProps) {
   const [step, id, post = "staff"] = args;
   if (step === "record") return <JoinForRecord args={args}/>;
   if (step === "create") return <CreateNetwork/>;
-  if (step === "organisation") return <InvitedOrganisation network={id}/>;
+  if (step === "organisation") return <InvitedOrganisation network={id} organisation={args[2]}/>;
   const invitation = step === "join" && id ? {organisation: id, post} as Invitation : undefined;
   if (invitation && !(isOrganisationId(id) && Object.hasOwn(t.organisations.invited, post)))
     return <Card title={t.organisations.damagedLink}><Footer/></Card>;

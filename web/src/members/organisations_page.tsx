@@ -16,13 +16,14 @@ import {
   status,
 } from "../state/network";
 import {type PageProps, linkTo} from "../state/router";
-import {client, nodeAddress} from "../state/session";
+import {client} from "../state/session";
 import {t} from "../texts";
 import {formatList, formatNumber, formatTime} from "../texts/format";
 import {Button, Copyable, Empty, Facts, Heading, NotFound, Note} from "../ui/basics";
 import {Table} from "../ui/table";
-import {showDialog} from "../widgets/sheet";
+import {Sheet, showDialog} from "../widgets/sheet";
 import {RecordBadge} from "../widgets/values";
+import {JoinCommand} from "./add_server";
 import {
   GrantSheet,
   InviteManagerSheet,
@@ -174,6 +175,12 @@ function Unconfirmed({organisation, appointment}: AppointmentProps) {
   );
 }
 
+const ServerSheet = ({organisation: {id}}: OrganisationProps) => (
+  <Sheet title={t.invitation.addServer}>
+    <JoinCommand organisation={id} />
+  </Sheet>
+);
+
 function Buttons({organisation}: OrganisationProps) {
   const {id, suspended} = organisation;
   const offer = (label: string, Dialog: ComponentType<OrganisationProps>, kind?: "danger") => (
@@ -196,6 +203,7 @@ function Buttons({organisation}: OrganisationProps) {
       {isManager(id) && status.value.sign_on && status.value.organisation === id && (
         <Button href="#sign-on">{t.navigation["sign-on"]}</Button>
       )}
+      {isManager(id) && offer(t.invitation.addServer, ServerSheet)}
       {mayManage(id) && offer(t.organisations.leave, LeaveSheet, "danger")}
       {isManager(id) && (
         <Button class="main" icon="plus" onClick={() => showStaffInvitation(id)}>
@@ -234,9 +242,6 @@ function OrganisationPage({organisation}: OrganisationProps) {
           <Note kind="lock" title={t.organisations.needsNode}>
             {t.organisations.needsNodeAdvice}
           </Note>
-          <Copyable
-            text={`jotchain wallet token --send --organisation ${id} --node ${nodeAddress}`}
-          />
         </section>
       )}
       {!suspended && (hasRole("admin") || isManager(id)) && <JoinRequests organisation={id} />}

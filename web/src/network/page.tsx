@@ -2,8 +2,9 @@
 // The pages for auditors and operators: #network, and #network/block/HEIGHT or ID.
 import type {SiteList} from "jotchain/api";
 import {useEffect} from "preact/hooks";
+import {JoinCommand} from "../members/add_server";
 import {notify} from "../state/events";
-import {status} from "../state/network";
+import {me, status} from "../state/network";
 import {useQuery} from "../state/query";
 import type {PageProps} from "../state/router";
 import {client, walletId} from "../state/session";
@@ -25,8 +26,10 @@ function ConnectSheet() {
   // The link names peers and a final block, so it is read again.
   const query = useQuery<{magnet: string; magnet_is_local: boolean}>([], () =>
     client.request("/v1/network"));
+  const own = me.value?.organisation;
   return <Sheet title={t.network.connect}><Loaded query={query}>{(network) => <>
-    <p>{t.network.connectAdvice}</p>
+    {own && <JoinCommand organisation={own}/>}
+    <p>{own ? t.network.containerAdvice : t.network.connectAdvice}</p>
     <Copyable text={network.magnet}/>
     {network.magnet_is_local &&
       <Note kind="warn" title={t.network.localLink}>{t.network.localLinkAdvice}</Note>}

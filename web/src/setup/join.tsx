@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// The form with which an organisation asks to join, and the wait for the answer.  The server keeps
-// the request, so a page that is opened later shows its code too.
+// The form with which an organisation or its further server asks to join, and the wait for the
+// answer.  The server keeps the request, so a page that is opened later shows its code too.
 import {signal} from "@preact/signals";
 import type {JSX} from "preact";
 import {useEffect, useState} from "preact/hooks";
-import {Card, CardForm} from "../account/card";
+import {Card, CardForm, Input} from "../account/card";
 import {watchIdleTime} from "../account/idle";
 import {addOwnNode, findNodeRequest} from "../members/nodes";
 import {waitUntil} from "../state/changes";
@@ -21,6 +21,7 @@ import {
   type Person,
   PersonFields,
   makePerson,
+  readLabel,
   readOrganisation,
 } from "./fields";
 import {type Joining, callSetup, enterOffice, explainRefusal, linkToOffice, pause} from "./steps";
@@ -61,7 +62,7 @@ function useJoining({first, isPublic}: Props): [Joining, boolean, (join: Joining
       const addresses =
         now?.state === "admitted" && (await callSetup({}, START_SECONDS).catch(() => undefined));
       const isReady = isPublic && (addresses || (!now && (await hasNodeStarted())));
-      if (isReady) await finishAsManager(first.node);
+      if (isReady) await (first.organisation ? enterOffice() : finishAsManager(first.node));
       else if (addresses) linkToOffice(addresses, t.invitation.ready);
       else void pause().then(poll);
     }
@@ -79,7 +80,34 @@ const Problem = ({text}: {text: string}): JSX.Element | null =>
     </Note>
   ) : null;
 
-function Apply({join, onSent}: {join: Joining; onSent: (join: Joining) => void}): JSX.Element {
+const Declined = ({join}: {join: Joining}): JSX.Element | null =>
+  join.state === "declined" ? (
+    <div role="alert">
+      <Note kind="warn" title={`${t.account.declined}.`}>
+        {join.organisation ? t.invitation.serverDeclined : t.invitation.declined}
+      </Note>
+    </div>
+  ) : null;
+
+type ApplyProps = {join: Joining; onSent: (join: Joining) => void};
+
+function ApplyAsServer({join, onSent}: ApplyProps): JSX.Element {
+  async function send(data: FormData): Promise<void> {
+    onSent(await callSetup({name: readLabel(data, "server")}).catch(explainRefusal));
+  }
+  return (
+    <Card title={t.invitation.join(join.name || join.url)}>
+      <Declined join={join} />
+      <Problem text={join.problem} />
+      <p>{t.invitation.serverOf(join.organisation)}</p>
+      <CardForm action={t.closed.askToJoin} onSubmit={send}>
+        {(error) => <Input name="server" label={t.invitation.serverName} error={error} />}
+      </CardForm>
+    </Card>
+  );
+}
+
+function Apply({join, onSent}: ApplyProps): JSX.Element {
   const [plan, setPlan] = useState<{organisation: Organisation; person: Person}>();
   async function prepare(data: FormData): Promise<void> {
     const organisation = readOrganisation(data);
@@ -113,13 +141,7 @@ function Apply({join, onSent}: {join: Joining; onSent: (join: Joining) => void})
   return (
     <FormOrConfirm confirm={confirm}>
       <Card title={t.invitation.join(join.name || join.url)}>
-        {join.state === "declined" && (
-          <div role="alert">
-            <Note kind="warn" title={`${t.account.declined}.`}>
-              {t.invitation.declined}
-            </Note>
-          </div>
-        )}
+        <Declined join={join} />
         <Problem text={join.problem} />
         <CardForm action={manager.value ? t.setup.next : t.account.makeAndSave} onSubmit={prepare}>
           {(error) => (
@@ -136,8 +158,9 @@ function Apply({join, onSent}: {join: Joining; onSent: (join: Joining) => void})
 
 export function JoinNetwork(props: Props): JSX.Element {
   const [join, isCutOff, setJoin] = useJoining(props);
+  const Form = join.organisation ? ApplyAsServer : Apply;
   if (join.state === "new" || join.state === "declined")
-    return <Apply join={join} onSent={setJoin} />;
+    return <Form join={join} onSent={setJoin} />;
   if (join.state === "admitted")
     return (
       <Card title={t.account.admitted}>
@@ -145,9 +168,12 @@ export function JoinNetwork(props: Props): JSX.Element {
         <Loading />
       </Card>
     );
+  const advice = join.organisation
+    ? t.invitation.tellManager(join.organisation, join.url)
+    : t.account.tellCode(t.organisations.inviter);
   return (
     <Card title={t.account.almost}>
-      <p role="alert">{t.account.tellCode(t.organisations.inviter)}</p>
+      <p role="alert">{advice}</p>
       <p class="big">
         <code>{join.code}</code>
       </p>

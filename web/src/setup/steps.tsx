@@ -29,6 +29,8 @@ export type Joining = {
   url: string;
   /** The key of the node. */
   node: string;
+  /** To which the node will belong.  It is empty for the node of a new organisation. */
+  organisation: string;
   code: string;
   problem: string;
 };

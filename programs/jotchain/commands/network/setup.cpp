@@ -97,7 +97,8 @@ void add_setup(cli::CommandLine& line) {
     add_domain_options(command, all.server);
     const auto join = command.add_text(
         "--join LINK", options.invitation,
-        "join a network as a further organisation, with the link of its invitation");
+        "join a network as a further organisation, or as a further server of one, with the link of "
+        "`jotchain organisation invite`");
     command.add_flag("--no-open", options.no_open, "only print the link to the page");
     command
         .add_text("--template NAME|FILE", options.template_name,

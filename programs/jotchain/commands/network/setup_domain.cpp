@@ -377,9 +377,7 @@ class ServerSetup {
                   request_.domain + " --only-member");
         print("\nRun other commands as root, with --home " + home_ + '.');
         if (has_network()) return print("The node runs. Sign in at " + origin + "/#sign-in");
-        print("Open this link within an hour. Do not share it: the person who uses it becomes "
-              "the " +
-              std::string{invitation_.empty() ? "admin" : "manager"} + ".\n  " +
+        print("Open this link within an hour. " + setup::warn_of_setup_link(invitation_) + "\n  " +
               setup::write_setup_link(origin, secret_));
     }
 

@@ -76,9 +76,8 @@ std::unique_ptr<http::HttpServer> serve_local_page(SetupOptions& options, Json c
     if (common.json)
         print_json(Json::object({{"event", "setup"}, {"link", link}}));
     else
-        print("Open this link in a browser on this machine. Do not share it: the person who uses "
-              "it becomes the " +
-              std::string{options.invitation.empty() ? "admin" : "manager"} + ".\n  " + link);
+        print("Open this link in a browser on this machine. " +
+              setup::warn_of_setup_link(options.invitation) + "\n  " + link);
     if (!options.no_open) redirect->open();
     return reservation;
 }

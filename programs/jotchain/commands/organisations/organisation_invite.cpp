@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "api/access/join_code.hpp"
+#include "base/loose_json.hpp"
 #include "cli/common_options.hpp"
 #include "client/client.hpp"
 #include "client/errors.hpp"
@@ -23,6 +24,7 @@ struct OrganisationInviteOptions {
     std::string id;
     std::string origin;
     bool manager = false;
+    bool server = false;
 };
 
 std::string describe_admission(const std::string& id, Post post) {
@@ -37,24 +39,40 @@ std::string describe_admission(const std::string& id, Post post) {
     std::unreachable();
 }
 
+bool is_loopback_url(const std::string& url) {
+    return url.contains("://127.") || url.contains("://localhost") || url.contains("://[::1]");
+}
+
+/// On a server, commands use a loopback address.
+std::string find_address_for_others(const Node& node) {
+    if (!is_loopback_url(node.address())) return node.address();
+    const auto origin = base::loose::text_or_empty(node.get("/v1/network"), "origin");
+    return origin.empty() ? node.address() : origin;
+}
+
 std::string choose_link_origin(const OrganisationInviteOptions& options, const Node& node) {
-    auto origin = options.origin.empty() ? node.address() : options.origin;
+    auto origin = options.origin.empty() ? find_address_for_others(node) : options.origin;
     if (!origin.starts_with("https://") && !origin.starts_with("http://"))
         throw UsageError{"--url must begin with https:// or http://."};
     while (origin.ends_with('/')) origin.pop_back();
-    if (origin.contains("://127.") || origin.contains("://localhost") ||
-        origin.contains("://[::1]"))
+    if (is_loopback_url(origin))
         print_error("note: This address works only on this machine. Pass the node's public one "
                     "with --url.");
     return origin;
 }
 
 void print_invitation_with_node(const OrganisationInviteOptions& options, const Node& node) {
-    const auto link =
-        setup::write_invitation({choose_link_origin(options, node), request_network_id(node)});
+    const auto link = setup::write_invitation(
+        {choose_link_origin(options, node), request_network_id(node), options.id});
     const auto command = "sudo jotchain setup --domain NAME --join '" + link + "'";
     if (options.common.json)
         return print_json(Json::object({{"command", command}, {"link", link}}));
+    if (options.server) {
+        print("Run this command on the new server, with its host name as NAME:\n  " + command);
+        return print("Its page then shows a code. With it, a manager of " + options.id +
+                     " runs this, with the roles that the server needs to read private values:\n  "
+                     "jotchain admit CODE --role reads_TABLE");
+    }
     print("Send this link to a new organisation:\n  " + link);
     print("It runs this command on its server, with its host name as NAME:\n  " + command);
     print("Its page then shows a code. Ask for it. Then an admin runs:\n  jotchain admit CODE "
@@ -63,10 +81,11 @@ void print_invitation_with_node(const OrganisationInviteOptions& options, const 
 
 void print_invitation(const OrganisationInviteOptions& options) {
     const auto& id = options.id;
-    if (!id.empty() || options.manager) check_organisation_id(id);
+    if (!id.empty() || options.manager || options.server) check_organisation_id(id);
     const auto& node = options.common.node();
     require_version_2(node, "An organisation");
-    if (id.empty()) return print_invitation_with_node(options, node);
+    if (options.server) request_organisation(node, id);  // throws if it does not exist
+    if (id.empty() || options.server) return print_invitation_with_node(options, node);
     const auto origin = choose_link_origin(options, node);
     const bool exists = node.find("/v1/state/roles/organisation." + id).has_value();
     if (options.manager) request_organisation(node, id);  // throws if it does not exist
@@ -102,9 +121,14 @@ void add_organisation_invite(cli::CommandLine& line) {
                      "id of an existing organisation, or of a new one that runs no node");
     command.add_text(
         "--url URL", options.origin,
-        "address at which others reach the node (default: the one that this command uses)");
-    command.add_flag("--manager", options.manager,
-                     "invite a manager for `jotchain organisation appoint`");
+        "address at which others reach the node (default: the one that this command uses, or on "
+        "the server its --api-origin)");
+    const auto manager = command.add_flag("--manager", options.manager,
+                                          "invite a manager for `jotchain organisation appoint`");
+    command
+        .add_flag("--server", options.server,
+                  "print the command that adds a further server to this organisation")
+        .excludes(manager);
     add_common_options(command, options.common, {.node = true});
     command.set_action([&options] { print_invitation(options); });
 }

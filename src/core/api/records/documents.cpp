@@ -281,6 +281,7 @@ Json network_document(const engine::View& view, const NodeInfo& info) {
                          {"magnet_is_local", info.magnet_is_local},
                          {"magnet_v1", info.v1_magnet},
                          {"name", chain::network_name(genesis)},
+                         {"origin", info.origin},
                          {"params", ledger::to_json(view.tip->params())}});
 }
 
