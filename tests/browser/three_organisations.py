@@ -82,6 +82,22 @@ assert list_wallets(forest) == {
     "Ben Holm": ("holm_sawmill", PERSON), "Holm Sawmill node": ("holm_sawmill", NODE),
     "Cem Kaya": ("kaya_timber", PERSON), "Kaya Timber node": ("kaya_timber", NODE)}, list_wallets(forest)
 
+# Home asks a manager for a second one, and tells her that her node lacks a role.
+ben.front()
+ben.see("Make a colleague a second manager.", ".survival")
+sawmill_node = sawmill.status()["wallet"]
+ben.go("#organisations/holm_sawmill")
+ben.click("Change: Holm Sawmill node")
+ben.click("Tools")
+ben.click("Save")
+wait_for("the step", lambda: f"--give reads_tools -- {sawmill_node}" in sawmill.cli("status"))
+ben.go("#home")
+ben.see("Everyone who runs Holm Sawmill node (Holm Sawmill) could then read: Tools (Borrower)", ".survival")
+ben.check_accessibility("survival_own_steps")
+ben.click("Give the roles: Reads “Tools”…")
+ben.click("Save")
+ben.see_no("could then read")
+
 wait_for("the values", lambda: all(node.status()["private"]["values"] >= 2 for node in (sawmill, trader)))
 forest.kill()
 ben.go("#records/tools/T1")

@@ -75,6 +75,7 @@ Exchange::Exchange(const base::KeyId& key, Store& store, std::shared_ptr<const j
       random_bytes_{std::move(random_bytes)},
       own_id_{reader_id(key, jose::agreement_jwk(keys_->agreement))},
       store_{store},
+      runs_alone_{alone},
       is_current_{alone} {}
 
 // Pushing new values.
@@ -549,7 +550,7 @@ Output Exchange::finish(const Situation& situation) {
                  totals.need_copy, totals.deposits, is_current_, values_.deleted_up_to(),
                  deleted_by_members_, shortfall_seconds_ > kHandOverSeconds && totals.need_copy > 0,
                  circumstances_, values_.restricted(), store_.need_copy_since(),
-                 deposits_.describe_use(), std::move(full_keepers), has_just_started});
+                 deposits_.describe_use(), std::move(full_keepers), has_just_started, runs_alone_});
     output_.writes_store = store_.needs_write();
     output_.writes_lines = store_.has_new_lines();
     return std::exchange(output_, {});

@@ -175,6 +175,7 @@ class Exchange {
     std::int64_t shortfall_ = 0;          // at the last tick
     std::int64_t ticks_ = 0;
     std::optional<base::Time> started_;
+    const bool runs_alone_;
     bool is_current_;
     Output output_;
     std::shared_ptr<const Snapshot> snapshot_;

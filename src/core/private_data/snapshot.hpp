@@ -31,6 +31,7 @@ struct Snapshot {
     DepositUse deposit_use = {};
     std::vector<base::WalletId> full_keepers = {};  // connected members that refuse our deposits
     bool has_just_started = false;                  // so clients should wait until it is current
+    bool runs_alone = false;                        // the node was started with --alone
 };
 
 }  // namespace private_data

@@ -90,3 +90,9 @@ wait_for("the list of witnesses", lambda: "in the list of witnesses" not in next
 assert beta.cli("organisation", "leave", "beta").startswith("accepted")
 wait_for("the departure", lambda: "suspended" in alpha.get("/v1/organisations/beta"))
 wait_for("the advice", lambda: "may be suspended" in str(beta.status()["advice"]))
+
+# After a restart, its operator gets the values only with --alone, and is told what they can lack.
+beta.kill()
+beta.start("--member", "--alone", mine=False)
+assert "Agfa" in beta.cli("export", "instruments")
+wait_for("the note", lambda: beta.status().get("may_lack_erasures"))

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Whether the network would survive the loss of the founder's node, and the next step.  The node
-// decides both (src/core/api/status/survival.hpp).
+// decides both (src/core/api/status/steps/survival.hpp).
 import {setRoles} from "jotchain/actions";
 import type {Action} from "jotchain/types";
 import type {ComponentChildren as Children, JSX} from "preact";
@@ -21,7 +21,8 @@ import {labelIn, scopeOfCollection} from "../registers/scope";
 import {findChange} from "../state/changes";
 import {isDeclared} from "../state/descriptions";
 import {describeError} from "../state/errors";
-import {type NextStep, hasRole, network, status} from "../state/network";
+import {type NextStep, hasRole, isManager, network, status} from "../state/network";
+import {linkTo} from "../state/router";
 import {nodeAddress} from "../state/session";
 import {t} from "../texts";
 import "../texts/en_invitation";
@@ -137,6 +138,9 @@ function Step({next}: {next: NextStep}): JSX.Element {
       </p>
       {mayInvite && <Copyable text={`${nodeAddress}/${linkToNewOrganisation()}`} />}
       {step === "admins" && !names && <a href="#members">{t.navigation.members}</a>}
+      {step === "manager" && (
+        <a href={linkTo("organisations", next.organisation!)}>{t.organisations.staff}</a>
+      )}
       <Opened next={next} />
       <StepButton next={next} text={text} />
     </>
@@ -146,7 +150,7 @@ function Step({next}: {next: NextStep}): JSX.Element {
 export function Survival(): JSX.Element | null {
   const {survival, wallet} = status.value;
   if (!survival) return null;
-  const {gaps, next, witnesses} = survival;
+  const {gaps, next, own_steps: ownSteps = [], witnesses} = survival;
   const founder = showInvisible(survival.founder);
   const request = findNodeRequest();
   const kind = witnesses === 2 ? "warn" : gaps.length > 0 ? "lock" : "good";
@@ -176,6 +180,13 @@ export function Survival(): JSX.Element | null {
       ) : (
         next && <Step next={next} />
       )}
+      {ownSteps
+        .filter(({organisation}) => isManager(organisation))
+        .map((step) => (
+          <div class="after" key={step.step}>
+            <Step next={step} />
+          </div>
+        ))}
     </section>
   );
 }

@@ -2,6 +2,7 @@
 // The dialogs in which a manager admits and changes the staff.
 import {setRoles} from "jotchain";
 import type {Action, Appointment} from "jotchain/types";
+import {ArchiveOffer} from "../records/statement";
 import {type Member, NETWORK_ROLES, findOrganisation, isManager} from "../state/network";
 import {t} from "../texts";
 import {Button, Facts, Note} from "../ui/basics";
@@ -167,6 +168,7 @@ export function LeaveSheet({organisation: {id}}: OrganisationProps) {
       label={t.organisations.leave}
       onSubmit={() => saveForOrganisation(id, {action: "organisation.leave"}, title)}
     >
+      <ArchiveOffer />
       {staff.length > 0 && (
         <Note kind="warn" title={describeNetworkStaff(staff)}>
           {t.organisations.leaveNetworkRoles}

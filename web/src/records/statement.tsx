@@ -19,12 +19,14 @@ import {type Order, type Summary, requestStatement} from "./statement_request";
 const FIRST_PROTOCOL = 3;
 const TABLES_MAX = 64;
 
-function Choice({name, label, hint}: {name: string; label: string; hint: string}): VNode {
+type ChoiceProps = {name: string; label: string; hint: string; isTicked: boolean};
+
+function Choice({name, label, hint, isTicked}: ChoiceProps): VNode {
   const id = useId();
   return (
     <>
       <label class="tickbox">
-        <input type="checkbox" name={name} aria-describedby={id} />
+        <input type="checkbox" name={name} defaultChecked={isTicked} aria-describedby={id} />
         {label}
       </label>
       <p class="field hint" id={id}>
@@ -106,9 +108,14 @@ function SavedSheet({name, summary}: {name: string; summary: Summary}): VNode {
   );
 }
 
-function StatementSheet({collection}: {collection: string}): VNode {
+/** With `isArchive`, it proposes all tables, their private values and their files. */
+type SheetProps = {collection: string; isArchive?: boolean};
+
+function StatementSheet({collection, isArchive = false}: SheetProps): VNode {
   const words = t.statement;
-  const [chosen, setChosen] = useState([collection]);
+  const [chosen, setChosen] = useState(
+    isArchive ? listCollections().map(({name}) => name) : [collection],
+  );
   const [days, setDays] = useState({at: "", from: ""});
   const [faults, setFaults] = useState({at: "", from: ""});
   const [isMaking, setMaking] = useState(false);
@@ -168,10 +175,31 @@ function StatementSheet({collection}: {collection: string}): VNode {
       )}
       {chosen.some((name) => describeCollection(name).owned) && <OwnerField />}
       {chosen.some(hasPrivate) && (
-        <Choice name="private" label={words.private} hint={words.privateHint} />
+        <Choice
+          name="private"
+          label={words.private}
+          hint={words.privateHint}
+          isTicked={isArchive}
+        />
       )}
-      <Choice name="files" label={words.files} hint={words.filesHint} />
+      <Choice name="files" label={words.files} hint={words.filesHint} isTicked={isArchive} />
     </Sheet>
+  );
+}
+
+/** Offers an organisation that leaves a statement of all that it may read. */
+export function ArchiveOffer(): VNode | null {
+  const first = listCollections().at(0);
+  if (!first || network.value.protocol_version < FIRST_PROTOCOL) return null;
+  const show = (): void => showDialog(<StatementSheet collection={first.name} isArchive />);
+  return (
+    <Note
+      kind="warn"
+      title={t.statement.exportFirst}
+      buttons={<Button onClick={show}>{t.statement.export}…</Button>}
+    >
+      {t.statement.exportAdvice}
+    </Note>
   );
 }
 

@@ -289,6 +289,9 @@ std::vector<std::string> describe_survival(const Json& status) {
         lines.emplace_back("with two witnesses, nothing becomes final while either is offline");
     if (const Json* next = survival->find("next"))
         lines.push_back("next step: " + text_of(*next, "text"));
+    for (const Json& step :
+         base::loose::items_or_none(base::loose::member_or_null(*survival, "own_steps")))
+        lines.push_back("for your organisation: " + text_of(step, "text"));
     return lines;
 }
 

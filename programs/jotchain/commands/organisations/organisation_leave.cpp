@@ -33,8 +33,9 @@ void add_organisation_leave(cli::CommandLine& line) {
         {.name = "organisation leave",
          .summary = "Take your organisation out of the network.",
          .details =
-             "Only a manager can do this. The network then treats all its staff as revoked, so "
-             "export the private values first. The staff lose the roles admin, miner and witness. "
+             "Only a manager can do this. The network then treats all its staff as revoked. Its "
+             "operator can still export its own values with --alone. The staff lose the roles "
+             "admin, miner and witness. "
              "In protocol version 2, the admins must take these first.",
          .example = "jotchain organisation leave alpha"});
     auto& options = command.make_options<OrganisationLeaveOptions>();

@@ -15,6 +15,7 @@
 #include "client/node.hpp"
 #include "csv/table.hpp"
 #include "os/file.hpp"
+#include "programs/jotchain/cli/erasure_note.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
 #include "read_model/tally.hpp"
@@ -185,6 +186,7 @@ void export_records(const TableExportOptions& options) {
     const auto layout = choose_layout(options, format, table, height);
     if (!layout.sort.empty()) table.sort(layout.sort);
     const auto report = tables::make_report(table, layout, node);
+    if (report.has_private_values) warn_of_missing_erasures(node);
     if (format == ExportFormat::csv) warn_of_changed_cells(options, report.rows);
     const auto write = [&](const tables::ByteSink& sink) {
         write_export(options, format, report, height, sink);

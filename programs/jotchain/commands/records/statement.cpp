@@ -10,6 +10,7 @@
 #include "cli/common_options.hpp"
 #include "client/files/partial_file.hpp"
 #include "client/proofs.hpp"
+#include "programs/jotchain/cli/erasure_note.hpp"
 #include "programs/jotchain/cli/io.hpp"
 #include "programs/jotchain/cli/time_options.hpp"
 #include "statement_files/disk_bytes.hpp"
@@ -85,6 +86,7 @@ void write_statement(const StatementOptions& options) {
                                        (options.pin.empty() ? "" : " --pin " + options.pin));
     }
     explain_omissions(order, made);
+    warn_of_missing_erasures(options.common.node());
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 
 #include "api/records/record_filters.hpp"
 #include "api/rights/acceptance.hpp"
+#include "api/rights/departure.hpp"
 #include "base/loose_json.hpp"
 #include "lang/rights/paths.hpp"
 #include "lang/rights/view_conditions.hpp"
@@ -66,6 +67,7 @@ ReadRights::ReadRights(const engine::View& view, const Caller& caller, std::stri
       viewer_{find_caller_wallet(view, caller)},
       reader_{person ? ledger::find_wallet(view.tip->state, *person) : viewer_},
       is_preview_{person && (!viewer_ || viewer_->id != *person)} {
+    if (caller.has_api_key && !caller.wallet && !person) departed_ = find_departed_wallet(view);
     const auto limit = find_role_reach(is_preview_ ? viewer_ : node_, collection_);
     const auto role = find_role_reach(reader_, collection_);
     by_role_ = {role.common && limit.common, role.own && limit.own};
@@ -247,6 +249,13 @@ std::optional<ReadObstacle> ReadRights::find_staff_obstacle() const {
 
 std::optional<ReadObstacle> ReadRights::find_obstacle() const {
     if (reads_common() || reads_own() || is_partial()) return std::nullopt;
+    if (departed_ && may_read_own(*departed_, collection_)) return std::nullopt;
+    if (node_ && node_->revoked && node_->staff && !departed_)
+        return ReadObstacle{
+            "node_lacks_role",
+            "The wallet of this node is revoked. If its organisation has left or is "
+            "suspended, the operator can start it with --alone, and then export the "
+            "organisation's own values."};
     const auto has_role = [&](const std::optional<ledger::Wallet>& wallet) {
         return wallet && (may_read(*wallet, collection_) || may_read_own(*wallet, collection_));
     };
@@ -281,6 +290,7 @@ bool ReadRights::node_may_read(const ledger::PrivateValue& value) const {
 }
 
 bool ReadRights::role_opens(const ledger::PrivateValue& value) const {
+    if (departed_) return may_take_along(view_.tip->state, *departed_, value);
     const auto may_get = [&](const std::optional<ledger::Wallet>& wallet) {
         return wallet && may_give(node_.value().id, *wallet, value);
     };

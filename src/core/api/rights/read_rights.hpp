@@ -171,9 +171,10 @@ class ReadRights {
     const engine::View& view_;
     std::string collection_;
     std::optional<ledger::Wallet> node_;
-    std::optional<ledger::Wallet> viewer_;  // who gets the answer
-    std::optional<ledger::Wallet> reader_;  // whose rights count
-    bool is_preview_ = false;               // these two differ
+    std::optional<ledger::Wallet> viewer_;    // who gets the answer
+    std::optional<ledger::Wallet> reader_;    // whose rights count
+    bool is_preview_ = false;                 // these two differ
+    std::optional<ledger::Wallet> departed_;  // see departure.hpp; it opens no search or filter
     Reach by_role_;
     Reach by_rules_;
     std::optional<TableRights> columns_;

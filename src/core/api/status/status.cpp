@@ -8,6 +8,7 @@
 #include "api/records/documents.hpp"
 #include "api/records/lost.hpp"
 #include "api/records/private_values.hpp"
+#include "api/rights/departure.hpp"
 #include "api/status/advice.hpp"
 #include "api/status/attachment_status.hpp"
 #include "api/status/backup_status.hpp"
@@ -17,14 +18,17 @@
 #include "api/status/organisation_status.hpp"
 #include "api/status/second_copy_status.hpp"
 #include "api/status/sign_on_status.hpp"
+#include "api/status/sites.hpp"
+#include "api/status/steps/survival.hpp"
 #include "api/status/storage_status.hpp"
-#include "api/status/survival.hpp"
 #include "api/status/webhook_status.hpp"
 #include "api/vouchers/voucher_info.hpp"
 #include "chain/finality.hpp"
 #include "chain/genesis.hpp"
+#include "engine/transactions/unfinal_memory.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
+#include "ledger/witnesses.hpp"
 
 namespace api {
 
@@ -113,6 +117,17 @@ void add_leaders(Json& status, const engine::View& view) {
     status.set("failed_leaders", std::move(failed));
 }
 
+/// An idle network has no late blocks, so absent witnesses count too.
+bool is_finality_stalled(const engine::View& view) {
+    if (view.is_catching_up) return false;
+    std::size_t lacking = 0;
+    for (const auto& wallet : list_missed_witnesses(view))
+        lacking += view.sites->find(wallet)->voters;
+    const auto all = view.tip->finality.voters.size();
+    return (lacking > 0 && lacking <= all && !ledger::two_thirds(all - lacking, all)) ||
+           (missing_votes(view) > 0 && engine::is_finality_late(*view.tip, *view.final));
+}
+
 }  // namespace
 
 Json finality_document(const engine::View& view) {
@@ -127,6 +142,7 @@ Json finality_document(const engine::View& view) {
                                   {"missing", missing_votes(view)},
                                   {"next_checkpoint", view.checkpoint->height().value +
                                                           view.tip->params().checkpoint_interval},
+                                  {"stalled", is_finality_stalled(view)},
                                   {"conflict", view.has_conflict},
                                   {"voters", static_cast<std::int64_t>(view.voters)},
                                   {"witness", witness_state(view)}});
@@ -204,6 +220,7 @@ Json status_document(const engine::View& view, const NodeInfo& info) {
     if (const auto warnings = list_warnings(view, info); !warnings.empty())
         document.set("warnings", Json::Array(warnings.begin(), warnings.end()));
     if (is_cut_off(view, info)) document.set("cut_off", true);
+    if (may_lack_erasures(view, info)) document.set("may_lack_erasures", true);
     if (!info.tls.fingerprint.empty())
         document.set("tls", Json::object({{"expires", info.tls.expires.seconds},
                                           {"fingerprint", info.tls.fingerprint},

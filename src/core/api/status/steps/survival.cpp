@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/survival.hpp"
+#include "api/status/steps/survival.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -18,6 +18,8 @@
 #include "api/status/backup_status.hpp"
 #include "api/status/mining_advice.hpp"
 #include "api/status/sites.hpp"
+#include "api/status/steps/next_step.hpp"
+#include "api/status/steps/organisation_steps.hpp"
 #include "base/loose_json.hpp"
 #include "ledger/approvals.hpp"
 #include "ledger/members.hpp"
@@ -37,33 +39,11 @@ namespace {
 constexpr std::size_t kAdminsWanted = 3;  // two of them can replace the lost key of the third
 constexpr std::size_t kStepWalletsMax = 8;
 
-using Wallets = std::vector<ledger::Wallet>;
-
 std::string join_wallet_names(const Wallets& wallets) {
     std::string names;
     for (const auto& one : wallets)
         names += (names.empty() ? "" : ", ") + base::quote_json(one.name);
     return names;
-}
-
-/// Returns, for each wallet, the command that gives it the roles.
-std::string write_role_commands(const Wallets& wallets, const std::vector<std::string>& roles) {
-    std::vector<std::string> commands;
-    commands.reserve(wallets.size());
-    for (const auto& one : wallets)
-        commands.push_back(fmt::format("`jotchain roles --give {} -- {}`", fmt::join(roles, ","),
-                                       base::text(one.id)));
-    return fmt::format("{}", fmt::join(commands, " and "));
-}
-
-Json make_step(const char* step, const std::string& text, const Wallets& wallets = {},
-               const std::vector<std::string>& roles = {}) {
-    Json::Array ids;
-    for (const auto& one : wallets) ids.emplace_back(base::text(one.id));
-    return Json::object({{"roles", ledger::strings_to_json(roles)},
-                         {"step", step},
-                         {"text", text},
-                         {"wallets", std::move(ids)}});
 }
 
 Json make_invitation_step() {
@@ -84,17 +64,6 @@ Json make_connection_step(const Wallets& bottlenecks) {
                          ". Open the port of a further node in its firewall or router, and give "
                          "its address to the others with --peer.",
                      bottlenecks);
-}
-
-/// Returns, for example, "students (name, born) and transcripts".
-std::string write_opened_tables(const Json& opened) {
-    std::vector<std::string> tables;
-    for (const auto& [name, columns] : base::loose::members_or_none(opened)) {
-        const auto names = base::loose::list_texts(columns);
-        tables.push_back(names.empty() ? name
-                                       : fmt::format("{} ({})", name, fmt::join(names, ", ")));
-    }
-    return fmt::format("{}", fmt::join(tables, " and "));
 }
 
 /// The network without the founder's node.
@@ -261,22 +230,6 @@ class RemainingNetwork {
         return roles;
     }
 
-    /// Returns the private columns that the roles open, by table.
-    [[nodiscard]] Json list_opened(const std::vector<std::string>& roles) const {
-        auto opened = Json::object();
-        for (const auto& role : roles) {
-            const auto name = role.substr(role.find('_') + 1);
-            const auto table = registers::find_table(state_, name);
-            Json::Array columns;
-            for (const auto& column : table->columns)
-                if (column.has_private_part() &&
-                    table->lineage.find_column(column.name) == column.name)
-                    columns.emplace_back(column.name);
-            opened.set(name, std::move(columns));
-        }
-        return opened;
-    }
-
     /// A further reader cannot be made to forget.  So it rather waits for a node that has the
     /// roles, or else takes the one that reads most tables already.  Requires: another node runs.
     [[nodiscard]] Json choose_reader_step() const {
@@ -293,7 +246,7 @@ class RemainingNetwork {
                               !one.has_role("witness")};
         });
         const auto ungranted = list_ungranted(node);
-        auto opened = list_opened(ungranted.empty() ? unshared_roles_ : ungranted);
+        auto opened = list_opened(state_, ungranted.empty() ? unshared_roles_ : ungranted);
         const auto text = fmt::format(
             "Let {} keep the private values. That opens {} to {}. ", base::quote_json(node.name),
             write_opened_tables(opened),
@@ -368,6 +321,8 @@ std::optional<Json> describe_survival(const engine::View& view, const NodeInfo& 
         survival.set("backed_up", true);
     else if (auto step = rest.choose_step())
         survival.set("next", std::move(*step));
+    survival.set("own_steps", list_organisation_steps(
+                                  view, info, base::loose::member_or_null(survival, "next")));
     return survival;
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "api/status/survival.hpp"
+#include "api/status/steps/survival.hpp"
 
 #include <gtest/gtest.h>
 
