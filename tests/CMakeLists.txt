@@ -84,6 +84,8 @@ jot_check(second_client_simulated ${python} ${root}/tests/second_client/validate
 set_tests_properties(second_client_simulated PROPERTIES FIXTURES_REQUIRED simulated)
 jot_check(sim_scenarios jotchain-sim --scenario all --seeds ${JOT_SEED_FACTOR})
 jot_check(sim_scenarios_version_1 jotchain-sim --scenario all --seeds ${JOT_SEED_FACTOR} --protocol-version 1)
+math(EXPR seeds "3 * ${JOT_SEED_FACTOR}")
+jot_check(sim_closed_ports jotchain-sim --seeds ${seeds} --nodes 5 --hours 1 --closed-ports 3)
 jot_check(sim_short jotchain-sim --seed 1 --nodes 4 --hours 1)
 
 # Random registers go through random lives, beside a plain model.
@@ -106,7 +108,8 @@ jot_check(sim_attacks jotchain-sim --attack all --seeds ${seeds})
 jot_check(sim_attacks_version_1 jotchain-sim --attack all --seeds 13 --protocol-version 1)
 math(EXPR seconds "3600 * ${JOT_SEED_FACTOR}")
 set_tests_properties(simulated_networks_first simulated_networks_second second_client_simulated sim_scenarios
-    sim_scenarios_version_1 sim_short sim_attacks sim_attacks_version_1 random_lives random_lives_second two_worlds
+    sim_scenarios_version_1 sim_short sim_closed_ports sim_attacks sim_attacks_version_1 random_lives
+    random_lives_second two_worlds
     PROPERTIES LABELS simulation TIMEOUT ${seconds})
 set_tests_properties(random_lives random_lives_second two_worlds PROPERTIES LABELS lives)
 

@@ -42,7 +42,7 @@ constexpr const char* kUsage =
 The same seed always gives the same result.
 
 jotchain-sim [--seed N] [--seeds COUNT] [--nodes N] [--hours N] [--partitions N]
-             [--deep-at-least PERCENT] [--write DIR]
+             [--closed-ports N] [--deep-at-least PERCENT] [--write DIR]
 jotchain-sim --scenario NAME[,NAME...]|all [--seed N] [--seeds COUNT]
 jotchain-sim --attack NAME|all [--seed N] [--seeds COUNT]
 jotchain-sim --twins [--seed N] [--seeds COUNT] [--forks-at-least COUNT]
@@ -53,6 +53,8 @@ jotchain-sim --twins [--seed N] [--seeds COUNT] [--forks-at-least COUNT]
   --nodes N                number of nodes (default: 5)
   --hours N                virtual time (default: 2)
   --partitions N           how often the network splits (default: 2)
+  --closed-ports N         this many nodes are behind NAT, and one of them lacks its votes; the
+                           idle network must then make few blocks (default: 0)
   --deep-at-least PERCENT  fail unless this share of the simulations has a reorganisation of 2 or
                            more blocks (default: 0)
   --interval SECONDS       `interval_seconds` of the network in a scenario
@@ -125,12 +127,12 @@ sim::Participants create_participants(std::int64_t count) {
 
 struct Options {
     std::map<std::string_view, std::int64_t> numbers{
-        {"--seed", 1},          {"--seeds", 1},
-        {"--nodes", 5},         {"--hours", 2},
-        {"--partitions", 2},    {"--deep-at-least", 0},
-        {"--interval", 0},      {"--checkpoint", 0},
-        {"--witnesses", 0},     {"--protocol-version", ledger::highest_protocol_version()},
-        {"--forks-at-least", 0}};
+        {"--seed", 1},           {"--seeds", 1},
+        {"--nodes", 5},          {"--hours", 2},
+        {"--partitions", 2},     {"--deep-at-least", 0},
+        {"--interval", 0},       {"--checkpoint", 0},
+        {"--witnesses", 0},      {"--protocol-version", ledger::highest_protocol_version()},
+        {"--forks-at-least", 0}, {"--closed-ports", 0}};
     std::map<std::string_view, std::string> texts{
         {"--attack", ""}, {"--scenario", ""}, {"--write", ""}};
     bool has_twins = false;
@@ -180,14 +182,18 @@ int run_simulations(Options& options) {
     std::int64_t with_faults = 0;
     for (std::int64_t i = 0; i < numbers["--seeds"]; ++i) {
         const sim::SimOptions one{static_cast<std::uint64_t>(numbers["--seed"] + i),
-                                  numbers["--hours"], static_cast<int>(numbers["--partitions"]),
-                                  true, numbers["--protocol-version"]};
+                                  numbers["--hours"],
+                                  static_cast<int>(numbers["--partitions"]),
+                                  true,
+                                  numbers["--protocol-version"],
+                                  numbers["--closed-ports"]};
         const auto result = sim::simulate(one, participants);
         fmt::print("{}\n", sim::result_text(one, result));
-        print_faults(result.faults, fmt::format("jotchain-sim --seed {} --nodes {} --hours {} "
-                                                "--partitions {} --protocol-version {}",
-                                                one.seed, numbers["--nodes"], one.hours,
-                                                one.partitions, one.version));
+        print_faults(result.faults,
+                     fmt::format("jotchain-sim --seed {} --nodes {} --hours {} "
+                                 "--partitions {} --protocol-version {} --closed-ports {}",
+                                 one.seed, numbers["--nodes"], one.hours, one.partitions,
+                                 one.version, one.closed_ports));
         std::fflush(stdout);
         if (!folder.empty()) write_chain(folder, one.seed, result.chain);
         deep += result.deepest >= 2 ? 1 : 0;
@@ -337,9 +343,10 @@ int main(int argc, char** argv) {
     }
     auto& numbers = options->numbers;
     if (numbers["--nodes"] < 2 || numbers["--nodes"] > kNodesMax || numbers["--hours"] < 1 ||
-        numbers["--partitions"] > 10) {
+        numbers["--partitions"] > 10 || numbers["--closed-ports"] >= numbers["--nodes"]) {
         fmt::print(stderr,
-                   "--nodes must be 2 to {}, --hours at least 1, and --partitions at most 10.\n",
+                   "--nodes must be 2 to {}, --hours at least 1, --partitions at most 10, and "
+                   "--closed-ports less than --nodes.\n",
                    kNodesMax);
         return 2;
     }

@@ -147,6 +147,15 @@ void SimNetwork::connect(NodeIndex a, NodeIndex b) {
         net_.connect(nodes_[a]->swarm(), nodes_[b]->swarm());
 }
 
+void SimNetwork::expect_few_idle_blocks() {
+    constexpr std::int64_t kIdleBlocksMax = 10;
+    run_until(now() + 5 * kMinutes);
+    const auto height = [this] { return node(0).view().tip->height().value; };
+    const auto before = height();
+    if (run_until(now() + 30 * kMinutes, [&] { return height() > before + kIdleBlocksMax; }))
+        checker().add_fault("An idle network made more than ten blocks in half an hour.");
+}
+
 void SimNetwork::disconnect(NodeIndex a, NodeIndex b) {
     if (nodes_[a]->up() && nodes_[b]->up()) net_.disconnect(nodes_[a]->swarm(), nodes_[b]->swarm());
 }

@@ -85,6 +85,8 @@ class SimNetwork {
     void move_to_other_group(NodeIndex index);
     /// From now on, the node accepts no connections, as behind NAT.
     void close_port(NodeIndex index) { closed_ports_.insert(index); }
+    /// Call it when nobody submits any more.  Reports a fault if the chain keeps growing.
+    void expect_few_idle_blocks();
     /// Connects two nodes if both are running and in the same group, and one accepts connections.
     void connect(NodeIndex a, NodeIndex b);
     void disconnect(NodeIndex a, NodeIndex b);

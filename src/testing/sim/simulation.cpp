@@ -45,6 +45,7 @@ class Simulation {
 
     SimResult run() {
         add_nodes();
+        if (options_.closed_ports > 0) close_ports();
         for (int i = 0; i < options_.partitions; ++i) schedule_split(i);
         repeat(kDisconnectMinutes, [this] { break_connection(); });
         repeat(kCrashMinutes, [this] { crash(); });
@@ -54,6 +55,7 @@ class Simulation {
         repeat(kReplayMinutes, [this] { replay(); });
         network_.run_until(end_);
         network_.run_until(end_ + kSettleMax, [this] { return is_settled(); });
+        if (options_.closed_ports > 0) network_.expect_few_idle_blocks();
         check_end();
         return result_;
     }
@@ -81,6 +83,23 @@ class Simulation {
                     network_.node(index).crash_at_effect(random_.between(0, 6));
             };
         }
+    }
+
+    /// A generator of its own leaves the other numbers of the seed as they are.
+    void close_ports() {
+        // A peer whose `identity` is lost would stay a stranger, which cannot happen with TCP.
+        network_.set_reliable_links(400 * kMilliseconds);
+        Random random{~options_.seed};
+        std::set<NodeIndex> closed;
+        while (std::ssize(closed) < options_.closed_ports)
+            closed.insert(static_cast<NodeIndex>(
+                random.between(0, static_cast<std::int64_t>(network_.size()) - 1)));
+        for (const auto index : closed) network_.close_port(index);
+        for (NodeIndex index = 0; index < network_.size(); ++index)
+            network_.node(index).has_roll_call = true;
+        // The founder has voted in the first blocks, and all others need its votes to begin.
+        closed.erase(0);
+        if (!closed.empty()) network_.node(*closed.begin()).last_vote.reset();
     }
 
     /// Repeats an action until the end, at random times with this mean.

@@ -16,6 +16,9 @@ struct SimOptions {
     int partitions = 2;  // how often the network splits
     bool heals = true;   // false: the last split does not end, which is then a fault in the result
     std::int64_t version = 1;  // of the protocol
+    /// This many nodes accept no connections, and one of them starts without its votes.  The
+    /// network must then also come to rest.
+    std::int64_t closed_ports = 0;
 };
 
 /// The wallets of a simulation and what they do.  The first wallet creates the network.

@@ -16,8 +16,6 @@ namespace {
 
 using SiteIndex = ScenarioRun::NodeIndex;
 
-constexpr std::int64_t kIdleBlocksMax = 10;  // in half an hour
-
 /// Node 0 accepts connections, and each other one with the given chance.  A generator of its own
 /// leaves the other numbers of the seed as they are.
 void draw_ports(ScenarioRun& run, std::int64_t open_one_in) {
@@ -32,17 +30,6 @@ void draw_ports(ScenarioRun& run, std::int64_t open_one_in) {
 
 void report_unless(ScenarioRun& run, bool holds, const std::string& fault) {
     if (!holds) run.network().checker().add_fault(fault);
-}
-
-void expect_few_idle_blocks(ScenarioRun& run) {
-    run.stop_users();
-    run.run_for(5 * kMinutes);
-    const auto& node = run.network().node(0);
-    const auto before = node.view().tip->height().value;
-    const auto count = [&] { return node.view().tip->height().value - before; };
-    const bool floods = run.network().run_until(run.network().now() + 30 * kMinutes,
-                                                [&] { return count() > kIdleBlocksMax; });
-    report_unless(run, !floods, "An idle network made more than ten blocks in half an hour.");
 }
 
 void wait_until_voting(ScenarioRun& run, SiteIndex index) {
@@ -70,11 +57,11 @@ void newcomer_without_votes(ScenarioRun& run) {
     run.run_for(kMinutes);
     run.restart(kNewcomer);
     if (is_one_off) {
-        expect_few_idle_blocks(run);
+        run.network().expect_few_idle_blocks();
         run.restart(2);
     }
     wait_until_voting(run, kNewcomer);
-    if (!is_one_off) expect_few_idle_blocks(run);
+    if (!is_one_off) run.network().expect_few_idle_blocks();
 }
 
 void restored_behind_nat(ScenarioRun& run) {
