@@ -36,6 +36,7 @@ set(share_3
     office_grid office_held_keys office_import_questions office_lots office_obstacles office_organisations office_rights
     office_cell_states office_tabs office_texts office_type_change office_week office_wide_register
     organisation_asks_again own_organisation page_verify private_columns rights_page sharing three_organisations
+    further_server split_changes
     linked_certificates linked_search page_key_sizes second_year who_has_read writing_rights)
 set(share_4
     # Libraries, keys and proofs

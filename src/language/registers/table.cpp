@@ -148,4 +148,16 @@ std::optional<Json> read_in_type(const Json& value, const ColumnType& type) {
     return parsed;
 }
 
+std::optional<std::string> make_record_key(const std::vector<std::string>& key_columns,
+                                           const base::Json& members) {
+    base::Json::Array parts;
+    for (const auto& name : key_columns) {
+        const base::Json* part = members.find(name);
+        if (part == nullptr) return std::nullopt;
+        parts.push_back(*part);
+    }
+    if (parts.size() != 1) return contract::key_of_parts(parts);
+    return parts[0].string() != nullptr ? *parts[0].string() : base::write_json(parts[0]);
+}
+
 }  // namespace registers

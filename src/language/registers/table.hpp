@@ -168,4 +168,8 @@ struct Table {
 /// nullopt if the type is a number, a date or a truth value, and the value is not clearly one.
 std::optional<base::Json> read_in_type(const base::Json& value, const ColumnType& type);
 
+/// Returns the key of a record with these members, or nullopt if a key column is missing.
+std::optional<std::string> make_record_key(const std::vector<std::string>& key_columns,
+                                           const base::Json& members);
+
 }  // namespace registers

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "contract/formats.hpp"
+#include "registers/table.hpp"
 #include "workbench/random_values.hpp"
 #include "workbench/testing.hpp"
 
@@ -18,16 +19,11 @@ namespace {
 
 std::optional<RecordKey> find_named_record(const lang::Collection& collection,
                                            const Json& members) {
-    Json::Array parts;
-    for (const auto& member : collection.declared.value().members) {
-        if (!member.is_key) continue;
-        const Json* part = members.find(member.name);
-        if (part == nullptr) return std::nullopt;
-        parts.push_back(*part);
-    }
-    if (parts.size() != 1) return RecordKey{collection.name, contract::key_of_parts(parts)};
-    const auto* text = parts[0].string();
-    return RecordKey{collection.name, text == nullptr ? base::write_json(parts[0]) : *text};
+    std::vector<std::string> columns;
+    for (const auto& member : collection.declared.value().members)
+        if (member.is_key) columns.push_back(member.name);
+    const auto key = registers::make_record_key(columns, members);
+    return key ? std::optional{RecordKey{collection.name, *key}} : std::nullopt;
 }
 
 std::string write_call(const Session& session, const Invocation& call) {

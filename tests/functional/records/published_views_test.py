@@ -129,6 +129,11 @@ def test_a_node_that_lacks_the_protocol_publishes_nothing(usual_register: Node) 
     node = usual_register
     outgrow_view(node)
     node.cli("submit", "delete_notice", "id=0")
+    pathlib.Path("hints.jot").write_text('contract hints version 1; form "Tell" = hints ask text;\n'
+                                         'collection hints { key id: number; text: text; create by clerk; }')
+    node.cli("contract", "register", "hints.jot")
+    assert call(node, "/v1/published", node.api_key(), BOARD_SWITCH | {"collection": "hints", "view": "Tell"})[0] == 200
+    assert fetch(node.api + "/published/hints/Tell")[0] == 200
     changes = {"protocol_version": node.status()["protocol_version"] + 1}
     switch = {"action": "set_params", "after": 64, "changes": changes}
     node.cli("submit", json.dumps({"action": "propose_change", "actions": [switch]}))
@@ -137,4 +142,5 @@ def test_a_node_that_lacks_the_protocol_publishes_nothing(usual_register: Node) 
     restart(node, "members")
     wait_for("the node to stop", lambda: "has stopped at block" in str(node.status()["advice"]))
     assert fetch(node.api + BOARD_PATH + "?limit=1", retries=0)[0] == 503
+    assert fetch(node.api + "/published/hints/Tell", retries=0)[0] == 503
     assert "until it is upgraded" in node.get("/v1/published")["views"][0]["obstacle"]

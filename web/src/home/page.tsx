@@ -55,7 +55,7 @@ const NoRegister = () => <Empty icon="table" title={t.home.noRegister}
   {hasRole("admin") ? t.home.designAdvice : t.home.askForRegister(listAdmins())}
 </Empty>;
 
-function Safety({part}: {part: "Prompts" | "Problems" | "Upkeep"}) {
+export function Safety({part}: {part: "Isolation" | "Prompts" | "Problems" | "Upkeep"}) {
   const Part = useQuery([], () => import("./safety")).data?.[part];
   return Part ? <Part/> : null;
 }

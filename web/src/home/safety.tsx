@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-// What admins and managers must know about the loss of a node.  The first page does not load it.
+// What users must know about the loss of a node.  The first page does not load it.
 import type {SiteList} from "jotchain/api";
 import type {VNode} from "preact";
 import {Backups} from "../network/backups";
 import {KeysPrompt, PublishingPrompt} from "../sharing/prompts";
 import {offlineSince} from "../state/events";
-import {looksAfterNode, members, status} from "../state/network";
+import {looksAfterNode, me, members, status} from "../state/network";
 import {client} from "../state/session";
 import type {Task} from "../state/template";
 import {t} from "../texts";
 import "../texts/en_invitation";
 import {formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
+import {Note} from "../ui/basics";
 import {AfterRestore} from "./after_restore";
 import {Survival} from "./survival";
 
@@ -23,6 +24,17 @@ export async function listSiteTasks(): Promise<Task[]> {
   if (names.length === 0) return [];
   const text = reserve === 0 ? t.survival.missedLast : t.survival.missedAdvice;
   return [{icon: "warn", link: "#network", title: t.survival.missed(formatList(names)), text}];
+}
+
+/** Every user sees this on every page. */
+export function Isolation(): VNode | null {
+  if (status.value.cut_off) return <Note kind="warn" title={t.upkeep.cutOff} />;
+  if (!me.value || status.value.cannot_save) return null;
+  return (
+    <Note kind="warn" title={t.upkeep.stalled}>
+      {t.upkeep.stalledAdvice}
+    </Note>
+  );
 }
 
 export const Prompts = (): VNode => (

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the user's own changes stand: the message at the bottom, and warnings.
 import {useEffect, useRef, useState} from "preact/hooks";
+import {Safety} from "../home/page";
 import {type Change, changes, hasUnsentChanges} from "../state/changes";
 import {offlineSince} from "../state/events";
 import {me, status} from "../state/network";
@@ -58,6 +59,6 @@ export const Warnings = () => <div role="status" class="unprinted">
       {me.value && t.changes.offlineAdvice}
     </Note>}
   {!me.value && hasUnsentChanges.value && <Note kind="warn" title={t.changes.unsent}/>}
-  {status.value?.cut_off && <Note kind="warn" title={t.staff.cutOff}/>}
+  {(status.value?.cut_off || status.value?.finality.stalled) && <Safety part="Isolation"/>}
   {route.value[0] !== "home" && <CannotSave/>}
 </div>;

@@ -8,6 +8,7 @@
 #include "api/functions/dry_run.hpp"
 #include "api/functions/functions.hpp"
 #include "api/json_response.hpp"
+#include "api/records/called_record.hpp"
 #include "api/records/documents.hpp"
 #include "api/records/lost.hpp"
 #include "api/respond.hpp"
@@ -25,6 +26,7 @@ using base::Json;
 namespace {
 
 constexpr std::size_t kAttentionItemsMax = 100;  // of each kind
+constexpr std::size_t kCalledRecordsMax = 8;
 
 /// Makes the lists for one wallet, or for all.
 class AttentionLists {
@@ -119,15 +121,29 @@ class AttentionLists {
         return json;
     }
 
+    [[nodiscard]] Json describe_refused(const std::string& token,
+                                        const base::WalletId& sender) const {
+        const auto tx = ledger::parse_tx(token).value();
+        Json::Array records;
+        for (const Json& call : tx.actions | std::views::take(kCalledRecordsMax))
+            if (const auto key = find_called_record(view_.tip->state, call))
+                records.push_back(
+                    Json::object({{"collection", key->collection}, {"key", key->key}}));
+        auto json = describe_transaction(token, sender);
+        json.set("records", std::move(records));
+        return json;
+    }
+
     Json::Array list_lost() {
         Json::Array items;
         for (const auto& lost : *view_.lost | std::views::reverse) {
             if (lost->sent_again || !is_selected(lost->wallet)) continue;
             if (!reserve_item(items)) break;
-            auto& item = items.emplace_back(describe_transaction(lost->token, lost->wallet));
+            auto& item = items.emplace_back(describe_refused(lost->token, lost->wallet));
             const auto details = lost_document(*lost);
             for (const char* name : {"reason", "since", "status"})
                 item.set(name, *details.find(name));
+            if (const Json* rule = details.find("name")) item.set("code", *rule);
         }
         return items;
     }
@@ -147,8 +163,8 @@ class AttentionLists {
             if (receipt.status == contract::Status::applied || !is_selected(receipt.sender))
                 continue;
             if (!reserve_item(items)) return;
-            auto& item = items.emplace_back(
-                describe_transaction(block.content.entries.at(i), receipt.sender));
+            auto& item =
+                items.emplace_back(describe_refused(block.content.entries.at(i), receipt.sender));
             item.set("height", block.height().value);
             item.set("reason", failure_reason(receipt));
             item.set("since", block.header().iat.seconds);

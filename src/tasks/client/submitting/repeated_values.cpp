@@ -16,6 +16,7 @@
 #include "contract/formats.hpp"
 #include "registers/reader_sources.hpp"
 #include "registers/schema.hpp"
+#include "registers/table.hpp"
 
 namespace client {
 
@@ -72,14 +73,9 @@ void omit_in_calls(const Node& node, jose::Signer& signer, const ArgumentFields&
 }  // namespace
 
 std::string find_record_key(const ArgumentFields& fields, const Json& action) {
-    Json::Array parts;
-    for (const auto& name : fields.description().table().key) {
-        const Json* part = member_of(action, kRecordArgument).find(name);
-        if (part == nullptr) return {};
-        parts.push_back(*part);
-    }
-    if (parts.size() != 1) return contract::key_of_parts(parts);
-    return parts[0].string() != nullptr ? *parts[0].string() : base::write_json(parts[0]);
+    return registers::make_record_key(fields.description().table().key,
+                                      member_of(action, kRecordArgument))
+        .value_or("");
 }
 
 bool changes_readers(const ArgumentFields& update, const Json& current, const Json& action) {
