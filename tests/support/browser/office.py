@@ -272,8 +272,8 @@ class Page(Tab):
 
     def open_wallet(self, path, passphrase=PASSPHRASE):
         self.go("#sign-in")
+        self.choose_file(path)  # This waits for the page.  The one before it can have a passphrase too.
         self.fill("Passphrase", passphrase)
-        self.choose_file(path)
         self.click("Sign in")
 
     def sign_in(self, person):
