@@ -31,7 +31,8 @@ FOREIGN = {"libtorrent/": "swarm", "boost/": "http", "jemalloc/": "node/storage/
            "CLI/": "cli/command_line", "nlohmann/": "oidc/provider_text", "p11-kit/": "wallet/pkcs11",
            "toml++/": "cli/config_file", "prometheus/": "node/serving/metrics_text",
            "unicode/": "text", "libpq-fe.h": "postgres/connection", "curl/": "http/outside_curl http/http_client",
-           "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "archive/deflate", "cctz/": "zones"}
+           "zip.h": "sheets/zip_file", "expat.h": "sheets/xml_reader", "zlib.h": "archive/deflate", "cctz/": "zones",
+           "wslay/": "tunnel/frames"}
 # Inside these folders, a part may include only the parts before it.  Files that are not listed are free.
 LAYERS = {"src/app/node": "files auth peers storage vouching serving snapshot loop node",
           "programs/jotchain": "cli commands"}

@@ -7,6 +7,7 @@ jot_module(wallet USES base jose text os TESTS_USE ledger LINKS OpenSSL::Crypto)
 jot_module(log USES base os)
 jot_module(zones USES text os log LINKS ${CCTZ})
 jot_module(http USES base jose api store log os LINKS OpenSSL::SSL Threads::Threads PkgConfig::libcurl)
+jot_module(tunnel USES base wire os http TESTS_USE api LINKS ${WSLAY} Threads::Threads)
 
 # The mining kernels need unrolled loops and variables in registers, so every build type optimises them.
 jot_source_properties(miner/kernels.cpp COMPILE_OPTIONS "-O3;-fno-sanitize=all" SKIP_PRECOMPILE_HEADERS ON)

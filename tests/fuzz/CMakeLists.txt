@@ -31,4 +31,6 @@ jot_fuzz(sheet     USES sheets)
 jot_fuzz(statement USES statements)
 jot_fuzz(token     USES jose)
 jot_fuzz(torrent   USES base)
+# Uses a single file, because the bridge needs libcurl.
+jot_fuzz(tunnel    USES base api os ${WSLAY} SOURCES ${PROJECT_SOURCE_DIR}/src/platform/tunnel/frames.cpp)
 jot_fuzz(xlsx      USES sheets)

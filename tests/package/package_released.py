@@ -18,7 +18,7 @@ from releases.packages import ROOT, find_new_archive, find_new_package
 LIBRARIES = {"CLI/": "CLI11", "boost/": "Boost", "p11-kit/": "pkcs11.h", "toml++/": "toml++", "libtorrent/": "libtorrent",
              "prometheus/": "prometheus-cpp", "jemalloc/": "jemalloc", "sqlite3.h": "SQLite", "openssl/": "OpenSSL",
              "libpq-fe.h": "libpq", "curl/": "libcurl", "unicode/": "ICU", "zip.h": "libzip", "expat.h": "Expat",
-             "zlib.h": "zlib", "nlohmann/": "nlohmann", "cctz/": "CCTZ"}
+             "zlib.h": "zlib", "nlohmann/": "nlohmann", "cctz/": "CCTZ", "wslay/": "wslay"}
 
 
 def run(*command, code=0, **options):

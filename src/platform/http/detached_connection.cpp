@@ -50,6 +50,29 @@ bool DetachedConnection::flush() {
     return unsent_.empty();
 }
 
+std::optional<std::size_t> receive_from(int socket, std::span<char> buffer) {
+    const auto count = ::recv(socket, buffer.data(), buffer.size(), MSG_DONTWAIT);
+    if (count > 0) return static_cast<std::size_t>(count);
+    return count < 0 && (errno == EAGAIN || errno == EINTR) ? std::optional<std::size_t>{0}
+                                                            : std::nullopt;
+}
+
+std::optional<std::size_t> DetachedConnection::receive(std::span<char> buffer) {
+    if (tls_ == nullptr) return receive_from(socket_.descriptor(), buffer);
+    // Padding and key updates are no data, and a client must not keep this thread with them.
+    constexpr std::size_t kBytesWithoutDataMax = 128 << 10;
+    for (std::size_t received = 0; received <= kBytesWithoutDataMax;) {
+        const auto decrypted = tls_->read(buffer);
+        if (decrypted < 0) break;
+        if (decrypted > 0) return static_cast<std::size_t>(decrypted);
+        const auto count = receive_from(socket_.descriptor(), buffer);
+        if (count.value_or(0) == 0) return count;
+        tls_->add_input(buffer.first(*count));
+        received += *count;
+    }
+    return std::nullopt;
+}
+
 bool DetachedConnection::flush_within(int ms) {
     pollfd writable{socket_.descriptor(), POLLOUT, 0};
     if (!unsent_.empty()) ::poll(&writable, 1, ms);

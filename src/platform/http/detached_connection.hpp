@@ -3,6 +3,7 @@
 #include <memory>
 #include <string>
 
+#include "http/line.hpp"
 #include "os/file.hpp"
 
 namespace http {
@@ -11,18 +12,16 @@ class TlsSession;
 
 /// A connection that has left the HTTP server after the header of a response.  The body ends when
 /// this object is destroyed.  Only `flush_within` blocks.  Only one thread may use it at a time.
-class DetachedConnection {
+class DetachedConnection final : public Line {
   public:
     /// Owns the socket from now on.  `tls` is null if the connection is not encrypted.
     DetachedConnection(int socket, std::unique_ptr<TlsSession> tls);
-    ~DetachedConnection();
-    DetachedConnection(const DetachedConnection&) = delete;
-    DetachedConnection& operator=(const DetachedConnection&) = delete;
+    ~DetachedConnection() override;
 
-    /// Sends as much as the kernel accepts, and keeps the rest.  Throws if TLS fails.
-    void send(std::string bytes);
-    /// Tries to send the rest.  Returns true if nothing remains.
-    bool flush();
+    [[nodiscard]] int descriptor() const override { return socket_.descriptor(); }
+    void send(std::string bytes) override;
+    bool flush() override;
+    std::optional<std::size_t> receive(std::span<char> buffer) override;
     /// Is like `flush`, but first waits up to `ms` until the kernel accepts more.
     bool flush_within(int ms);
     /// Returns true if the kernel still has bytes to send, which the destructor would discard.

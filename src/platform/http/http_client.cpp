@@ -10,16 +10,19 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cctype>
 #include <charconv>
 #include <cstddef>
 #include <exception>
 #include <memory>
+#include <optional>
 #include <utility>
 
 #include "http/addresses.hpp"
 #include "http/certificate_pin.hpp"
 #include "http/http_tls.hpp"
+#include "http/outside_curl.hpp"
 #include "http/streamed_request.hpp"
 
 namespace http {
@@ -31,6 +34,8 @@ constexpr long kStreamBufferBytes = 512L << 10;
 constexpr int kRedirectsMax = 5;
 /// A server that sends slowly can make a request last this many times its timeout.
 constexpr long kTimeoutsPerRequest = 15;
+
+std::atomic<bool> follows_proxy_variables = false;
 
 template <class Type, void (*release)(Type*)>
 using CurlPtr = std::unique_ptr<Type, std::integral_constant<decltype(release), release>>;
@@ -106,7 +111,6 @@ class HttpTransfer {
         : url_{url}, timeout_seconds_{timeout_seconds}, first_use_{first_use} {
         set(CURLOPT_CURLU, url.handle());
         set(CURLOPT_PATH_AS_IS, 1L);
-        set(CURLOPT_PROXY, "");  // ignores http_proxy and its relatives
         set(CURLOPT_NOSIGNAL, 1L);
         set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
         set(CURLOPT_CONNECTTIMEOUT, timeout_seconds_);
@@ -167,11 +171,27 @@ class HttpTransfer {
     }
 
   private:
+    /// Returns nullopt if nothing was sent to the server.
+    std::optional<CURLcode> perform_through_proxy() {
+        if (!follows_proxy_variables || is_loopback_host(url_.host())) return std::nullopt;
+        const auto result = curl_easy_perform(curl_.get());
+        if (has_connected_) return result;
+        const auto status = info<long>(CURLINFO_HTTP_CONNECTCODE);
+        proxy_problem_ = status >= 300
+                             ? fmt::format(" The proxy answers with the HTTP status {}.", status)
+                             : " It cannot be reached through the proxy either.";
+        return std::nullopt;
+    }
+
     HttpReply run() {
         set(CURLOPT_HTTPHEADER, headers_.get());
-        const auto result = curl_easy_perform(curl_.get());
+        auto result = perform_through_proxy();
+        if (!result) {
+            set(CURLOPT_PROXY, "");  // ignores http_proxy and its relatives
+            result = curl_easy_perform(curl_.get());
+        }
         if (error_) std::rethrow_exception(error_);
-        if (result != CURLE_OK) throw ConnectionError{describe_failure(result)};
+        if (result != CURLE_OK) throw ConnectionError{describe_failure(*result) + proxy_problem_};
         reply_.status = static_cast<int>(info<long>(CURLINFO_RESPONSE_CODE));
         reply_.type = header("Content-Type");
         const auto retry = header("Retry-After");
@@ -217,6 +237,7 @@ class HttpTransfer {
     /// libcurl calls this after the handshake, and before it sends the request.
     static int check_server(void* transfer, char*, char*, int, int) {
         auto& self = *static_cast<HttpTransfer*>(transfer);
+        self.has_connected_ = true;
         const bool is_accepted = self.call([&self] {
             if (!self.url_.is_tls()) return;
             const auto* session = self.info<curl_tlssessioninfo*>(CURLINFO_TLS_SSL_PTR);
@@ -294,6 +315,8 @@ class HttpTransfer {
     const StreamedRequest* streamed_ = nullptr;
     std::size_t sent_bytes_ = 0;
     std::size_t received_bytes_ = 0;
+    bool has_connected_ = false;
+    std::string proxy_problem_;
     std::exception_ptr error_;
 };
 
@@ -318,6 +341,11 @@ HttpUrl accept_redirect(const HttpUrl& from, const std::string& location, int st
 }
 
 }  // namespace
+
+void follow_proxy_variables() {
+    follows_proxy_variables =
+        read_variable("https_proxy") != nullptr || read_variable("HTTPS_PROXY") != nullptr;
+}
 
 std::string pin_name(const std::string& url) { return HttpUrl{url}.host_port(); }
 

@@ -33,7 +33,7 @@ inline constexpr int kHttpTimeoutSeconds = 40;
 
 /// Sends a request to `https://HOST:PORT/PATH` and returns the response, which has at most 64 MiB.
 /// `http://` is allowed only for `localhost` and loopback addresses.  Sends nothing unless
-/// CertificatePin accepts the server.  Uses no proxy.  The server may be silent for
+/// CertificatePin accepts the server.  By default it uses no proxy.  The server may be silent for
 /// `timeout_seconds`, and may take 15 times as long for the whole response.
 ///
 /// Follows up to five redirects, but not from HTTPS to HTTP.  Only a GET or HEAD without a
@@ -41,6 +41,10 @@ inline constexpr int kHttpTimeoutSeconds = 40;
 HttpReply http_request(std::string_view method, const std::string& url, const HttpBody& body = {},
                        int timeout_seconds = kHttpTimeoutSeconds,
                        FirstUse first_use = FirstUse::pin);
+
+/// From now on, `http_request` in this process goes through the proxy of the environment, except to
+/// loopback addresses.  If no connection comes about that way, it tries without the proxy.
+void follow_proxy_variables();
 
 /// Returns the HOST:PORT under which the certificate for a URL is pinned.  Throws ConnectionError.
 std::string pin_name(const std::string& url);

@@ -109,6 +109,9 @@ class HttpRequestReader {
         if (header.count(http::field::if_range) == 0)
             request.range = to_std_string(header[http::field::range]);
         request.file_key = to_std_string(header["File-Key"]);
+        if (beast::iequals(header[http::field::upgrade], "websocket") &&
+            header[http::field::sec_websocket_version] == "13")
+            request.websocket_key = to_std_string(header[http::field::sec_websocket_key]);
         request.tls = stream_.is_encrypted();
         // Handlers get this header as the parameter that clients may send instead.
         if (const auto id = to_std_string(header["Last-Event-ID"]); !id.empty())

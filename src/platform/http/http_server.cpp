@@ -65,12 +65,13 @@ api::Response closing_response() {
 std::string response_header(const Reply& response, std::uint64_t body_bytes, bool keep) {
     std::string out = "HTTP/1.1 " + std::to_string(response->status) + ' ' +
                       title(response->status) + "\r\nServer: jotchain\r\n";
-    if (response->status != 204) {
+    const bool is_upgrade = response->status == 101;
+    if (response->status != 204 && !is_upgrade) {
         out += "Content-Type: " + response->type + "\r\n";
         if (!response.take_over()) out += "Content-Length: " + std::to_string(body_bytes) + "\r\n";
     }
     out += "X-Content-Type-Options: nosniff\r\n";
-    if (!keep) out += "Connection: close\r\n";
+    if (!keep && !is_upgrade) out += "Connection: close\r\n";
     for (const auto* headers : {&response->headers, &response.own_headers()})
         for (const auto& [name, value] : *headers) out += name + ": " + value + "\r\n";
     return out + "\r\n";

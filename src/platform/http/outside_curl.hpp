@@ -25,7 +25,7 @@ inline std::string url_part(const std::string& url, CURLUPart which) {
 }
 
 /// Returns null unless the variable has a value.
-inline const char* read_trust_variable(const char* name) {
+inline const char* read_variable(const char* name) {
     const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): only main sets it
     return value != nullptr && *value != '\0' ? value : nullptr;
 }
@@ -33,7 +33,7 @@ inline const char* read_trust_variable(const char* name) {
 inline std::string describe_outside_error(CURLcode result) {
     auto text = curl_easy_strerror(result) + std::string{"."};
     if (result != CURLE_PEER_FAILED_VERIFICATION && result != CURLE_SSL_CACERT_BADFILE) return text;
-    const char* file = read_trust_variable("SSL_CERT_FILE");
+    const char* file = read_variable("SSL_CERT_FILE");
     return text + (file != nullptr && os::find_system_authorities() != file
                        ? " Check the certificates in SSL_CERT_FILE."
                        : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
@@ -45,8 +45,8 @@ class OutsideOptions {
   public:
     OutsideOptions(CURL* curl, const std::stop_token& stop) : curl_{curl} {
         const auto& set = *this;
-        if (const char* file = read_trust_variable("SSL_CERT_FILE")) set(CURLOPT_CAINFO, file);
-        if (const char* folder = read_trust_variable("SSL_CERT_DIR")) set(CURLOPT_CAPATH, folder);
+        if (const char* file = read_variable("SSL_CERT_FILE")) set(CURLOPT_CAINFO, file);
+        if (const char* folder = read_variable("SSL_CERT_DIR")) set(CURLOPT_CAPATH, folder);
         set(CURLOPT_NOSIGNAL, 1L);
         set(CURLOPT_XFERINFOFUNCTION, &abort_if_stopped);
         set(CURLOPT_XFERINFODATA, &stop);

@@ -6,6 +6,7 @@
 #include <charconv>
 
 #include "base/json.hpp"
+#include "wire/tunnels.hpp"
 
 namespace wire {
 
@@ -129,6 +130,7 @@ std::string parameters(const Magnet& magnet) {
     std::string text;
     if (!magnet.name.empty()) text += "&dn=" + escape(magnet.name);
     for (const auto& peer : magnet.peers) text += "&x.pe=" + escape(peer);
+    for (const auto& origin : magnet.origins) text += "&x.https=" + escape(origin);
     for (const auto& tracker : magnet.trackers) text += "&tr=" + escape(tracker);
     if (magnet.network) text += "&x.network=" + magnet.network->hex();
     if (magnet.final) text += "&x.final=" + write_final(*magnet.final);
@@ -167,7 +169,7 @@ bool is_loopback(std::string_view host_port) {
 }
 
 bool works_only_locally(const Magnet& magnet) {
-    return !magnet.peers.empty() && magnet.trackers.empty() &&
+    return !magnet.peers.empty() && magnet.trackers.empty() && magnet.origins.empty() &&
            std::ranges::all_of(magnet.peers, is_loopback);
 }
 
@@ -186,8 +188,8 @@ namespace {
 
 /// Reads one parameter.  Returns true if it is a v2 hash.
 base::Result<bool> read_parameter(Magnet& magnet, std::string_view key, std::string_view escaped) {
-    constexpr std::array<std::string_view, 6> kKnown{"xt", "dn",        "x.pe",
-                                                     "tr", "x.network", "x.final"};
+    constexpr std::array<std::string_view, 7> kKnown{"x.https", "xt",        "dn",     "x.pe",
+                                                     "tr",      "x.network", "x.final"};
     if (std::ranges::find(kKnown, key) == kKnown.end()) return false;
     auto value = unescape(escaped);
     if (!value) return value.fault();
@@ -197,6 +199,10 @@ base::Result<bool> read_parameter(Magnet& magnet, std::string_view key, std::str
         if (!is_host_port(*value) || magnet.peers.size() == kMagnetPeersMax)
             return Fault::bad_magnet;
         magnet.peers.push_back(std::move(*value));
+    } else if (key == "x.https") {
+        if (!is_https_origin(*value) || magnet.origins.size() == kLinkOriginsMax)
+            return Fault::bad_magnet;
+        magnet.origins.push_back(std::move(*value));
     } else if (key == "tr") {
         if (magnet.trackers.size() == kMagnetPeersMax) return Fault::bad_magnet;
         magnet.trackers.push_back(std::move(*value));

@@ -27,6 +27,7 @@ struct Magnet {
     std::optional<base::NetworkId> network = std::nullopt;  // x.network
     /// x.final, the last final block of the node that created the link.
     std::optional<FinalBlock> final = std::nullopt;
+    std::vector<std::string> origins = {};  // x.https, at which nodes open tunnels
     bool operator==(const Magnet&) const = default;
 };
 
@@ -47,7 +48,7 @@ base::Result<Magnet> parse_magnet(std::string_view text);
 /// Returns true for 127.0.0.0/8, ::1 and localhost.
 bool is_loopback(std::string_view host_port);
 /// Returns true if the link works only on the machine on which it was created.  Then all peers have
-/// loopback addresses, and there is no tracker that could name others.
+/// loopback addresses, and there is no origin, and no tracker that could name others.
 bool works_only_locally(const Magnet& magnet);
 
 /// Returns true for HOST:PORT with an IPv4 address or a DNS name, and for [IPv6]:PORT.  The port

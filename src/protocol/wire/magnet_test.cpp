@@ -59,6 +59,20 @@ TEST(Magnet, contains_at_most_one_network_id) {
         EXPECT_FALSE(wire::parse_magnet(kLink + text)) << text;
 }
 
+TEST(Magnet, names_origins_as_a_browser_writes_them) {
+    auto link = magnet();
+    link.peers = {"127.0.0.1:6881"};
+    EXPECT_TRUE(wire::works_only_locally(link));
+    link.origins = {"https://a.example", "https://192.0.2.1:8443", "https://[2001:db8::1]"};
+    EXPECT_FALSE(wire::works_only_locally(link));
+    EXPECT_EQ(wire::parse_magnet(wire::write_magnet(link)), link);
+    for (const std::string text : {"", "a.example", "http://a.example", "https://", "https://A.b",
+                                   "https://a.b:443", "https://a.b/", "https://me@a.b"})
+        EXPECT_FALSE(wire::parse_magnet(kLink + "&x.https=" + text)) << text;
+    link.origins.resize(9, "https://a.example");
+    EXPECT_FALSE(wire::parse_magnet(wire::write_magnet(link)));
+}
+
 TEST(Magnet, ignores_unknown_parameters) {
     const auto read = wire::parse_magnet("magnet:?x.final=812." + kHash +
                                          "&dn=a+b&&ws=%zz&flag&xt=" + "urn%3Abtmh%3A1220" + kHash +

@@ -43,10 +43,11 @@ std::string extract_magnet(const std::string& unwrapped) {
 std::string_view find_lost_parameter(const std::string& link, const wire::Magnet& magnet) {
     const auto lower = lower_ascii_letters(link);
     const auto last = std::string_view{lower}.substr(lower.rfind('&') + 1);
-    const std::array<std::pair<std::string_view, std::size_t>, 3> parsed{
+    const std::array<std::pair<std::string_view, std::size_t>, 4> parsed{
         {{"x.network", magnet.network ? 1 : 0},
          {"x.final", magnet.final ? 1 : 0},
-         {"x.pe", magnet.peers.size()}}};
+         {"x.pe", magnet.peers.size()},
+         {"x.https", magnet.origins.size()}}};
     for (const auto& [name, count] : parsed) {
         std::size_t written = !last.empty() && name.starts_with(last) ? 1 : 0;  // it was cut off
         for (auto at = lower.find(name); at != std::string::npos; at = lower.find(name, at + 1)) {

@@ -16,7 +16,8 @@ wire::Magnet make_full_magnet() {
             {"box.network:7001", "[::1]:7002"},
             {"http://tracker.example/announce?a=1"},
             base::NetworkId{base::sha256("network")},
-            wire::FinalBlock{{208}, {base::sha256("block")}}};
+            wire::FinalBlock{{208}, {base::sha256("block")}},
+            {"https://box.network"}};
 }
 
 std::string replace_all(std::string text, std::string_view from, std::string_view to) {
@@ -52,6 +53,7 @@ TEST(PastedLink, is_refused_if_a_part_would_be_lost) {
                 HasSubstr("x.network"));
     EXPECT_THAT(refusal_of(replace_all(link, "x.final", "X.FINAL")), HasSubstr("x.final"));
     EXPECT_THAT(refusal_of(replace_all(link, "&x.pe=[", "&;x.pe=[")), HasSubstr("x.pe"));
+    EXPECT_THAT(refusal_of(replace_all(link, "&x.https", "&ampx.https")), HasSubstr("x.https"));
     EXPECT_THAT(refusal_of(link.substr(0, link.find("x.final") + 4)), HasSubstr("cut off"));
     EXPECT_THAT(refusal_of(link + " and regards"), HasSubstr("nothing else"));
     EXPECT_THAT(refusal_of(link + ' ' + replace_all(link, "208", "209")),
