@@ -1,12 +1,12 @@
 jot_module(node
     USES base vouchers jose ledger chain wire private_data engine api read_model store swarm miner wallet contract disk
         chain_store log http attachments webhooks mail own_views read_log sign_on tables design statement_files backup os client
-        statements service_accounts published plain_api inbox
+        statements service_accounts published plain_api inbox tunnel
     TESTS_USE testnet
     LINKS Threads::Threads PkgConfig::prometheus jot_allocator jot_version)
 jot_module(setup
     USES base jose wire text templates contract ledger chain chain_store lang api store wallet miner http client node
-        os)
+        os log)
 jot_module(cli USES base wire text store client LINKS PkgConfig::toml jot_version)
 jot_module(launch
     USES base wire text ledger chain api store wallet log http mail oidc client node backup setup notary cli os

@@ -1127,6 +1127,11 @@ export interface components {
         /** @description The node of a member. It is up to about ten seconds old, and a member can lie about its own node. */
         Site: {
             connections: components["schemas"]["Thumbprint"][];
+            /**
+             * @description How this node reaches a present site: on the port for peers, through a tunnel, or only through other nodes.
+             * @enum {string}
+             */
+            way?: "direct" | "https" | "others";
             /** @description Its wallet has the role. */
             miner: boolean;
             /** @description It is a present miner, and ready to mine. */
@@ -1269,6 +1274,8 @@ export interface components {
             sign_on?: {
                 label: string;
             };
+            /** @description HOST:PORT for direct connections of peers, if the node announces one. */
+            peer_address?: string;
             /** @description Only members can read the network. */
             closed: boolean;
         };
@@ -1375,6 +1382,8 @@ export interface components {
             address: string;
             node: string;
             outgoing: boolean;
+            /** @description Present if it is connected through HTTPS. The address of an outgoing tunnel is an origin. */
+            tunnel?: boolean;
             /** @description The highest that its program supports, as it says. */
             protocol_version: number;
             wallet?: components["schemas"]["Thumbprint"];

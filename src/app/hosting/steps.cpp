@@ -104,7 +104,10 @@ void wait_for_certificate(const std::string& domain, const Plan& plan, int secon
                 "leads to this machine;\n- the authority can reach the ports 80 and 443 through "
                 "all firewalls;\n- this machine can reach " +
                 plan.authority + ", if necessary through the https_proxy in " + kEnvironmentFile +
-                ".\n`journalctl -u " + kProxyUnit + "` has the details." + quote_caddy_error()};
+                ".\nIf this server has no public name, or nobody outside may reach it, repeat the "
+                "command "
+                "with --acme internal.\n`journalctl -u " +
+                kProxyUnit + "` has the details." + quote_caddy_error()};
         std::this_thread::sleep_for(std::chrono::milliseconds{250});
     }
 }

@@ -163,7 +163,9 @@ void add_node_options(cli::Command& command, NodeOptions& options) {
                   "address of this node in the magnet link, if it differs from --listen and "
                   "--port; the other members save the first one")
         .if_wrong("Nodes that join with the link cannot reach this node.");
-    command.add_list("--peer HOST:PORT", node.peers, "also connect to this peer")
+    command
+        .add_list("--peer HOST:PORT", node.peers,
+                  "also connect to this peer, or through its HTTPS address https://HOST")
         .if_empty("The node uses the peers that it has saved or found in the magnet link.");
     command
         .add_flag("--private-peers", node.private_peers,

@@ -14,6 +14,7 @@
 #include "base/no_space.hpp"
 #include "chain/genesis.hpp"
 #include "node/command_event.hpp"
+#include "node/peers/swarm_options.hpp"
 #include "store/file_names.hpp"
 
 namespace node {
@@ -75,7 +76,8 @@ engine::Options Loop::engine_options() {
     to.wallet_key = key;
     if (key)
         to.site = engine::SiteIdentity{*key, JOT_VERSION,
-                                       options.announce.empty() ? "" : options.announce.front()};
+                                       options.announce.empty() ? "" : options.announce.front(),
+                                       find_tunnel_origin(options)};
     to.verifiers = &verifiers_;
     to.alone = options.alone;
     to.is_only_member = options.only_member;

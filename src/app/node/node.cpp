@@ -12,6 +12,7 @@
 #include "node/files/pinned_block.hpp"
 #include "node/files/restored_sessions.hpp"
 #include "node/loop.hpp"
+#include "node/peers/join_report.hpp"
 #include "node/snapshot/provisional_store.hpp"
 #include "node/snapshot/snapshot_start.hpp"
 #include "store/data_format.hpp"
@@ -75,6 +76,8 @@ struct Node::Impl {
         while (!queue.is_stopped()) {
             delete_obsolete_store(disk);
             if (!network) open_network(torrent);
+            network->tunnels().set_signer(
+                std::bind_front(&Signers::sign_pass, &signers, first_blocks.genesis->id()));
             network->join(*first_blocks.genesis, text, link);
             manager.set_status("Looking for a snapshot");
             NewcomerContext context{
@@ -178,6 +181,7 @@ struct Node::Impl {
         open_network(link->id);
         manager.set_status("Downloading the genesis file");
         network->download_genesis(*link, heartbeat);
+        dir.remove_file(kAdmissionFile);
     }
 
     [[nodiscard]] std::string genesis_text() const {
@@ -210,6 +214,7 @@ struct Node::Impl {
         KnownPeers known_peers{dir};  // for the next start
         known_peers.load();
         for (const auto& peer : link.peers) known_peers.add(peer);
+        known_peers.add_names(link.origins);
         known_peers.add_names(options.peers);
     }
 };

@@ -8,6 +8,7 @@
 #include "node/tick.hpp"
 #include "private_data/exchange.hpp"
 #include "store/restore_mark.hpp"
+#include "wire/tunnels.hpp"
 
 namespace node {
 
@@ -130,6 +131,17 @@ std::optional<engine::LinkSigned> Signers::renew_link(const base::NetworkId& net
 std::string Signers::sign_note(const engine::SignNote& note) {
     try {
         return jose::sign_token(*key_, jose::Typ::link, note.payload);
+    } catch (const SigningError&) {
+        return {};
+    }
+}
+
+std::string Signers::sign_pass(const base::NetworkId& network, const std::string& origin) {
+    if (key_ == nullptr) return {};
+    try {
+        return engine::LinkSigner{*key_, network, wire::hash_pass_origin(origin)}
+            .renew(wall_clock())
+            .value();
     } catch (const SigningError&) {
         return {};
     }

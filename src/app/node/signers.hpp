@@ -53,6 +53,8 @@ class Signers {
                                                  const base::Hash& tls_key, bool is_reader);
     /// Returns an empty text if the HSM fails.  Requires: the node has a wallet.
     std::string sign_note(const engine::SignNote& note);
+    /// Returns the pass for a tunnel, or an empty text without a wallet or if the HSM fails.
+    std::string sign_pass(const base::NetworkId& network, const std::string& origin);
     /// Returns a wallet token, or an empty text if the options have no function for it.
     [[nodiscard]] std::string sign_join_request(const base::NetworkId& network) const;
 

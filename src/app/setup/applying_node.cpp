@@ -48,6 +48,7 @@ http::HttpReply get_as_member(const Invitation& invitation, const std::string& p
 ApplyingNode::ApplyingNode(Invitation invitation, jose::Signer& signer, std::string name,
                            const store::DataDir& dir)
     : invitation_{std::move(invitation)}, signer_{signer}, name_{std::move(name)}, dir_{dir} {
+    http::follow_proxy_variables();
     const auto saved = base::parse_json(dir.read_file(kJoiningFile, kJoiningBytesMax).value_or(""))
                            .value_or(Json{});
     if (base::loose::text_or_empty(saved, "network") != invitation_.network.hex()) return;
@@ -197,7 +198,8 @@ wire::Magnet ApplyingNode::check_magnet(const std::string& text) const {
         throw RefusedError{invitation_.url + " does not serve the first block of this network."};
     if (wire::works_only_locally(*magnet) && !invitation_.url.contains("://127."))
         throw RefusedError{"The node at " + invitation_.url + " accepts no peers from other " +
-                           "machines. Its operator must start it with --listen 0.0.0.0."};
+                           "machines. Its operator must start it with --listen 0.0.0.0, or with an "
+                           "--api-origin that begins with https://."};
     return *magnet;
 }
 

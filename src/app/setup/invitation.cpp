@@ -12,8 +12,12 @@
 #include "client/links/pasted_link.hpp"
 #include "client/node.hpp"
 #include "contract/contract.hpp"
+#include "http/upgrade_request.hpp"
+#include "log/notes.hpp"
 #include "text/saved_text.hpp"
 #include "wallet/key_sizes.hpp"
+#include "wire/magnet.hpp"
+#include "wire/tunnels.hpp"
 
 namespace setup {
 
@@ -28,6 +32,20 @@ bool is_plain_path(std::string_view path) {
         return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                std::string_view{"/-._~"}.contains(c);
     });
+}
+
+std::size_t find_url_path(const std::string& url) {
+    return std::min(url.find('/', std::string_view{"https://"}.size()), url.size());
+}
+
+/// Returns an empty text if it works, or if the node opens no tunnels, as up to release 0.7.0.
+std::string try_tunnel(const std::string& origin) try {
+    http::request_upgrade({origin, wire::kPeerPath + std::string{"?trial=true"}}, {});
+    return {};
+} catch (const http::UpgradeRefused& error) {
+    return error.status == 404 ? "" : error.what();
+} catch (const http::ConnectionError& error) {
+    return error.what();
 }
 
 }  // namespace
@@ -50,7 +68,7 @@ Invitation parse_invitation(const std::string& text) {
         base::id_from_hex<base::NetworkId>(client::unwrap_hex_id(names.substr(0, slash)));
     const auto organisation = slash == std::string::npos ? "" : names.substr(slash + 1);
     const auto url = link.substr(0, page);
-    const auto path = std::min(url.find('/', std::string_view{"https://"}.size()), url.size());
+    const auto path = find_url_path(url);
     const auto origin = api::parse_origin(url.substr(0, path));
     if (!network || !origin || !is_plain_path(url.substr(path)) ||
         (slash != std::string::npos && !contract::is_name(organisation)))
@@ -68,6 +86,7 @@ std::string warn_of_setup_link(const std::string& invitation) {
 }
 
 Welcome request_welcome(const Invitation& invitation) {
+    http::follow_proxy_variables();
     const auto welcome = client::Node{invitation.url}.get("/v1/welcome");
     if (client::text_of(welcome, "network") != invitation.network.hex())
         throw client::RefusedError{invitation.url + " belongs to another network than the link. " +
@@ -77,7 +96,32 @@ Welcome request_welcome(const Invitation& invitation) {
     if (std::ranges::count(wallet::kKeySizes, bits) == 0)
         throw client::RefusedError{invitation.url + " asks for keys of " + std::to_string(bits) +
                                    " bits, which this release cannot make. Upgrade jotchain."};
-    return {client::text_of(welcome, "name"), static_cast<int>(bits)};
+    return {client::text_of(welcome, "name"), static_cast<int>(bits),
+            base::loose::text_or_empty(welcome, "peer_address")};
+}
+
+Welcome try_invitation(const Invitation& invitation) {
+    const auto origin = invitation.url.substr(0, find_url_path(invitation.url));
+    const auto needs = " The firewall must allow outgoing HTTPS to " + origin +
+                       ", including WebSockets. If that goes through a proxy, set https_proxy, "
+                       "which a server reads from /etc/default/jotchain.";
+    Welcome welcome;
+    try {
+        welcome = request_welcome(invitation);
+    } catch (const http::ConnectionError& error) {
+        throw http::ConnectionError{error.what() + needs};
+    }
+    const auto problem = try_tunnel(origin);
+    if (problem.empty()) return welcome;
+    const auto text = "This machine cannot open a tunnel to " + origin + ". " + problem + needs +
+                      " A proxy in front of that node must pass on WebSockets too.";
+    if (!wire::is_host_port(welcome.peer_address))
+        logging::write_note("warning: " + text +
+                            " Otherwise it must reach that node's port for peers.");
+    else if (!http::accepts_connections(welcome.peer_address))
+        throw client::RefusedError{text + " Outgoing TCP to " + welcome.peer_address +
+                                   " would do as well."};
+    return welcome;
 }
 
 }  // namespace setup

@@ -24,12 +24,17 @@ std::string warn_of_setup_link(const std::string& invitation);
 
 /// What a node tells those who are not members yet.
 struct Welcome {
-    std::string name;  // of the network
-    int key_bits = 0;  // the size for a new key
+    std::string name;               // of the network
+    int key_bits = 0;               // the size for a new key
+    std::string peer_address = {};  // HOST:PORT; may be empty
 };
 
 /// Throws RefusedError if the node belongs to another one, and
 /// http::ConnectionError if it does not answer.
 Welcome request_welcome(const Invitation& invitation);
+
+/// Like `request_welcome`, but also tries whether this machine could connect as a peer.  Throws
+/// RefusedError, which says what the firewall must allow.
+Welcome try_invitation(const Invitation& invitation);
 
 }  // namespace setup

@@ -220,9 +220,15 @@ Outcome get_welcome(const NodeRequest& request) {
                               {"key_bits_max", request.view.tip->params().key_bits_max},
                               {"name", chain::network_name(genesis)},
                               {"network", genesis.id().hex()}});
+    if (!request.info.peer_address.empty()) json.set("peer_address", request.info.peer_address);
     if (const auto& sign_on = request.info.sign_on)
         json.set("sign_on", Json::object({{"label", sign_on->label}}));
     return document(json);
+}
+
+Outcome open_tunnel(const NodeRequest& request) {
+    auto tunnel = admit_tunnel(request.http, request.view, request.info);
+    return tunnel ? Outcome{std::move(*tunnel)} : Outcome{std::move(tunnel.error())};
 }
 
 Outcome get_network(const NodeRequest& request) {
@@ -440,6 +446,8 @@ constexpr std::array kEndpoints{
     Endpoint{"GET", "/announce", ask_tracker, outsiders,
              "Answers BitTorrent clients, as the tracker for the torrents of this node.", kNoBody,
              kAlsoWithoutTls},
+    Endpoint{"GET", "/v1/peer", open_tunnel, outsiders,
+             "Opens a WebSocket that carries the BitTorrent connection of another node."},
     Endpoint{"GET", "/.well-known/jwks.json", get_jwks, anyone,
              "Returns the public keys of the registered wallets as a JWK Set."},
     Endpoint{"GET", "/v1/welcome", get_welcome, outsiders,

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "api/access/login_request.hpp"
+#include "api/access/peer_route.hpp"
 #include "api/access/sign_on_request.hpp"
 #include "api/events/event_request.hpp"
 #include "api/records/queries.hpp"
@@ -67,7 +68,8 @@ using Outcome =
     std::variant<Response, Command, Query, PageFile, SeededFile, TrackerRequest, FunctionRequest,
                  WorkerRequest, LoginRequest, EventRequest, MetricsRequest, TableRequest,
                  AttachmentRequest, SubmitBatch, SignOnRequest, BackupRequest, OwnViewRequest,
-                 ReadLogRequest, AccountRequest, PlainRequest, PublishedRequest, InboxRequest>;
+                 ReadLogRequest, AccountRequest, PlainRequest, PublishedRequest, InboxRequest,
+                 TunnelRequest>;
 
 /// A request for blocks or records.  The response to it depends on nothing else, so clients that
 /// send the same request can share one response until the tip changes.

@@ -53,6 +53,7 @@ struct Request {
     std::string if_match = {};         // header If-Match
     std::string idempotency_key = {};  // header Idempotency-Key
     std::string accept = {};           // header Accept
+    std::string websocket_key = {};    // header Sec-WebSocket-Key, if it asks for version 13
     /// A request is matched once, when it is made.  Use `set_target` to change its method or path.
     Route route = find_route(method, path);
     /// If a task inside the node has made the request: the `read_way` of the task's endpoint.

@@ -11,6 +11,8 @@
 #include <mutex>
 #include <thread>
 
+#include "wire/tunnels.hpp"
+
 namespace swarm {
 
 namespace {
@@ -50,6 +52,10 @@ std::string write_endpoint(const lt::tcp::endpoint& endpoint) {
     const auto address = endpoint.address();
     const std::string host = address.to_string();
     return (address.is_v6() ? '[' + host + ']' : host) + ':' + std::to_string(endpoint.port());
+}
+
+bool can_be_dialled(const lt::tcp::endpoint& endpoint) {
+    return !write_endpoint(endpoint).starts_with(wire::kCallerAliases);
 }
 
 struct AddressBook::State {

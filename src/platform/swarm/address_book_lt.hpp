@@ -14,6 +14,9 @@ namespace swarm {
 /// Returns IP:PORT.
 std::string write_endpoint(const lt::tcp::endpoint& endpoint);
 
+/// Returns false for a peer that has come through a tunnel.
+bool can_be_dialled(const lt::tcp::endpoint& endpoint);
+
 /// Addresses to which the node connects for as long as it runs.  DNS names are resolved in a thread
 /// of the class, and again every minute, or every ten seconds while the peer is not connected.  Any
 /// thread may call the functions, and none waits for DNS.

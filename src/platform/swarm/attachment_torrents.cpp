@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "swarm/address_book_lt.hpp"
 #include "swarm/attachment_torrents_lt.hpp"
 
 #include <libtorrent/alert_types.hpp>
@@ -159,7 +160,8 @@ std::vector<lt::tcp::endpoint> SessionAttachments::endpoints(
     const std::scoped_lock lock{state_->mutex};
     std::vector<lt::tcp::endpoint> found;
     for (const auto peer : peers)
-        if (const auto at = state_->endpoints.find(peer); at != state_->endpoints.end())
+        if (const auto at = state_->endpoints.find(peer);
+            at != state_->endpoints.end() && can_be_dialled(at->second))
             found.push_back(at->second);
     return found;
 }

@@ -30,6 +30,7 @@
 #include "swarm/address_book_lt.hpp"
 #include "swarm/guarded_peer_lt.hpp"
 #include "wire/message_stream.hpp"
+#include "wire/tunnels.hpp"
 
 namespace swarm {
 
@@ -252,7 +253,8 @@ void GossipPeer::go_down(bool reconnect) {
     {
         const std::scoped_lock lock{state_->mutex};
         state_->stats.erase(id_);
-        if (reconnect && state_->lost.size() < kLostMax)
+        if (reconnect && state_->lost.size() < kLostMax &&
+            !wire::is_alias(write_endpoint(state_->endpoints[id_])))
             state_->lost[state_->endpoints[id_]] = Clock::now();
         state_->endpoints.erase(id_);
     }

@@ -10,6 +10,7 @@
 #include <string>
 
 #include "base/torrent.hpp"
+#include "wire/tunnels.hpp"
 
 namespace swarm {
 
@@ -111,8 +112,13 @@ bool GuardedPeer::on_handshake(lt::span<char const>) {
 void GuardedPeer::add_handshake(lt::entry& handshake) { handshake["m"].dict().erase(kHolepunch); }
 
 bool GuardedPeer::on_extension_handshake(const lt::bdecode_node& handshake) {
-    if (handshake.type() == lt::bdecode_node::dict_t)
-        hide_member(handshake.dict_find_dict("m"), kHolepunch);
+    if (handshake.type() != lt::bdecode_node::dict_t) return true;
+    hide_member(handshake.dict_find_dict("m"), kHolepunch);
+    if (!wire::is_alias(connection_.remote().address().to_string())) return true;
+    // libtorrent takes the peer of a tunnel for a local one.  It would dial the private addresses
+    // that this peer names, and any port of this machine.
+    hide_member(handshake.dict_find_dict("m"), "ut_pex");
+    hide_member(handshake, "p");
     return true;
 }
 

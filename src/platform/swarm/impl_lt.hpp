@@ -52,6 +52,7 @@ struct TorrentSwarm::Impl final : PlainSwarm {
         std::make_shared<SharedState>(options.connections_per_address);
     AddressBook addresses;
     AddressBook announced;  // apart, so that a member's slow name delays none of the operator's
+    AddressBook tunnels;
     std::unique_ptr<lt::session> session;
     std::optional<PeerClasses> classes;
     std::optional<SessionAttachments> attachments;

@@ -68,6 +68,7 @@ void TorrentSwarm::Impl::announce_locally() {
 
 void TorrentSwarm::Impl::dial() {
     auto endpoints = addresses.endpoints();
+    std::ranges::copy(tunnels.endpoints(), std::back_inserter(endpoints));
     std::ranges::copy_if(announced.endpoints(), std::back_inserter(endpoints), options.may_dial,
                          write_endpoint);
     {

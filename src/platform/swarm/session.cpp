@@ -91,7 +91,7 @@ Pack settings(const SwarmOptions& options, int port) {
     s.set_int(Pack::connections_limit, wire::kConnectionsMax);
     s.set_int(Pack::connections_slack, 0);  // otherwise libtorrent closes others for a surplus one
     s.set_int(Pack::max_peer_recv_buffer_size, 128 * 1'024);
-    s.set_int(Pack::handshake_timeout, 5);
+    s.set_int(Pack::handshake_timeout, 15);  // a tunnel may need that long
     s.set_int(Pack::alert_queue_size, 50'000);
     s.set_int(Pack::aio_threads, 2);
     s.set_int(Pack::unchoke_slots_limit, -1);

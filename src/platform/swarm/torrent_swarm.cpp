@@ -138,7 +138,8 @@ std::vector<lt::tcp::endpoint> TorrentSwarm::Impl::peer_endpoints(wire::PeerId f
     const std::scoped_lock lock{state->mutex};
     std::vector<lt::tcp::endpoint> endpoints;
     for (const auto& [peer, endpoint] : state->endpoints)
-        endpoints.insert(peer == first ? endpoints.begin() : endpoints.end(), endpoint);
+        if (can_be_dialled(endpoint))
+            endpoints.insert(peer == first ? endpoints.begin() : endpoints.end(), endpoint);
     return endpoints;
 }
 
@@ -390,6 +391,11 @@ void TorrentSwarm::connect(const std::string& host_port) {
 }
 void TorrentSwarm::connect_announced(const std::set<std::string>& addresses) {
     impl_->announced.replace(addresses);
+}
+void TorrentSwarm::connect_tunnels(const std::set<std::string>& aliases) {
+    const auto before = impl_->tunnels.endpoints();
+    impl_->tunnels.replace(aliases);
+    if (impl_->tunnels.endpoints() != before) impl_->dial();
 }
 std::set<std::string> TorrentSwarm::list_refused() const {
     std::set<std::string> refused;

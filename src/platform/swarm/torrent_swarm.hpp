@@ -164,6 +164,8 @@ class TorrentSwarm final : public wire::Swarm {
     void connect_announced(const std::set<std::string>& addresses);
     /// Returns those of them that lead only to what SwarmOptions::may_dial refuses.
     [[nodiscard]] std::set<std::string> list_refused() const;
+    /// Like `connect`, for aliases of tunnels.  They replace those of the last call.
+    void connect_tunnels(const std::set<std::string>& aliases);
     /// Returns the result for each address that was passed to `connect`.  This explains why the
     /// genesis file has not arrived.  After it is complete, the results are no longer kept.
     [[nodiscard]] std::vector<DialAttempt> attempts() const;

@@ -52,7 +52,9 @@ export function InviteSheet() {
   return (
     <Sheet title={t.organisations.invite} onSubmit={() => false}>
       {!id && <SharedLink link={linkToNewOrganisation()}>{t.invitation.send}</SharedLink>}
-      {!id && status.value.listens_locally && <Note kind="warn" title={t.invitation.noPeers} />}
+      {!id && status.value.listens_locally && !network.value.origin?.startsWith("https:") && (
+        <Note kind="warn" title={t.invitation.noPeers} />
+      )}
       <h3 class="after">{t.invitation.withoutNode}</h3>
       <Field label={t.organisations.id} hint={t.organisations.idHint} error={fault}>
         {(control) => (

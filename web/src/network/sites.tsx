@@ -33,6 +33,7 @@ export function Sites({list}: {list: SiteList}): JSX.Element {
       <bdi title={site.wallet}>{site.name}</bdi>,
       site.organisation ? <bdi>{nameOrganisation(site.organisation)}</bdi> : t.network.none,
       describePresence(site),
+      site.way ? texts.ways[site.way] : "",
       site.release ?? (site.presence === "present" ? texts.oldRelease : texts.unknown),
       describeVoting(site),
     ],

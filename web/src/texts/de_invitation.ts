@@ -38,8 +38,8 @@ const texts: InvitationTexts = {
       "Diese Seite erhält gerade keine Auskunft. Auf dem Server sagt „jotchain status“, ob " +
       "die Anfrage noch wartet.",
     starting:
-      "Ihr Knoten startet. Dauert das lange, prüfen Sie, ob er den einladenden Knoten auf " +
-      "dessen Port für andere Knoten erreicht, meist 6881.",
+      "Ihr Knoten startet. Dauert das lange, nennt „jotchain status“ auf dem Server " +
+      "den Grund.",
     ready: "Ihr Knoten ist bereit",
 
     asks: (person, name) =>
@@ -97,8 +97,8 @@ const texts: InvitationTexts = {
         "Laden Sie eine Organisation mit eigenem Knoten ein. Das Netzwerk braucht drei.",
       promote: (names) => `Beteiligen Sie ${names} an der Arbeit des ersten Knotens.`,
       connect: (names) =>
-        `Andere Knoten erreichen einander nur über ${names}. Lassen Sie den Port eines weiteren ` +
-        "Knotens öffnen, und geben Sie den anderen seine Adresse.",
+        `Andere Knoten erreichen einander nur über ${names}. Lassen Sie die HTTPS-Adresse eines ` +
+        "weiteren Knotens für die anderen erreichbar machen.",
       grant: (names) =>
         `Erlauben Sie der Organisation von ${names}, die privaten Werte zu lesen, ` +
         "damit ihr Knoten sie aufbewahren kann.",

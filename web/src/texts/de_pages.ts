@@ -623,7 +623,8 @@ const texts: PageTexts = {
     version: "Version",
     sites: {
       title: "Standorte",
-      columns: ["Knoten", "Organisation", "Erreichbarkeit", "Version", "Stimmt ab"],
+      columns: ["Knoten", "Organisation", "Erreichbarkeit", "Verbindung", "Version", "Stimmt ab"],
+      ways: {direct: "Direkt", https: "Über HTTPS", others: "Über andere Knoten"},
       own: "Dieser Knoten",
       present: (time: string) => `Erreichbar seit ${time}`,
       absent: (time: string) => `Nicht erreichbar seit ${time}`,

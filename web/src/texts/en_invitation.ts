@@ -34,8 +34,7 @@ const texts = {
       "This page gets no news now. On the server, “jotchain status” says whether the " +
       "request still waits.",
     starting:
-      "Your node is starting. If that takes long, check that it can reach the inviting " +
-      "node on its port for peers, which is usually 6881.",
+      "Your node is starting. If that takes long, “jotchain status” on the server says why.",
     ready: "Your node is ready",
 
     asks: (person: string, name: string) =>
@@ -91,7 +90,7 @@ const texts = {
       promote: (names: string) => `Let ${names} share the work of the first node.`,
       connect: (names: string) =>
         `Other nodes reach each other only through ${names}. Let the operator of a further node ` +
-        "open its port, and give its address to the others.",
+        "make its HTTPS address reachable for the others.",
       grant: (names: string) =>
         `Allow the organisation of ${names} to read the private values, ` +
         "so that its node can keep them.",

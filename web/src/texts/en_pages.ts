@@ -570,7 +570,8 @@ const texts = {
     version: "Version",
     sites: {
       title: "Sites",
-      columns: ["Node", "Organisation", "Presence", "Release", "Votes"],
+      columns: ["Node", "Organisation", "Presence", "Connection", "Release", "Votes"],
+      ways: {direct: "Direct", https: "Through HTTPS", others: "Through other nodes"},
       own: "This node",
       present: (time: string) => `Present since ${time}`,
       absent: (time: string) => `Absent since ${time}`,

@@ -188,7 +188,7 @@ class ServerSetup {
                     hosting::read_pending_setup(home_).value_or(hosting::PendingSetup{}).invitation;
         } else if (!invitation_.empty()) {
             print("The invitation is for the network " +
-                  setup::request_welcome(setup::parse_invitation(invitation_)).name + '.');
+                  setup::try_invitation(setup::parse_invitation(invitation_)).name + '.');
         }
     }
 

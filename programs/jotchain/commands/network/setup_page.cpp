@@ -129,7 +129,6 @@ class SetupSession {
                 checked = Clock::now();
             }
         }
-        dir_.remove_file(node::kAdmissionFile);
         // An open page sees the admission within a second, and then asks for the node's address.
         for (int second = 0; second < 3; ++second)
             if (const auto request = server_->wait_for_request()) return {request->respond, link};
@@ -217,7 +216,7 @@ SetupSession::Outcome run_session(SetupOptions& options,
     const auto invitation = setup::parse_invitation(options.invitation);
     // A wrong link ends the command before it makes a wallet.  A service waits for the inviter.
     if (!options.is_public() && !std::filesystem::exists(home + '/' + setup::kJoiningFile))
-        setup::request_welcome(invitation);
+        setup::try_invitation(invitation);
     return SetupSession{options, server}.join_network(invitation);
 }
 

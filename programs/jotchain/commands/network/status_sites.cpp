@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <iterator>
 
+#include "base/loose_json.hpp"
 #include "base/time_text.hpp"
 #include "client/client.hpp"
 
@@ -30,7 +31,12 @@ std::string describe_site_presence(const Json& site) {
     if (flag_of(site, "own")) return "this node";
     const auto presence = text_of(site, "presence");
     if (presence == "unknown") return "presence unknown";
-    return presence + " since " + base::readable_minute({number_of(site, "since")});
+    const auto way = base::loose::text_or_empty(site, "way");
+    return presence + " since " + base::readable_minute({number_of(site, "since")}) +
+           (way == "direct"   ? ", connected directly"
+            : way == "https"  ? ", connected through HTTPS"
+            : way == "others" ? ", reached through other nodes"
+                              : "");
 }
 
 std::string describe_site_work(const Json& site, const char* role, const char* work) {

@@ -33,6 +33,7 @@ std::string InviteLinks::link_with_note() const {
 
 std::string InviteLinks::v1_link(const std::vector<std::string>& apis) const {
     auto with_trackers = magnet;
+    with_trackers.origins.clear();  // other BitTorrent clients open no tunnels
     for (const auto& address : apis)
         with_trackers.trackers.push_back("http://" + address + "/announce");
     return wire::write_v1_magnet(genesis_v1, with_trackers);

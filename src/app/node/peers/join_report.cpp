@@ -27,13 +27,15 @@ std::string explain_waiting(const std::vector<swarm::DialAttempt>& attempts) {
     return text;
 }
 
-void JoinReport::update() {
+void JoinReport::update(const std::map<std::string, std::string>& over_https) {
     if (Clock::now() < next_) return;
     next_ = Clock::now() + std::chrono::minutes{1};
-    const auto attempts = torrents_.attempts();
+    auto attempts = torrents_.attempts();
+    for (const auto& [origin, problem] : over_https) attempts.push_back({origin, problem});
     Json::Array addresses;
     for (const auto& [address, outcome] : attempts)
         addresses.push_back(Json::object({{"address", address}, {"outcome", outcome}}));
+    dir_.write_file(kAdmissionFile, explain_waiting(attempts), 0644);
     log_.write_lines("waiting", explain_waiting(attempts),
                      Json::object({{"addresses", std::move(addresses)}}), logging::Level::warning);
 }

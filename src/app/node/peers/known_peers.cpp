@@ -8,6 +8,7 @@
 #include "base/no_space.hpp"
 #include "http/addresses.hpp"
 #include "wire/magnet.hpp"
+#include "wire/tunnels.hpp"
 
 namespace node {
 
@@ -29,16 +30,19 @@ bool has_name(const std::string& address) {
 std::vector<std::string> KnownPeers::load() {
     names_.clear();
     addresses_.clear();
+    origins_.clear();
     sites_.clear();
     const auto list = base::parse_json(dir_.read_file(kPeersFile, kPeersBytesMax).value_or("[]"));
     if (!list || list->array() == nullptr) return {};
     for (const Json& item : *list->array()) {
-        const auto wallet =
-            base::id_from_text<base::WalletId>(base::loose::text_or_empty(item, "wallet"));
-        if (auto announced = base::loose::text_or_empty(item, "address");
-            wallet && engine::is_site_address(announced) && sites_.size() < engine::kSitesMax)
-            sites_[*wallet] = std::move(announced);
+        namespace loose = base::loose;
+        if (const auto wallet =
+                base::id_from_text<base::WalletId>(loose::text_or_empty(item, "wallet")))
+            add_site(*wallet,
+                     {loose::text_or_empty(item, "address"), loose::text_or_empty(item, "origin")});
         const auto* address = item.string();
+        if (address != nullptr && wire::is_https_origin(*address) && origins_.size() < kNamesMax)
+            origins_.push_back(*address);
         if (address == nullptr || !wire::is_host_port(*address)) continue;
         (has_name(*address) ? names_ : addresses_).push_back(*address);
     }
@@ -64,36 +68,48 @@ void KnownPeers::add_member(const std::string& address) {
 }
 
 void KnownPeers::add_names(const std::vector<std::string>& addresses) {
-    const auto before = names_;
+    const auto before = all();
+    const auto origins_before = origins_;
     for (const auto& address : addresses) {
-        if (!has_name(address)) continue;
-        std::erase(names_, address);
-        if (names_.size() == kNamesMax) names_.erase(names_.begin());
-        names_.push_back(address);
+        const bool is_origin = wire::is_https_origin(address);
+        if (!is_origin && !has_name(address)) continue;
+        auto& list = is_origin ? origins_ : names_;
+        std::erase(list, address);
+        if (list.size() == kNamesMax) list.erase(list.begin());
+        list.push_back(address);
     }
-    if (names_ != before) write();
+    if (all() != before || origins_ != origins_before) write();
+}
+
+void KnownPeers::add_site(const base::WalletId& wallet, Site site) {
+    if (!engine::is_site_address(site.address)) site.address.clear();
+    if (!wire::is_https_origin(site.origin)) site.origin.clear();
+    sites_.erase(wallet);
+    if (site != Site{} && sites_.size() < engine::kSitesMax) sites_[wallet] = std::move(site);
 }
 
 void KnownPeers::update_sites(const engine::SiteTable& table, const IsRevoked& is_revoked) {
     const auto before = sites_;
     std::erase_if(sites_, [&](const auto& one) { return is_revoked(one.first); });
-    for (const auto& [wallet, site] : table.sites()) {
-        if (!site.facts) continue;
-        sites_.erase(wallet);
-        if (wallet != table.own() && !site.facts->address.empty() &&
-            sites_.size() < engine::kSitesMax)
-            sites_[wallet] = site.facts->address;
-    }
+    for (const auto& [wallet, site] : table.sites())
+        if (site.facts && wallet != table.own())
+            add_site(wallet, {site.facts->address, site.facts->origin});
     if (sites_ != before) write();
 }
 
-std::set<std::string> KnownPeers::list_unconnected_sites(const engine::SiteTable& table) const {
-    const auto* own = table.own() ? table.find(*table.own()) : nullptr;
+std::set<std::string> KnownPeers::list_sites_except(
+    const std::set<base::WalletId>& connected) const {
     std::set<std::string> addresses;
-    for (const auto& [wallet, address] : sites_)
-        if (own == nullptr || !own->facts.value().connections.contains(wallet))
-            addresses.insert(address);
+    for (const auto& [wallet, site] : sites_)
+        if (!site.address.empty() && !connected.contains(wallet)) addresses.insert(site.address);
     return addresses;
+}
+
+OriginChoice::Origins KnownPeers::list_origins() const {
+    OriginChoice::Origins origins{{origins_.begin(), origins_.end()}};
+    for (const auto& [wallet, site] : sites_)
+        if (!site.origin.empty()) origins.announced[wallet] = site.origin;
+    return origins;
 }
 
 std::vector<std::string> KnownPeers::all() const {
@@ -105,8 +121,10 @@ std::vector<std::string> KnownPeers::all() const {
 void KnownPeers::write() const {
     Json::Array list;
     for (const auto& known : all()) list.emplace_back(known);
-    for (const auto& [wallet, address] : sites_)
-        list.push_back(Json::object({{"address", address}, {"wallet", base::text(wallet)}}));
+    for (const auto& origin : origins_) list.emplace_back(origin);
+    for (const auto& [wallet, site] : sites_)
+        list.push_back(Json::object(
+            {{"address", site.address}, {"origin", site.origin}, {"wallet", base::text(wallet)}}));
     base::write_if_space([&] { dir_.write_file(kPeersFile, base::write_json(Json{list}), 0644); });
 }
 

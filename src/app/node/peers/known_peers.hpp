@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "engine/sites/site_table.hpp"
+#include "node/peers/origin_choice.hpp"
 #include "store/data_dir.hpp"
 
 namespace node {
@@ -17,11 +18,11 @@ namespace node {
 /// proved a wallet replace other addresses.  They are last in the file.
 ///
 /// The file begins with up to 8 further addresses that have host names.  Only the operator supplies
-/// names, so no peer can add or replace one.
+/// names, and up to 8 origins for tunnels, so no peer can add or replace one.
 ///
-/// It ends with an object for each *site*: the address that a member has announced in its last
-/// note. With those, a node finds the others although they have moved and the node of its link is
-/// gone. A member chooses that address freely, so the caller must check where it leads.
+/// It ends with an object for each *site*: the address and the origin that a member has announced
+/// in its last note. With those, a node finds the others although they have moved and the node of
+/// its link is gone. A member chooses that address freely, so the caller must check where it leads.
 class KnownPeers {
   public:
     using IsRevoked = std::function<bool(const base::WalletId&)>;
@@ -34,22 +35,33 @@ class KnownPeers {
     /// Adds the address of a member.  If there is no
     /// free slot, it replaces another peer, or else the oldest member.
     void add_member(const std::string& address);
-    /// Adds those of the addresses that have host names.  They replace the oldest names.
+    /// Adds those of the addresses that have host names or are origins.  They replace the oldest.
     void add_names(const std::vector<std::string>& addresses);
     void update_sites(const engine::SiteTable& table, const IsRevoked& is_revoked);
-    /// Returns HOST:PORT of each site that has no connection to this node.
-    [[nodiscard]] std::set<std::string> list_unconnected_sites(
-        const engine::SiteTable& table) const;
-    [[nodiscard]] bool is_empty() const { return names_.empty() && addresses_.empty(); }
+    /// Returns HOST:PORT of each site that is not among these wallets.
+    [[nodiscard]] std::set<std::string> list_sites_except(
+        const std::set<base::WalletId>& connected) const;
+    [[nodiscard]] OriginChoice::Origins list_origins() const;
+    [[nodiscard]] bool is_empty() const {
+        return names_.empty() && addresses_.empty() && origins_.empty() && sites_.empty();
+    }
 
   private:
+    struct Site {
+        std::string address;
+        std::string origin;
+        bool operator==(const Site&) const = default;
+    };
+
+    void add_site(const base::WalletId& wallet, Site site);
     [[nodiscard]] std::vector<std::string> all() const;
     void write() const;
 
     const store::DataDir& dir_;
     std::vector<std::string> names_;
     std::vector<std::string> addresses_;
-    std::map<base::WalletId, std::string> sites_;
+    std::vector<std::string> origins_;
+    std::map<base::WalletId, Site> sites_;
 };
 
 }  // namespace node

@@ -38,13 +38,14 @@ struct KnownSitesTest : KnownPeersTest {
         const engine::SiteTable table{reports, {}, {}};
         peers.update_sites(table, [&](const auto& wallet) { return wallet == revoked; });
         EXPECT_TRUE(peers.load().empty()) << "a site is not among the addresses without a check";
-        return peers.list_unconnected_sites(table);
+        return peers.list_sites_except(connected);
     }
 
     const base::WalletId own{base::sha256("own")};
     const base::WalletId alpha{base::sha256("alpha")};
     const base::WalletId beta{base::sha256("beta")};
     engine::SiteReports reports;
+    std::set<base::WalletId> connected;
     base::WalletId revoked;
 };
 
@@ -95,10 +96,19 @@ TEST_F(KnownSitesTest, keeps_an_address_until_a_note_replaces_it) {
 
 TEST_F(KnownSitesTest, leaves_out_connected_and_revoked_members) {
     update_and_restart();
-    reports.sites[own].facts.value().connections[alpha] = 1;
+    connected = {alpha};
     EXPECT_EQ(update_and_restart(), Addresses{"beta.example:1"});
     reports.sites.erase(revoked = beta);
     EXPECT_EQ(update_and_restart(), Addresses{});
+}
+
+TEST_F(KnownSitesTest, tells_the_origins_of_the_operator_from_those_of_members) {
+    peers.add_names({"https://link.example", "https://UPPER.example", "http://plain.example"});
+    reports.sites[alpha].facts.value().origin = "https://alpha.example";
+    update_and_restart();
+    EXPECT_EQ(peers.list_origins().given, Addresses{"https://link.example"});
+    EXPECT_EQ(peers.list_origins().announced,
+              (std::map<base::WalletId, std::string>{{alpha, "https://alpha.example"}}));
 }
 
 }  // namespace node

@@ -8,16 +8,19 @@
 #include "node/files/genesis_file.hpp"
 #include "node/peers/join_message.hpp"
 #include "node/peers/join_report.hpp"
+#include "node/peers/origin_requests.hpp"
 #include "node/peers/swarm_options.hpp"
 #include "node/tick.hpp"
 #include "store/file_names.hpp"
 #include "swarm/library.hpp"
+#include "wire/tunnels.hpp"
 
 namespace node {
 
 Network::Network(const Options& options, const base::TorrentId& genesis, std::string node_id,
                  const store::DataDir& dir, EventQueue& queue, logging::Logger& log)
     : options_{options},
+      dir_{dir},
       queue_{queue},
       log_{log},
       torrents_{swarm_options(options, genesis, std::move(node_id)),
@@ -26,21 +29,40 @@ Network::Network(const Options& options, const base::TorrentId& genesis, std::st
       known_peers_{dir} {
     links_.magnet.id = genesis;
     links_.magnet.trackers = options.trackers;
+    if (auto origin = find_tunnel_origin(options); !origin.empty())
+        links_.magnet.origins.push_back(std::move(origin));
     if (const auto text = describe_loopback_conflict(options); !text.empty())
         log.write("listens_locally", text, base::Json::object(), logging::Level::warning);
 }
 
+/// The origins among them get tunnels only when the node has the genesis file.
+void Network::connect_given(const std::vector<std::string>& addresses) {
+    for (const auto& address : addresses)
+        if (!wire::is_https_origin(address)) torrents_.connect(address);
+}
+
 void Network::download_genesis(const wire::Magnet& link, Heartbeat& heartbeat) {
     using std::chrono::steady_clock;
-    for (const auto& peer : link.peers) torrents_.connect(peer);
-    for (const auto& peer : options_.peers) torrents_.connect(peer);
+    connect_given(link.peers);
+    connect_given(options_.peers);
+    std::set<std::string> origins{link.origins.begin(), link.origins.end()};
+    std::ranges::copy_if(options_.peers, std::inserter(origins, origins.end()),
+                         wire::is_https_origin);
+    const OriginRequests over_https{origins, OriginChoice::kDirectWait,
+                                    make_genesis_request(link.id)};
     files_.begin_fetch({link.id, store::kGenesisFile, options_.home, "", kGenesisBytesMax, {}});
-    JoinReport report{torrents_, log_};
+    JoinReport report{torrents_, log_, dir_};
     auto next_line = steady_clock::now() + std::chrono::seconds{1};
     while (!queue_.is_stopped()) {
         const auto next = queue_.pop(kEventWaitMax);
         heartbeat.beat();
-        report.update();
+        report.update(over_https.list_problems());
+        if (const auto text = over_https.result()) {
+            files_.finish_fetch({link.id, store::kGenesisFile, options_.home});
+            torrents_.cancel(link.id);
+            for (const auto& origin : origins) tunnels_.skip_wait(origin);
+            return dir_.write_file(store::kGenesisFile, *text, 0644);
+        }
         if (steady_clock::now() >= next_line) {
             files_.log_progress();
             tracker_log_.update(torrents_.tracker_results());
@@ -69,24 +91,37 @@ void Network::join(const chain::ValidBlock& genesis, const std::string& genesis_
                  log.write("encrypted_file", text, base::Json::object(), logging::Level::warning);
              }});
     files_.seed(store::kGenesisFile);
-    for (const auto& peer : known_peers_.load()) torrents_.connect(peer);
-    for (const auto& peer : options_.peers) torrents_.connect(peer);
+    connect_given(known_peers_.load());
+    connect_given(options_.peers);
     if (link != nullptr) {
-        for (const auto& peer : link->peers) torrents_.connect(peer);
+        connect_given(link->peers);
+        known_peers_.add_names(link->origins);
         known_peers_.add_names(link->peers);
     }
     known_peers_.add_names(options_.peers);
-    torrents_.connect_announced(known_peers_.list_unconnected_sites({}));
+    torrents_.connect_announced(known_peers_.list_sites_except({}));
 }
 
-void Network::connect_to_sites(const engine::View& view) {
+void Network::keep_tunnels() {
+    const auto now = std::chrono::steady_clock::now();
+    if (now < next_tunnel_update_) return;
+    next_tunnel_update_ = now + std::chrono::seconds{1};
+    tunnels_.update(known_peers_.list_origins(), torrents_.stats().peers, nullptr);
+}
+
+void Network::connect_to_sites(const engine::View& view, const api::NodeInfo& info) {
     if (std::exchange(sites_, view.sites) != view.sites) {
         known_peers_.update_sites(*sites_, [&](const base::WalletId& id) {
             const auto wallet = ledger::find_wallet(view.tip->state, id);
             return wallet && wallet->revoked;
         });
-        torrents_.connect_announced(known_peers_.list_unconnected_sites(*sites_));
     }
+    std::set<base::WalletId> direct;  // a tunnel serves only until a direct connection works
+    for (const auto& peer : info.peers)
+        if (const auto member = view.members.find({peer.connection});
+            member != view.members.end() && !peer.is_tunnel)
+            direct.insert(member->second.wallet);
+    torrents_.connect_announced(known_peers_.list_sites_except(direct));
     auto refused = torrents_.list_refused();
     for (const auto& address : refused)
         if (!refused_addresses_.contains(address))
@@ -100,11 +135,15 @@ void Network::connect_to_sites(const engine::View& view) {
 
 void Network::observe(const wire::SwarmEvent& event) {
     if (const auto* up = std::get_if<wire::PeerUp>(&event)) {
-        addresses_[up->peer] = up->address;
-        known_peers_.add(up->address);
+        addresses_[up->peer] = tunnels_.name_peer(up->address);
+        if (tunnels_.is_tunnel(up->address))
+            tunnelled_.insert(up->peer);
+        else
+            known_peers_.add(up->address);
     }
     if (const auto* down = std::get_if<wire::PeerDown>(&event)) {
         addresses_.erase(down->peer);
+        tunnelled_.erase(down->peer);
         applicants_.erase(down->peer);
         services_.set_wallet(down->peer, std::nullopt);
     }
@@ -136,7 +175,7 @@ void Network::set_wallet(const engine::SetPeerWallet& what) {
     torrents_.set_wallet(what.peer, what.wallet);
     services_.set_wallet(what.peer, what.wallet);
     // Only once for a connection, because it writes to the disk.
-    if (what.wallet && links_.peers.mark_member(what.peer))
+    if (what.wallet && links_.peers.mark_member(what.peer) && !tunnelled_.contains(what.peer))
         known_peers_.add_member(addresses_.at(what.peer));
 }
 
@@ -145,7 +184,6 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
     const auto stats = torrents_.stats();
     links_.set_addresses(options_, torrents_.port(), stats.peers);
     links_.set_final(view);
-    if (view != nullptr) connect_to_sites(*view);
     info.magnet = links_.link();
     info.magnet_is_local = wire::works_only_locally(links_.magnet);
     if (!options_.api_origins.empty()) info.origin = options_.api_origins.front();
@@ -157,6 +195,10 @@ void Network::describe(api::NodeInfo& info, const engine::View* view,
                                 options_.peers.empty());
     info.swarm_port = torrents_.port();
     describe_swarm(info, stats);
+    tunnels_.update(known_peers_.list_origins(), stats.peers, view);
+    tunnels_.describe(info);
+    if (view != nullptr) connect_to_sites(*view, info);
+    if (!options_.announce.empty()) info.peer_address = options_.announce.front();
     tracker_log_.update(torrents_.tracker_results());
     info.tracker_fails = tracker_log_.has_failures();
     info.downloads = files_.downloads();

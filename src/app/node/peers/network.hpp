@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <chrono>
 #include <map>
 #include <memory>
 #include <optional>
@@ -14,6 +15,7 @@
 #include "node/peers/known_peers.hpp"
 #include "node/peers/peer_search.hpp"
 #include "node/peers/torrent_files.hpp"
+#include "node/peers/tunnels.hpp"
 #include "swarm/service_channel.hpp"
 
 namespace node {
@@ -32,6 +34,8 @@ class Network {
     /// Seeds the genesis file and connects to all known peers.  `link` may be null.
     void join(const chain::ValidBlock& genesis, const std::string& genesis_text,
               const wire::Magnet* link);
+    /// A node that has no engine yet must call this often.  Later, `describe` does the same.
+    void keep_tunnels();
     /// Returns the events that were taken from the queue before there was an engine.
     std::vector<wire::SwarmEvent> take_early_events() { return std::exchange(early_events_, {}); }
     void set_early_events(std::vector<wire::SwarmEvent> events) {
@@ -55,13 +59,16 @@ class Network {
                   const std::vector<std::string>& apis);
     swarm::TorrentSwarm& torrents() { return torrents_; }
     swarm::ServiceChannel& services() { return services_; }
+    Tunnels& tunnels() { return tunnels_; }
     TorrentFiles& files() { return files_; }
     [[nodiscard]] const InviteLinks& links() const { return links_; }
 
   private:
-    void connect_to_sites(const engine::View& view);
+    void connect_given(const std::vector<std::string>& addresses);
+    void connect_to_sites(const engine::View& view, const api::NodeInfo& info);
 
     const Options& options_;
+    const store::DataDir& dir_;
     EventQueue& queue_;
     logging::Logger& log_;
     swarm::TorrentSwarm torrents_;
@@ -70,6 +77,8 @@ class Network {
              torrents_.send_service(peer, std::move(bytes));
          },
          [this](wire::PeerId peer, std::size_t bytes) { torrents_.release(peer, bytes); }}};
+    Tunnels tunnels_{options_, torrents_, log_};
+    std::chrono::steady_clock::time_point next_tunnel_update_;
     TorrentFiles files_;
     KnownPeers known_peers_;
     std::shared_ptr<const engine::SiteTable> sites_;  // the last that `known_peers_` has got
@@ -77,6 +86,7 @@ class Network {
     InviteLinks links_;
     TrackerLog tracker_log_{log_};
     std::map<wire::PeerId, std::string> addresses_;  // of the connected peers
+    std::set<wire::PeerId> tunnelled_;
     std::vector<wire::SwarmEvent> early_events_;
     bool is_closed_ = false;
     std::set<wire::PeerId> applicants_;

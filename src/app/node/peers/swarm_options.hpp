@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <algorithm>
+#include <functional>
 #include <string>
 #include <utility>
 
@@ -7,8 +9,24 @@
 #include "ledger/protocol_version.hpp"
 #include "node/options.hpp"
 #include "swarm/torrent_swarm.hpp"
+#include "wire/tunnels.hpp"
 
 namespace node {
+
+/// Returns the check for each IP:PORT to which a name leads that a member has announced.
+inline std::function<bool(const std::string&)> make_address_check(const Options& options) {
+    return [allows_private = options.private_peers](const std::string& ip_and_port) {
+        const auto address = http::parse_ip_address(ip_and_port);
+        return address && (address->scope == http::Scope::global ||
+                           (address->scope == http::Scope::site && allows_private));
+    };
+}
+
+/// Returns the origin at which other nodes can open tunnels to this one, or an empty text.
+inline std::string find_tunnel_origin(const Options& options) {
+    const auto found = std::ranges::find_if(options.api_origins, wire::is_https_origin);
+    return found == options.api_origins.end() ? "" : *found;
+}
 
 /// Returns the options of the swarm.  `node_id` must be 16 random bytes.
 inline swarm::SwarmOptions swarm_options(const Options& options, const base::TorrentId& genesis,
@@ -28,11 +46,7 @@ inline swarm::SwarmOptions swarm_options(const Options& options, const base::Tor
     to.upload_limit = options.upload_limit;
     to.download_limit = options.download_limit;
     to.protocol_version = ledger::highest_protocol_version();
-    to.may_dial = [allows_private = options.private_peers](const std::string& ip_and_port) {
-        const auto address = http::parse_ip_address(ip_and_port);
-        return address && (address->scope == http::Scope::global ||
-                           (address->scope == http::Scope::site && allows_private));
-    };
+    to.may_dial = make_address_check(options);
     return to;
 }
 

@@ -3,6 +3,7 @@
 
 #include "api/records/transaction_wait.hpp"
 #include "chain/genesis.hpp"
+#include "node/peers/join_report.hpp"
 #include "node/peers/network.hpp"
 #include "os/random.hpp"
 
@@ -23,22 +24,22 @@ ApiServer::ApiServer(const Options& options, const store::DataDir& dir, EventQue
 
 void ApiServer::open(Network& network, std::optional<base::KeyId> key) {
     services_.emplace(options_, network, key, view_, info_, log_);
-    listen(network.torrents().port(), false);
+    listen(&network);
 }
 
 void ApiServer::open_for_status() {
     if (is_open()) return;
-    listen(0, true);
+    listen(nullptr);
     if (chain::is_closed(*view()->genesis)) key_.write_file();  // the status needs it
 }
 
-void ApiServer::listen(int swarm_port, bool only_status) {
+void ApiServer::listen(Network* network) {
     http_.reset();
     options_.before_listening();
     http_ = std::make_unique<HttpApi>(
         ApiOptions{options_.api_address,
                    port_,
-                   swarm_port,
+                   network != nullptr ? network->torrents().port() : 0,
                    options_.api_rate,
                    options_.api_names,
                    options_.home,
@@ -46,7 +47,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
                    options_.api_origins,
                    certificate_.identity(),
                    services_ ? services_->lists() : nullptr,
-                   only_status,
+                   network == nullptr,
                    services_ ? services_->files() : nullptr,
                    services_ ? services_->mail() : nullptr,
                    services_ && options_.sign_on != nullptr ? &options_ : nullptr,
@@ -55,7 +56,8 @@ void ApiServer::listen(int swarm_port, bool only_status) {
                    options_.cors_origins,
                    options_.frame_origins,
                    options_.data_keys,
-                   services_ ? services_->entries() : nullptr},
+                   services_ ? services_->entries() : nullptr,
+                   network != nullptr ? &network->tunnels().bridge() : nullptr},
         queue_, view_, info_, metrics_, log_, heartbeat_);
     port_ = http_->port();
     if (options_.sign_on != nullptr) publish(api::NodeInfo{*info_.get()});
@@ -66,6 +68,7 @@ void ApiServer::listen(int swarm_port, bool only_status) {
 void ApiServer::announce(const InviteLinks& links) {
     if (std::exchange(was_announced_, true)) return log_addresses("reopened", links);
     key_.write_file();
+    dir_.remove_file(kAdmissionFile);
     log_addresses("ready", links);
     leave_terminal();
 }

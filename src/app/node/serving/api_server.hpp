@@ -57,7 +57,7 @@ class ApiServer {
     void refresh_certificate() { certificate_.refresh(); }
 
   private:
-    void listen(int swarm_port, bool only_status);
+    void listen(Network* network);  // without one, it answers only the status
     void log_addresses(const char* event, const InviteLinks& links) const;
 
     const Options& options_;

@@ -38,6 +38,7 @@
 #include "node/serving/table_jobs.hpp"
 #include "node/serving/tracker_service.hpp"
 #include "node/serving/transaction_waits.hpp"
+#include "node/serving/tunnel_reply.hpp"
 #include "own_views/view_service.hpp"
 #include "published/published_service.hpp"
 #include "read_log/read_service.hpp"
@@ -415,6 +416,9 @@ struct Dispatcher::Impl {
                 },
                 [&](api::PageFile& file) { respond(page(file.name, request.if_none_match)); },
                 [&](api::MetricsRequest) { respond(metrics.scrape(*now, *info.get(), heartbeat)); },
+                [&](api::TunnelRequest& what) {
+                    respond(open_tunnel(options.bridge, request, std::move(what)));
+                },
                 [&](api::TrackerRequest) { respond(tracker.announce(request, *info.get())); }},
             outcome);
     }

@@ -25,6 +25,9 @@ class Inbox;
 namespace mail {
 class MailService;
 }
+namespace tunnel {
+class Bridge;
+}
 
 namespace node {
 
@@ -52,6 +55,7 @@ struct ApiOptions {
     std::vector<std::string> frame_origins = {};
     std::shared_ptr<const jose::DataKeys> data_keys = {};   // null: no service accounts
     inbox::Inbox* entries = nullptr;                        // null only with `only_status`
+    tunnel::Bridge* bridge = nullptr;                       // null: no tunnels
     const client::Clock* clock = &client::machine_clock();  // any thread may read it
 };
 

@@ -20,7 +20,23 @@ bool Admission::update() {
         if (!request_.empty() && asked_.insert(peer.peer).second)
             context_.network.torrents().send(peer.peer, encode_join_message(request_));
     }
+    if (const auto origins = context_.network.tunnels().list_refusing();
+        !origins.empty() && !over_https_) {
+        if (!std::exchange(was_refused_, true)) report_refusal();
+        if (!request_.empty())
+            over_https_.emplace(std::set(origins.begin(), origins.end()), std::chrono::seconds{0},
+                                make_join_request(request_));
+    }
+    if (!was_refused_ && std::chrono::steady_clock::now() >= next_report_) report_missing_peers();
     return false;
+}
+
+void Admission::report_missing_peers() {
+    next_report_ = std::chrono::steady_clock::now() + kReportInterval;
+    std::string text = "The node has not reached a peer yet. It keeps trying.";
+    for (const auto& [origin, problem] : context_.network.tunnels().list_problems())
+        text += "\nNo tunnel to " + origin + ": " + problem;
+    context_.dir.write_file(kAdmissionFile, text, 0644);
 }
 
 void Admission::report_refusal() {

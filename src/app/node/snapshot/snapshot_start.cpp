@@ -163,6 +163,7 @@ class SnapshotSearch {
     /// Waits for an event, and handles those that follow.  A flood cannot keep it from returning.
     void handle_events(std::chrono::milliseconds timeout) {
         context_.heartbeat.beat();
+        context_.network.keep_tunnels();
         for (const auto until = steady_clock::now() + kSnapshotPoll; steady_clock::now() < until;) {
             auto next = context_.queue.pop(std::exchange(timeout, 0ms));
             if (!next) return;

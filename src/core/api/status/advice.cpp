@@ -6,6 +6,7 @@
 #include <ranges>
 #include <utility>
 
+#include "api/access/peer_route.hpp"
 #include "api/status/attachment_status.hpp"
 #include "api/status/backup_status.hpp"
 #include "api/status/health.hpp"
@@ -37,6 +38,7 @@ using base::Fault;
 
 namespace {
 
+constexpr std::size_t kNamedTunnelsMax = 3;
 constexpr std::int64_t kRecentSeconds = 120;  // since the last refusal
 constexpr std::int64_t kConnectSeconds = 5;   // after the start
 constexpr std::int64_t kSilentBlocksMin = 8;  // without a vote of a witness, in protocol version 2
@@ -71,6 +73,8 @@ std::string peer_advice(const engine::View& view, const NodeInfo& info) {
                        std::to_string(info.swarm_port) +
                        " of this machine, or restart this node with --peer HOST:PORT and the "
                        "address of another node.";
+    for (const auto& [origin, problem] : info.failed_tunnels | std::views::take(kNamedTunnelsMax))
+        text += " No tunnel to " + origin + ": " + problem;
     if (info.tracker_fails) text += " A tracker fails, and the log of the node says why.";
     if (info.listens_locally) text += " To accept other machines, start it with --listen 0.0.0.0.";
     if (view.may_mine && !view.is_only_miner)
@@ -286,6 +290,7 @@ std::optional<ledger::Wallet> find_own_wallet(const engine::View& view, const No
 // The peers of a closed network state the height 0 to a node that they do not admit.  Nodes that
 // were cut off together still admit each other, so connected witnesses decide.
 bool is_cut_off(const engine::View& view, const NodeInfo& info) {
+    if (view.members.empty() && info.is_pass_refused) return true;
     if (!chain::is_closed(*view.genesis) || view.members.empty() || view.is_only_miner ||
         view.best_peer_height > view.tip->height() ||
         view.now.seconds - info.started.seconds < kConnectSeconds)
@@ -300,7 +305,7 @@ bool is_cut_off(const engine::View& view, const NodeInfo& info) {
 
 std::vector<std::string> list_warnings(const engine::View& view, const NodeInfo& info) {
     std::vector texts{warn_of_libtorrent(info), warn_of_empty_blocks(view),
-                      warn_of_missed_witnesses(view)};
+                      warn_of_missed_witnesses(view), warn_of_open_route(view, info)};
     std::erase(texts, "");
     return texts;
 }

@@ -17,6 +17,7 @@ struct PeerInfo {
     bool outgoing = false;
     std::uint64_t connection = 0;       // wire::PeerId
     std::int64_t protocol_version = 1;  // the highest that its program implements, as it says
+    bool is_tunnel = false;
 };
 
 struct TorrentInfo {
@@ -174,8 +175,12 @@ struct NodeInfo {
     std::string wallet;  // id of the key of the node; empty if it has none
     std::string magnet;
     std::string v1_magnet;
-    std::string origin;            // the first of --api-origin; may be empty
-    bool magnet_is_local = false;  // the link works only on this machine
+    std::string origin;                                 // the first of --api-origin; may be empty
+    bool magnet_is_local = false;                       // the link works only on this machine
+    std::string peer_address;                           // the first of --announce; may be empty
+    std::vector<std::string> tunnel_origins;            // at which this node opens tunnels
+    std::map<std::string, std::string> failed_tunnels;  // the reason for each origin
+    bool is_pass_refused = false;                       // by one of them
     bool listens_locally = false;  // other machines cannot connect to the swarm
     bool has_faulty_libtorrent = false;
     bool tracker_fails = false;

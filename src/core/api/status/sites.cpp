@@ -39,8 +39,19 @@ const char* name_presence(engine::Presence presence) {
     std::unreachable();
 }
 
-Json describe_site(const ledger::Wallet& wallet, const engine::Site& site,
-                   const engine::View& view) {
+const char* name_way(const base::WalletId& wallet, const engine::View& view, const NodeInfo& info) {
+    const char* way = "others";
+    for (const auto& peer : info.peers) {
+        const auto member = view.members.find({peer.connection});
+        if (member == view.members.end() || member->second.wallet != wallet) continue;
+        if (!peer.is_tunnel) return "direct";
+        way = "https";
+    }
+    return way;
+}
+
+Json describe_site(const ledger::Wallet& wallet, const engine::Site& site, const engine::View& view,
+                   const NodeInfo& info) {
     const std::vector neighbours(site.neighbours.begin(), site.neighbours.end());
     auto json = Json::object({{"connections", ledger::ids_to_json(neighbours)},
                               {"miner", site.is_miner},
@@ -54,6 +65,8 @@ Json describe_site(const ledger::Wallet& wallet, const engine::Site& site,
                               {"wallet", base::text(wallet.id)},
                               {"witness", site.voters > 0 || wallet.has_role("witness")}});
     if (wallet.staff) json.set("organisation", wallet.organisation());
+    if (site.is_present() && wallet.id != view.sites->own())
+        json.set("way", name_way(wallet.id, view, info));
     if (site.facts) json.set("release", site.facts->release);
     if (site.protocol_version) json.set("protocol_version", *site.protocol_version);
     return json;
@@ -75,7 +88,7 @@ Json describe_sites(const engine::View& view, const NodeInfo& info) {
     Json::Array sites;
     for (const auto& [id, site] : view.sites->sites())
         if (const auto wallet = ledger::find_wallet(view.tip->state, id))
-            sites.push_back(describe_site(*wallet, site, view));
+            sites.push_back(describe_site(*wallet, site, view, info));
     std::ranges::stable_sort(sites, {}, [](const Json& site) {
         return std::tuple{base::loose::text_or_empty(site, "organisation"),
                           base::loose::text_or_empty(site, "name")};

@@ -86,6 +86,7 @@ Json peer_document(const PeerInfo& peer, const engine::View& view) {
                                   {"node", peer.node},
                                   {"outgoing", peer.outgoing},
                                   {"protocol_version", peer.protocol_version}});
+    if (peer.is_tunnel) document.set("tunnel", true);
     const auto member = view.members.find({peer.connection});
     if (member == view.members.end()) return document;
     document.set("wallet", base::text(member->second.wallet));

@@ -91,6 +91,7 @@ void RollCall::tick(bool mines, SiteVoting voting) {
     SiteFacts facts{identity_ ? identity_->release : "", ledger::highest_protocol_version(),
                     mines && !pauses.any(), voting, list_connections()};
     if (identity_ && is_site_address(identity_->address)) facts.address = identity_->address;
+    if (identity_) facts.origin = identity_->origin;
     update_table(facts);
     if (!ledger_.own) return;
     send_to_members();

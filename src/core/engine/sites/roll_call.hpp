@@ -24,7 +24,9 @@ inline constexpr std::int64_t kCountersSeconds = 30;  // between two lists of co
 struct SiteIdentity {
     base::KeyId key;
     std::string release;
-    std::string address = {};  // as in SiteFacts
+    // These two are as in SiteFacts.
+    std::string address = {};
+    std::string origin = {};
 };
 
 /// Exchanges signed notes with the members, and keeps the SiteTable.

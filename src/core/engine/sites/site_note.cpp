@@ -8,6 +8,7 @@
 #include "base/json.hpp"
 #include "base/loose_json.hpp"
 #include "wire/magnet.hpp"
+#include "wire/tunnels.hpp"
 
 namespace engine {
 
@@ -50,6 +51,8 @@ std::optional<SiteFacts> read_site_facts(const base::Json& payload) {
     }
     if (auto address = loose::text_or_empty(payload, "address"); is_site_address(address))
         facts.address = std::move(address);
+    if (auto origin = loose::text_or_empty(payload, "origin"); wire::is_https_origin(origin))
+        facts.origin = std::move(origin);
     return facts;
 }
 
@@ -71,6 +74,7 @@ std::string write_site_payload(const base::NetworkId& network, std::int64_t coun
                                                 {"connections", std::move(connections)},
                                                 {"counter", counter},
                                                 {"mines", facts.mines},
+                                                {"origin", facts.origin},
                                                 {"protocol", facts.protocol_version},
                                                 {"release", facts.release},
                                                 {"votes", std::string{name(facts.voting)}}}));

@@ -32,6 +32,7 @@ struct SiteFacts {
     /// The connected members, with the highest protocol version of each.
     std::map<base::WalletId, std::int64_t> connections = {};
     std::string address = {};  // HOST:PORT, at which it announces to accept peers; may be empty
+    std::string origin = {};   // at which it opens tunnels; may be empty
     bool operator==(const SiteFacts&) const = default;
 };
 

@@ -538,6 +538,7 @@ std::vector<Topic> list_topics() {
         // These read no records of a register.
         {refusal, ask_plainly, {"/", "/app/main.css", "/app/pages.css", "/app/{script}", "/docs",
             "/docs/style.css", "/docs/{document}", "/healthz", "/readyz", "/v1/openapi.json",
+            "/v1/peer",
             "/v1/errors/{code}", "/.well-known/jwks.json", "/v1/login", "/v1/login/challenge",
             "/v1/login/jwks.json", "/v1/sessions", "/v1/logout", "/v1/browser/open",
             "/v1/browser/poll", "/v1/browser/enter", "/v1/browser/renew", "/v1/browser/request",

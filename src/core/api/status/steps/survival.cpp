@@ -59,11 +59,12 @@ Json make_start_step(const Wallets& idle) {
 }
 
 Json make_connection_step(const Wallets& bottlenecks) {
-    return make_step("connect",
-                     "Other nodes reach each other only through " + join_wallet_names(bottlenecks) +
-                         ". Open the port of a further node in its firewall or router, and give "
-                         "its address to the others with --peer.",
-                     bottlenecks);
+    return make_step(
+        "connect",
+        "Other nodes reach each other only through " + join_wallet_names(bottlenecks) +
+            ". Let the other nodes reach a further one, at its HTTPS address or on its "
+            "port for peers.",
+        bottlenecks);
 }
 
 /// The network without the founder's node.
