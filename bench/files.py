@@ -2,33 +2,25 @@
 """Measures how fast an attached file reaches a second node on loopback, and compares that with libtorrent alone.
 It needs an idle machine, and free space for four times the file."""
 import argparse
-import http.client
-import json
 import os
 import pathlib
 import re
 import sys
 import threading
 import time
-from collections.abc import Callable
-from typing import Any
 
 import libtorrent
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "tests/support"))
-from attached import operator, stored_path
+from attached import stored_path
 from harness import FOLDER, Node, fetch, wait_until_idle
-from wallets import Wallet, post
 
-CONTRACT = """contract papers version 1;
-collection papers: { scan: file(2 GiB) };
-action put_paper(id: string(1..20), scan: file(2 GiB)) { papers[id] = { scan }; }
-"""
+from files_tool.transfers import CLERK, register_contract, seconds_until, time_transfer, upload_large
+
 ROW = "{:44}{:>10}{:>12}{:>8}  {}"
 # As in the node.
 SETTINGS = {"listen_interfaces": "127.0.0.1:0", "enable_dht": False, "enable_lsd": False, "enable_upnp": False,
             "enable_natpmp": False, "enable_outgoing_utp": False, "out_enc_policy": 2, "in_enc_policy": 2}
-CLERK = Wallet("alice")
 
 
 def memory_mb(node: Node) -> float:
@@ -40,28 +32,10 @@ def start_nodes() -> list[Node]:
     first, second = Node("first"), Node("second")
     first.create_network("files", *CLERK.registration("registrar"), *second.new_wallet("registrar"))
     first.start("--alone", "--api-rate", 0)
-    (FOLDER / "papers.jot").write_text(CONTRACT)
-    first.cli("contract", "register", FOLDER / "papers.jot")
+    register_contract(first)
     nodes = [first, second.start("--member", link=first.magnet, mine=False)]
     wait_until_idle(nodes)
     return nodes
-
-
-def seconds_until(is_done: Callable[[], object]) -> float:
-    begin = time.monotonic()
-    while not is_done():
-        assert time.monotonic() - begin < 3_600, "The transfer does not end."
-        time.sleep(0.005)
-    return time.monotonic() - begin
-
-
-def upload_large(node: Node, megabytes: int) -> dict[str, Any]:
-    connection = http.client.HTTPConnection(node.api.removeprefix("http://"))
-    connection.request("POST", "/v1/files", (os.urandom(10 ** 6) for _ in range(megabytes)), {
-        **operator(node), "Content-Type": "application/octet-stream", "Content-Length": str(megabytes * 10 ** 6)})
-    value: dict[str, Any] = json.load(connection.getresponse())
-    assert "@file" in value, value
-    return value
 
 
 def time_libtorrent(torrent: bytes, source: pathlib.Path) -> float:
@@ -95,9 +69,7 @@ def measure_transfer(megabytes: int) -> None:
     watcher = threading.Thread(target=watch_memory, daemon=True)
     watcher.start()
     value = upload_large(first, megabytes)
-    answer = post(first, *CLERK.sign(first, {"action": "put_paper", "id": "0", "scan": value}))
-    assert answer["status"] == "pending", answer
-    seconds = seconds_until(stored_path(second, value).exists)
+    seconds = time_transfer(first, second, value)
     is_over.set()
     watcher.join()
     torrent = fetch(f"{first.api}/v1/files/{value['@file']}/torrent")[1]

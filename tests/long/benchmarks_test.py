@@ -22,6 +22,7 @@ ROWS = {
     "ports": {"ADD": 5, "PUT": 5},
     "register": {"import, s": 7, "changes, s": 7, "statement, s": 5, "partial, s": 5},
     "traces": {"short loops": 1, "random": 1},
+    "tunnels": {"lone write until final, ms": 3, "file, MB per second": 3},
     "year": {"one edit, kB": 3, "new node, s": 3, "restore, s": 3},
 }
 FIGURE = r" +[-+]?\d[\d,.e+-]*( [s%])?"  # with its unit

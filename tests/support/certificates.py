@@ -18,7 +18,8 @@ from harness import FOLDER
 class Certificate:
     """It belongs to an authority if there is no `name`, and is self-signed if there is no `issuer`."""
 
-    def __init__(self, file, name=None, issuer=None, expired=False):
+    def __init__(self, file: str, name: str | None = None, issuer: "Certificate | None" = None,
+                 expired: bool = False) -> None:
         self.path, self.key = FOLDER / f"{file}.crt", FOLDER / f"{file}.key"
         self.private = ec.generate_private_key(ec.SECP256R1())
         self.subject = x509.Name.from_rfc4514_string(f"CN={file}")
