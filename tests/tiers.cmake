@@ -27,7 +27,7 @@ set(share_1
 set(share_2
     # Packages and servers
     package_content package_released compose_runs image_runs server_office setup_server
-    package_sbom package_reproduced plain_tools four_sites
+    package_sbom package_reproduced plain_tools four_sites four_sites_https
     # Forms
     applications inbox outside_form)
 set(share_3

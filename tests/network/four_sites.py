@@ -1,86 +1,21 @@
-"""Four organisations install their servers with the defaults.  Two of them accept only HTTPS from outside, as behind a
-router that forwards no other port.  The network loses its founder, and goes on."""
-import json
-import shutil
+"""Four organisations install their servers with the defaults.  Other sites cannot connect to three of them, as behind
+routers that forward no port.  The network loses its founder, and goes on."""
 import time
 
-from machines import HOME, Machine, fetch_https
+from machines import HOME, Machine
 
-from harness import TESTS, wait_for
-from wallets import Key
-
-KEYS = {"alpha": "alice", "beta": "bob", "gamma": "carol", "delta": "dave"}
+from harness import wait_for
+from sites import administer, close_ports, found, install_admin_wallet, join, read, wait_for_reserve
 
 
-def call_setup(link, body):
-    headers = {"Authorization": f"Bearer {link.rpartition('/')[2]}", "Content-Type": "application/json"}
-    status, answer = fetch_https(link.partition("/#")[0] + "/setup", json.dumps(body).encode(), headers)
-    assert status == 200, answer
-    return json.loads(answer)
-
-
-def read(server, path):
-    key = (server.root / "var/lib/private/jotchain/api.key").read_text().strip()
-    status, answer = fetch_https(f"https://{server.domain}{path}", headers={"Authorization": f"Bearer {key}"})
-    assert status == 200, answer
-    return json.loads(answer)
-
-
-def wait_until_running(server):
-    wait_for(f"{server.domain} to run", lambda: fetch_https(f"https://{server.domain}/readyz")[0] == 200)
-
-
-def install_admin_wallet(server):
-    shutil.copy(TESTS / "keys/alice.pem", server.root / "root")
-    run_with_wallet(server, "wallet", "import", "/root/alice.pem")
-
-
-def run_with_wallet(server, *arguments):
-    return server.run("env", "JOTCHAIN_PASSPHRASE=the passphrase of the admin", "jotchain", *arguments,
-                      "--home", "/root/admin")
-
-
-def administer(server, *arguments):
-    return run_with_wallet(server, *arguments, "--node", f"https://{server.domain}")
-
-
-def found():
-    server = Machine("alpha.example.org")
-    call_setup(server.set_up("--backup-to", "/mnt/alpha"), {
-        "name": "Cooperative", "closed": True, "organisation": {"id": "alpha", "name": "Alpha"},
-        "token": Key(KEYS["alpha"]).registration_request("Alice", organisation="alpha")})
-    wait_until_running(server)
-    install_admin_wallet(server)
-    return server
-
-
-def join(name):
+def join_behind_router(name):
     server = Machine(f"{name}.example.org")
-    server.host.run("nft -f -", """
-        add table inet router
-        add chain inet router incoming { type filter hook input priority 0; policy drop; }
-        add rule inet router incoming ct state established,related accept
-        add rule inet router incoming iif lo accept
-        add rule inet router incoming tcp dport { 80, 443 } accept\n""")
-    invitation = json.JSONDecoder().raw_decode(administer(alpha, "organisation", "invite", "--json"))[0]["link"]
-    status = read(alpha, "/v1/status")
-    token = Key(KEYS[name]).registration_request(name, status["network"], organisation=name, post="first_manager")
-    link = server.set_up("--join", invitation, "--backup-to", f"/mnt/{name}")
-    code = call_setup(link, {"name": name.title(), "token": token})["code"]
-    administer(alpha, "admit", code, "--role", "miner,witness")
-    wait_until_running(server)
-    voters = status["finality"]["voters"]
-    wait_for(f"{name} to vote", lambda: read(alpha, "/v1/status")["finality"]["voters"] > voters, 10)
-    return server
+    close_ports(server, "1-65535")
+    return join(server, alpha)
 
 
-def wait_for_reserve(servers, count):
-    wait_for(f"{count} nodes that may fail",
-             lambda: all(read(one, "/v1/sites").get("may_fail") == count for one in servers))
-
-
-alpha = found()
-beta, gamma, delta = map(join, ["beta", "gamma", "delta"])
+alpha = found(Machine("alpha.example.org"))
+beta, gamma, delta = map(join_behind_router, ["beta", "gamma", "delta"])
 everyone = alpha, beta, gamma, delta
 
 # While only the founder has an open port, all sites know each other, and say that they depend on it.

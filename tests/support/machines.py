@@ -34,7 +34,7 @@ isolate()
 from harness import FOLDER, JOTCHAIN, wait_for  # noqa: E402
 
 HOME = "/var/lib/jotchain"
-NETWORK = Switch("192.168.9.0/24")
+NETWORK = Switch("203.0.113.0/24")
 GATEWAY = str(next(NETWORK.free_addresses))
 run(f"ip address add {GATEWAY}/24 dev {NETWORK.device}")
 HOSTS, DISK, CGROUPS = FOLDER / "hosts", FOLDER / "disk", pathlib.Path("/sys/fs/cgroup")

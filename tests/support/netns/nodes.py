@@ -32,9 +32,9 @@ class HostedNode(Node):
         with self.host.entered():
             return super().start("--listen", listen, *rate, *arguments, port=port, mine=mine, link=link)
 
-    def get(self, path):
+    def get(self, path, signed_in=False):
         with self.host.entered():
-            return super().get(path)
+            return super().get(path, signed_in)
 
     def fetch(self, path, body=None):
         with self.host.entered():

@@ -1,0 +1,28 @@
+"""The servers of https_sites.py join, write, pass a private file and take in a fifth, all through HTTPS.  They heal
+after a restart of the proxy and of Caddy."""
+from machines import HOME
+
+from https_sites import boot, join_three, let_read, pass_file, start_proxy, wait_for_ways
+from sites import join, wait_for_reserve
+
+proxy = start_proxy()
+alpha, beta, gamma = join_three()
+delta = join(boot("delta", "1-65535"), alpha)
+wait_for_reserve((alpha, beta, gamma, delta), 1)
+wait_for_ways(gamma, alpha="https", beta="https", delta="others")
+wait_for_ways(beta, alpha="https", gamma="https", delta="https")
+assert "connected through HTTPS" in gamma.try_to_run("jotchain", "status", "--home", HOME).stdout
+let_read(alpha, "gamma", "delta")
+pass_file("first", gamma, delta, 10_000_000)
+
+epsilon = join(boot("epsilon"), beta)
+wait_for_ways(gamma, epsilon="https")
+
+proxy.kill()
+proxy.wait()
+wait_for_ways(alpha, gamma=None)
+start_proxy()
+for server in alpha, epsilon:
+    server.run("systemctl", "restart", "jotchain-caddy")
+wait_for_ways(gamma, alpha="https", beta="https", epsilon="https")
+pass_file("second", delta, gamma, 100_000)

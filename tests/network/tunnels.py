@@ -1,0 +1,104 @@
+"""A node that may send only HTTPS asks a closed network to admit it, and another one starts from a snapshot.  A direct
+connection replaces a tunnel.  An announced origin in the intranet is dialled only if the operator allows it."""
+# Threat: announced-address
+import re
+import socket
+import subprocess
+
+from netns.nodes import PORT, HostedNode, with_addresses
+
+from certificates import Certificate
+from harness import ENV, FOLDER, course, wait_for
+from histories import WRITER, wait_for_status
+from netns.namespaces import Host, Router, Switch, run, skip_without
+
+internet = Switch("203.0.113.0/24")
+router = Router(internet)
+authority = Certificate("authority")
+ENV["SSL_CERT_FILE"] = str(authority.path)
+hosts_file = FOLDER / "hosts"
+hosts_file.write_text("")
+with skip_without("another /etc/hosts"):
+    run(f"mount --bind {hosts_file} /etc/hosts")  # only in the mount namespace of this test
+
+
+def start_behind_caddy(node, *options, **settings):
+    """Closes the port for peers."""
+    name = f"{node.name}.test"
+    site = Certificate(node.name, name, authority)
+    hosts_file.write_text(f"{hosts_file.read_text()}{node.host.line.address} {name}\n")
+    node.host.run("nft -f -", f"""
+        add table ip firewall
+        add chain ip firewall incoming {{ type filter hook input priority 0; }}
+        add rule ip firewall incoming iif != lo tcp dport {PORT} drop\n""")
+    (folder := FOLDER / f"caddy_{name}").mkdir()
+    (folder / "Caddyfile").write_text(f"{{\nadmin off\nauto_https off\n}}\nhttps://{name} {{\n"
+                                      f"tls {site.path} {site.key}\nreverse_proxy 127.0.0.1:8001\n}}\n")
+    with node.host.entered():
+        subprocess.Popen(["caddy", "run"], cwd=folder, env={"HOME": str(folder)}, stderr=subprocess.DEVNULL)
+    return node.start("--api-port", 8001, "--api-proxy", "--api-origin", f"https://{name}", "--api-origin",
+                      "http://127.0.0.1:8001", "--announce", f"{name}:{PORT}", *options, **settings)
+
+
+def list_ways(node):
+    return {site["name"]: site.get("way") for site in node.get("/v1/sites", signed_in=True)["sites"]}
+
+
+founder = start_behind_caddy(HostedNode("founder", Host(internet)).create_network(closed=True), "--alone", mine=True)
+assert "&x.https=https://founder.test" in founder.magnet.replace("%3A", ":").replace("%2F", "/")
+
+office = HostedNode("office", Host(router.lan))
+office.cli("wallet", "new", "--name", "office")
+with office.host.entered():
+    office.launch("--member", link=founder.magnet, mine=False)
+code = wait_for("the refusal", lambda: office.event("not_admitted"))["code"]
+assert code in office.cli("status", code=1)
+wait_for("the request", lambda: code in founder.cli("admit"))
+founder.cli("admit", code, "--role", "registrar")
+office.wait_until_ready()
+office.cli("submit", "--final", course(1))
+wait_for("the way", lambda: list_ways(founder).get("office") == "https")
+wait_for("the addresses", lambda: (office.peers(), founder.peers()) == ({"https://founder.test"},
+                                                                       {f"{router.line.address}:443"}))
+assert not re.search(r"127\.20[12]\.", (office.home / "peers.json").read_text() + founder.link() + office.link())
+
+office.kill()
+office.start("--member")
+wait_for("the tunnel after a restart", lambda: office.peers() == {"https://founder.test"})
+founder.host.run("nft flush chain ip firewall incoming")
+wait_for("a direct connection alone", lambda: office.peers() == {founder.address})
+office.cli("submit", "--final", course(2))
+
+# A member's origin leads to another machine of the office.
+printer, partner = Host(router.lan), HostedNode("partner", Host(internet))
+hosts_file.write_text(f"{hosts_file.read_text()}{printer.line.address} partner.test\n")
+with printer.entered():
+    listener = socket.create_server(("", 443))
+partner.cli("wallet", "new", "--name", "partner")
+with partner.host.entered():
+    partner.launch("--member", "--api-origin", "https://partner.test", link=founder.magnet, mine=False)
+founder.cli("admit", wait_for("the refusal", lambda: partner.event("not_admitted"))["code"], "--role", "registrar")
+wait_for("the origin", lambda: "partner.test" in (office.home / "peers.json").read_text())
+partner.kill()
+wait_for("the warning", lambda: any(event.get("origin") == "https://partner.test" and "--private-peers" in event["text"]
+                                    for event in office.events()))
+listener.setblocking(False)
+try:
+    raise AssertionError(f"{listener.accept()[1]} has connected")
+except BlockingIOError:
+    office.kill()
+office.start("--member", "--private-peers")
+listener.settimeout(300)
+assert listener.accept()[1][0] == office.host.line.address
+for node in founder, office:
+    node.kill()
+
+source, newcomer = HostedNode("source", Host(internet)), HostedNode("newcomer", Host(router.lan))
+source.home.mkdir(0o700)
+subprocess.run([WRITER, source.home], check=True)
+start_behind_caddy(source)
+wait_for("the snapshot", lambda: source.event("snapshot_shared"))
+newcomer.start(link=with_addresses(source.magnet))
+assert newcomer.event("snapshot")
+wait_for("the history", lambda: newcomer.event("history_validated"))
+wait_for_status(newcomer, "the last block", lambda status: status["head"] == source.head()["head"])
