@@ -40,8 +40,8 @@ def start_network(way: str, stack: contextlib.ExitStack) -> list[Node]:
     first, second = Node(f"{way}_first"), Node(f"{way}_second")
     first.create_network(way, *CLERK.registration("registrar"), *second.new_wallet("witness,registrar"), closed=True)
     first.start("--alone", *OPTIONS)
-    second.start("--member", *OPTIONS, link=put_behind_caddy(first, stack) if way == "https" else first.magnet,
-                 mine=False)
+    link = put_behind_caddy(first, stack) if way == "https" else first.magnet
+    second.start("--member", "--vote", *OPTIONS, link=link, mine=False)
     register_contract(first)
     wait_for("two voters", lambda: first.status()["finality"]["voters"] == 2)
     wait_until_idle([first, second])

@@ -36,7 +36,13 @@ ledger::TrailHeads request_newest_heads(const client::Node& node,
 
 bool is_finality_in_progress(const client::Node& node) {
     const auto status = node.get("/v1/status");
-    return loose::part_or_null(status, {"finality", "in_progress"}) == Json{true};
+    const auto& finality = loose::member_or_null(status, "finality");
+    // A node that runs alone gets no votes but its own.
+    if (status.find("may_lack_erasures") != nullptr &&
+        (loose::member_or_null(finality, "voters") != Json{1} ||
+         loose::text_or_empty(finality, "witness") != "votes"))
+        return false;
+    return loose::member_or_null(finality, "in_progress") == Json{true};
 }
 
 bool has_reached(const ledger::TrailHeads& heads, const ledger::TrailHeads& newest) {

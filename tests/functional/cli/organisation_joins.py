@@ -12,6 +12,7 @@ office = Node("office").create_network("Club", template="membership", closed=Tru
 office.start("--api-rate", 0)
 link = json.loads(office.cli("organisation", "invite", "--json"))["link"]
 assert "jotchain join" in Node("wrong").cli("setup", "--join", office.magnet, code=2)
+assert "organisation invite" in Node("wrong").cli("setup", "--join", "", code=2)
 assert "another network" in Node("wrong").cli("setup", "--join", link[:-64] + "0" * 64, code=1)
 
 

@@ -83,6 +83,7 @@ assert facts(proofs["receipt"])["receipt"] == transaction["receipt"]
 proven = facts(proofs["receipt"])["transaction"]
 assert proven["key"] == wallet and proven["actions"][0]["student"]["id"] == "S001", proven
 output = verify(proofs["receipt"], "--network", node.network)
+assert "it was applied" in output, output
 assert f"the wallet with the key {wallet}" in output and '{"action":"register_student"' in output, output
 several = facts(proofs["several"])["records"]
 assert [item["key"] for item in several] == ["S001", "S999", wallet] and several[0] == record, several

@@ -11,9 +11,11 @@ from signin import call
 collection offers owned {
     key id: string(1..9); price: private(owner) string(1..20); papers?: private(owner) file; create by clerk;
 }
+collection notes owned { key id: string(1..9); text: private(owner) string(1..20); create by clerk; }
 collection contacts { key id: string(1..9); person: private string(1..20); create by clerk; }
 """)
 (FOLDER / "papers.txt").write_text("the papers of beta")
+OWN = "own price", "shared price", "own contact", "own note"
 ROLES = "clerk", "reads_contacts", "reads_offers"
 
 # In an open network, the node is sure to get the block that suspends it.
@@ -30,6 +32,8 @@ for one in both:
 wait_for_each_other(both)
 wait_for("the readers", lambda: all(one.status()["private"]["members"] for one in both))
 beta.cli("submit", "create_offer", "id=B1", "price=own price", f"papers=@{FOLDER}/papers.txt")
+beta.cli("submit", "create_note", "id=N", "text=own note")  # without the role that reads it
+assert "--give reads_notes" in str(beta.status()["survival"]["own_steps"])
 beta.cli("submit", "create_contact", "id=B", "person=own contact")
 alpha.cli("submit", "create_offer", "id=A1", "price=shared price", "--readers", "beta")
 alpha.cli("submit", "create_offer", "id=A2", "price=secret price")
@@ -46,19 +50,20 @@ assert status == 403 and "--alone" in refusal["detail"], refusal
 beta.kill()
 beta.start("--member", "--alone", "--api-rate", 0, mine=False)
 
-exported = beta.cli("export", "offers") + beta.cli("export", "contacts")
-assert all(text in exported for text in ("own price", "shared price", "own contact")), exported
+exported = "".join(beta.cli("export", table) for table in ("offers", "contacts", "notes"))
+assert all(text in exported for text in OWN), exported
 assert "secret price" not in exported and "their contact" not in exported, exported
 beta.cli("download", "offers/B1", "-o", FOLDER / "saved.txt")
 assert (FOLDER / "saved.txt").read_text() == "the papers of beta"
 
 archive = FOLDER / "archive.zip"
-for command in (("statement", "offers", "contacts", "--all-owners", "--disclose-all", "--files", "-o", archive),
+for command in (("statement", "offers", "contacts", "notes", "--all-owners", "--disclose-all", "--files", "-o",
+                 archive),
                 ("export", "offers")):
     done = subprocess.run([JOTCHAIN, *command, "--home", beta.home], env=ENV, capture_output=True, text=True)
     assert done.returncode == 0 and "Later changes and erasures are missing" in done.stderr, done.stderr
 verdict = jotchain("verify", archive, "--network", beta.network, "--json")
-assert all(text in verdict for text in ("own price", "shared price", "own contact")), verdict
+assert all(text in verdict for text in OWN), verdict
 assert "secret price" not in verdict and "their contact" not in verdict, verdict
 with zipfile.ZipFile(archive) as opened:
     assert b"the papers of beta" in [opened.read(name) for name in opened.namelist()]

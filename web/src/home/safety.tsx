@@ -14,7 +14,7 @@ import {formatList} from "../texts/format";
 import {showInvisible} from "../texts/names";
 import {Note} from "../ui/basics";
 import {AfterRestore} from "./after_restore";
-import {Survival} from "./survival";
+import {NodeSteps, Survival} from "./survival";
 
 /** Returns the task that names the witnesses that have been absent for two minutes. */
 export async function listSiteTasks(): Promise<Task[]> {
@@ -39,6 +39,7 @@ export function Isolation(): VNode | null {
 
 export const Prompts = (): VNode => (
   <div class="prompts unprinted">
+    <NodeSteps />
     <KeysPrompt />
     <PublishingPrompt />
   </div>
@@ -52,7 +53,7 @@ export const Problems = (): VNode => (
 );
 
 function NetworkSummary(): VNode {
-  const {advice, connected_nodes: connected} = status.value;
+  const {advice, warnings, connected_nodes: connected} = status.value;
   return (
     <section>
       <h2>{t.navigation.network}</h2>
@@ -60,7 +61,7 @@ function NetworkSummary(): VNode {
         <p>{t.errors.noAnswer}</p>
       ) : (
         <>
-          <p>{advice.length > 0 ? t.upkeep.hasAdvice : t.upkeep.works}</p>
+          <p>{advice.length > 0 || warnings ? t.upkeep.hasAdvice : t.upkeep.works}</p>
           <a href="#network">{t.upkeep.connected(connected)}</a>
         </>
       )}

@@ -147,12 +147,41 @@ function Step({next}: {next: NextStep}): JSX.Element {
   );
 }
 
-export function Survival(): JSX.Element | null {
-  const {survival, wallet} = status.value;
-  if (!survival) return null;
-  const {gaps, next, own_steps: ownSteps = [], witnesses} = survival;
-  const founder = showInvisible(survival.founder);
+const OwnSteps = ({kind}: {kind: NextStep["step"]}): JSX.Element => (
+  <>
+    {status.value.survival?.own_steps
+      ?.filter(({step, organisation}) => step === kind && isManager(organisation))
+      .map((step) => (
+        <div class="after" key={step.step}>
+          <Step next={step} />
+        </div>
+      ))}
+  </>
+);
+
+/** Without these steps, the users of this node cannot see private values. */
+export function NodeSteps(): JSX.Element {
+  const {wallet} = status.value;
   const request = findNodeRequest();
+  if (!request) return <OwnSteps kind="read" />;
+  return (
+    <div class="after">
+      <p>
+        <strong>{t.survival.next}</strong>{" "}
+        {t.survival.ownNode(nameMember(wallet), showOrganisation(request.organisation!))}
+      </p>
+      {!isSaving(wallet) && (
+        <SaveButton save={() => addOwnNode(request, wallet)}>{t.survival.addNode}</SaveButton>
+      )}
+    </div>
+  );
+}
+
+export function Survival(): JSX.Element | null {
+  const {survival} = status.value;
+  if (!survival) return null;
+  const {gaps, next, witnesses} = survival;
+  const founder = showInvisible(survival.founder);
   const kind = witnesses === 2 ? "warn" : gaps.length > 0 ? "lock" : "good";
   return (
     <section class="survival">
@@ -167,26 +196,8 @@ export function Survival(): JSX.Element | null {
           {witnesses === 2 && t.survival.twoWitnesses}
         </Note>
       )}
-      {request ? (
-        <>
-          <p>
-            <strong>{t.survival.next}</strong>{" "}
-            {t.survival.ownNode(nameMember(wallet), showOrganisation(request.organisation!))}
-          </p>
-          {!isSaving(wallet) && (
-            <SaveButton save={() => addOwnNode(request, wallet)}>{t.survival.addNode}</SaveButton>
-          )}
-        </>
-      ) : (
-        next && <Step next={next} />
-      )}
-      {ownSteps
-        .filter(({organisation}) => isManager(organisation))
-        .map((step) => (
-          <div class="after" key={step.step}>
-            <Step next={step} />
-          </div>
-        ))}
+      {next && !findNodeRequest() && <Step next={next} />}
+      <OwnSteps kind="manager" />
     </section>
   );
 }

@@ -59,7 +59,8 @@ const texts: InvitationTexts = {
   upkeep: {
     cutOff:
       "Das Netzwerk weist diesen Knoten ab. Sie sehen alte Einträge, und Änderungen werden " +
-      "nicht gespeichert. Fragen Sie einen Admin, ob Ihre Organisation gesperrt ist.",
+      "nicht gespeichert. Ist Ihre Organisation ausgetreten oder gesperrt, kann ihr Betreiber " +
+      "noch ihre eigenen Werte exportieren. Fragen Sie sonst einen Admin.",
     stalled: "Neue Änderungen können noch rückgängig werden.",
     stalledAdvice:
       "Dieser Knoten erreicht zu wenige der anderen. Sie können weiterarbeiten. Sehen Sie aber " +
@@ -79,7 +80,7 @@ const texts: InvitationTexts = {
     no: (name) => `Das Netzwerk hängt vom Knoten „${name}“ ab.`,
     gaps: {
       mining: "Ohne ihn ließe sich nichts speichern.",
-      finality: "Keine Änderung würde endgültig.",
+      finality: "Ohne ihn würde keine Änderung endgültig.",
       values: "Manche privaten Werte liegen nur dort.",
       files: "Manche Dateien liegen nur dort.",
       admins: "Die Admins brauchen sein Wallet für ihre Zustimmungen.",
@@ -91,7 +92,7 @@ const texts: InvitationTexts = {
     next: "Nächster Schritt:",
     steps: {
       start: (names) =>
-        `Warten Sie auf ${names}. Jeder muss mit --mine laufen und mit dem ` +
+        `Warten Sie auf ${names}. Ein Miner oder Zeuge muss mit --mine laufen und mit dem ` +
         "Netzwerk verbunden sein.",
       invite: () =>
         "Laden Sie eine Organisation mit eigenem Knoten ein. Das Netzwerk braucht drei.",
@@ -127,7 +128,8 @@ const texts: InvitationTexts = {
     byManager: (name) => `Das kann die Leitung von ${name} tun.`,
     ownNode: (node, name) =>
       `Wenn ${name} diesen Knoten betreibt, nehmen Sie „${node}“ auf. Der ` +
-      "Knoten kann dann Ihre privaten Werte lesen.",
+      "Knoten kann dann Ihre privaten Werte lesen. Haben Sie noch keine Rollen, erhalten Sie " +
+      "die Ihrer Organisation.",
     addNode: "Diesen Knoten in Ihre Organisation aufnehmen",
   },
 };

@@ -54,7 +54,8 @@ const texts = {
   upkeep: {
     cutOff:
       "The network refuses this node. You see old records, and changes are not saved. " +
-      "Ask an admin whether your organisation is suspended.",
+      "If your organisation has left or is suspended, its operator can still export its own " +
+      "values. Otherwise, ask an admin.",
     stalled: "New changes can still be undone.",
     stalledAdvice:
       "This node reaches too few of the others. You can go on working, but look at “Your " +
@@ -73,7 +74,7 @@ const texts = {
     no: (name: string) => `The network depends on the node “${name}”.`,
     gaps: {
       mining: "Without it, nothing could be saved.",
-      finality: "No change would become final.",
+      finality: "Without it, no change would become final.",
       values: "Some private values are only there.",
       files: "Some files are only there.",
       admins: "The admins need its wallet for their approvals.",
@@ -85,7 +86,7 @@ const texts = {
     next: "Next step:",
     steps: {
       start: (names: string) =>
-        `Wait for ${names}. Each must run with --mine, and be connected to the network.`,
+        `Wait for ${names}. A miner or witness must run with --mine, and be connected.`,
       invite: (_: string) => "Invite an organisation that runs a node. The network needs three.",
       promote: (names: string) => `Let ${names} share the work of the first node.`,
       connect: (names: string) =>
@@ -119,7 +120,8 @@ const texts = {
     byManager: (name: string) => `A manager of ${name} can do this.`,
     ownNode: (node: string, name: string) =>
       `If ${name} runs this node, add “${node}” to its ` +
-      "staff. The node can then read your private values.",
+      "staff. The node can then read your private values. If you have no roles yet, you get " +
+      "those of your organisation.",
     addNode: "Add this node to your organisation",
   },
 };

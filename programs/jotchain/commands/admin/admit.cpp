@@ -158,8 +158,10 @@ void admit(const AdmitOptions& options) {
     if (request.organisation) return admit_with_node(options, *request.organisation);
     const auto post = request.applicant.post;
     if (!id.empty() && post != ledger::Post::first_manager && !node.find("/v1/organisations/" + id))
-        throw UsageError{"There is no organisation " + id +
-                         ". To found it, the person asks again with --as first_manager."};
+        throw UsageError{
+            "There is no organisation " + id +
+            ". A server must ask again with the whole link of `jotchain organisation invite ID "
+            "--server`. To found it, a person asks again with --as first_manager."};
     if (post != ledger::Post::first_manager && !options.name.empty())
         throw UsageError{
             "--name is only for a request that creates an organisation. Leave it out."};

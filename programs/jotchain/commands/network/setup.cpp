@@ -36,7 +36,6 @@ bool is_given(const cli::Command& command, std::string_view name) {
 /// Reports a mistake before the page opens, and compiles the template.
 void check_setup_options(SetupOptions& options) {
     check_node_options(options.node);
-    if (!options.invitation.empty()) static_cast<void>(setup::parse_invitation(options.invitation));
     if (!options.template_name.empty())
         options.network.contracts =
             setup::NetworkTemplate{options.template_name, options.network.protocol_version};
@@ -110,6 +109,7 @@ void add_setup(cli::CommandLine& line) {
     launch::add_node_options(command, options.node);
     command.set_action([&command, &all] {
         if (all.server.only_prepares) return prepare_service();
+        if (is_given(command, "--join")) setup::parse_invitation(all.page.invitation);
         check_setup_options(all.page);
         if (is_given(command, "--domain")) return set_up_server(command, all.server, all.page);
         set_up_network(all.page);

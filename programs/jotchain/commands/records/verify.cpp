@@ -100,6 +100,8 @@ void print_receipt(const chain::ReceiptProof& receipt, const std::string& block,
                       show(disclosed.reveal(receipt.line))));
     const auto transaction = read_proven_transaction(receipt, disclosed);
     if (!transaction) return;
+    const bool is_applied = number_of(base::parse_json(receipt.line).value(), "status") == 0;
+    print_row("its outcome", is_applied ? "it was applied" : "it failed, and changed no record");
     print_row("its author", "the wallet with the key " + text_of(*transaction, "key"));
     for (const char* name = "its actions"; const Json& action : list_of(*transaction, "actions"))
         print_row(std::exchange(name, ""), show(action));

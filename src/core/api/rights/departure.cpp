@@ -22,8 +22,8 @@ std::optional<ledger::Wallet> find_departed_wallet(const engine::View& view) {
 
 bool may_take_along(const ledger::State& state, const ledger::Wallet& wallet,
                     const ledger::PrivateValue& value) {
-    if (!ledger::may_read(wallet, value)) return false;
-    if (!value.organisations.empty()) return true;
+    if (!value.organisations.empty())
+        return value.organisations.contains(std::string{wallet.organisation()});
     const auto sender = ledger::find_wallet(state, value.sender);
     return sender && sender->organisation() == wallet.organisation();
 }

@@ -13,7 +13,8 @@ namespace api {
 /// Returns the wallet of such a node as it was before the suspension, and otherwise nullopt.
 std::optional<ledger::Wallet> find_departed_wallet(const engine::View& view);
 
-/// `wallet` is from `find_departed_wallet`.
+/// `wallet` is from `find_departed_wallet`.  Its roles do not count, because nobody can give it
+/// one.
 bool may_take_along(const ledger::State& state, const ledger::Wallet& wallet,
                     const ledger::PrivateValue& value);
 

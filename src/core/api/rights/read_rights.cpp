@@ -249,8 +249,8 @@ std::optional<ReadObstacle> ReadRights::find_staff_obstacle() const {
 
 std::optional<ReadObstacle> ReadRights::find_obstacle() const {
     if (reads_common() || reads_own() || is_partial()) return std::nullopt;
-    if (departed_ && may_read_own(*departed_, collection_)) return std::nullopt;
-    if (node_ && node_->revoked && node_->staff && !departed_)
+    if (departed_) return std::nullopt;
+    if (node_ && node_->revoked && node_->staff)
         return ReadObstacle{
             "node_lacks_role",
             "The wallet of this node is revoked. If its organisation has left or is "

@@ -87,7 +87,8 @@ std::string admission_advice(const engine::View& view, const NodeInfo& info) {
     if (!is_cut_off(view, info)) return {};
     return "No connected member of this closed network sends blocks to this node. Its wallet may "
            "have been revoked or have a new key, its organisation may be suspended, or its clock "
-           "may be wrong. Ask an admin.";
+           "may be wrong. Ask an admin. After a departure or a suspension, start the node with "
+           "--alone to export the organisation's own values.";
 }
 
 std::string sync_advice(const engine::View& view, const NodeInfo& info) {

@@ -67,7 +67,8 @@ Json describe_site(const ledger::Wallet& wallet, const engine::Site& site, const
     if (wallet.staff) json.set("organisation", wallet.organisation());
     if (site.is_present() && wallet.id != view.sites->own())
         json.set("way", name_way(wallet.id, view, info));
-    if (site.facts) json.set("release", site.facts->release);
+    if (site.facts || wallet.id == view.sites->own())
+        json.set("release", site.facts ? site.facts->release : info.version);
     if (site.protocol_version) json.set("protocol_version", *site.protocol_version);
     return json;
 }

@@ -69,7 +69,10 @@ bool Voting::is_witness(const Voter& voter) const {
 
 SiteVoting Voting::find_readiness() const {
     if (voters_.empty()) return SiteVoting::no;
-    return voters_.front().last_vote() ? SiteVoting::yes : SiteVoting::waits;
+    const auto& voter = voters_.front();
+    return voter.last_vote() && voter.status(chain_) != WitnessStatus::waits_for_height
+               ? SiteVoting::yes
+               : SiteVoting::waits;
 }
 
 std::set<base::WalletId> Voting::list_working_members() const {

@@ -31,7 +31,8 @@ std::map<std::string, CodeLines> list_code_lines(std::string_view source) {
     std::map<std::string, CodeLines> declarations;
     for (const auto& tokens : lang::split_declarations(source)) {
         const auto& keyword = tokens.front().text;
-        if (keyword != "action" && keyword != "function" && keyword != "const") continue;
+        if (keyword != "action" && keyword != "function" && keyword != "const" && keyword != "view")
+            continue;
         auto& lines = declarations[keyword + ' ' + tokens.at(1).text];
         for (auto first = tokens.begin(); first != tokens.end();) {
             const auto end = std::find_if(first, tokens.end(), [&](const lang::Token& token) {
@@ -108,7 +109,12 @@ void add_changed_lines(const CodeLines& marked, std::vector<std::string>& lines)
 CodeDifference compare_code(std::string_view before, std::string_view after) {
     auto earlier = list_code_lines(before);
     auto later = list_code_lines(after);
-    for (const auto& [name, lines] : earlier) later.try_emplace(name);
+    // The comparison of the descriptions says enough about a new or a removed view.
+    std::erase_if(later, [&](const auto& one) {
+        return one.first.starts_with("view ") && !earlier.contains(one.first);
+    });
+    for (const auto& [name, lines] : earlier)
+        if (!name.starts_with("view ")) later.try_emplace(name);
     CodeDifference difference;
     for (const auto& [name, lines] : later)
         if (earlier[name] != lines)

@@ -47,6 +47,13 @@ TEST(CodeDifferenceTest, shows_functions_and_constants_also_if_they_are_new_or_g
                     "+function added(): int { return 2; }", "-function old(): int { return 1; }"}));
 }
 
+TEST(CodeDifferenceTest, shows_a_view_only_if_it_has_changed) {
+    EXPECT_EQ(list_changed("view \"Big\" = lots where size > 9;\nview \"Old\" = lots;",
+                           "view \"Big\" = lots where size > 5;\nview \"New\" = lots;"),
+              (ShownLines{"-view \"Big\" = lots where size > 9;",
+                          "+view \"Big\" = lots where size > 5;"}));
+}
+
 TEST(CodeDifferenceTest, ignores_comments_indentation_order_and_tables) {
     EXPECT_EQ(list_changed("const A = 1;\naction run() {\n  go();\n}",
                            "type Extra { n: int; }\n// New.\naction run() {\n\n\tgo(); // now\n}\n"

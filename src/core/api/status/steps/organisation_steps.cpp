@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <ranges>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -16,29 +15,29 @@
 #include "base/loose_json.hpp"
 #include "ledger/organisations/organisation.hpp"
 #include "ledger/organisations/record_lists.hpp"
+#include "ledger/private_values/digests.hpp"
 #include "registers/catalog.hpp"
 
 namespace api {
 
 namespace {
 
-constexpr std::string_view kReadingPrefix = "reads_";
-
-/// Returns the granted roles for private columns that no running node of the organisation has.  So
-/// it can have a further node that reads less.
+/// Returns the roles for private columns that a manager can give, and that no running node of the
+/// organisation has.  So it can have a further node that reads less.
 std::vector<std::string> list_missing_roles(const engine::View& view, const ledger::Wallet& own,
                                             const ledger::Organisation& organisation) {
     const auto& state = view.tip->state;
-    auto roles = organisation.roles;
-    std::erase_if(roles, [&](const std::string& role) {
-        return !role.starts_with(kReadingPrefix) || own.has_role(role) ||
-               !registers::find_table(state, role.substr(kReadingPrefix.size()))->has_private();
-    });
+    std::vector<std::string> roles;
+    for (const auto& [name, table] : registers::list_tables(state))
+        if (const auto role = "reads_" + name;
+            table->has_private() && !ledger::may_read_own(own, name) &&
+            (table->is_for_owner() || std::ranges::binary_search(organisation.roles, role)))
+            roles.push_back(role);
     for (const auto& id : view.sites->sites() | std::views::keys)
         if (!roles.empty() && find_running_site(view, id) != nullptr)
             if (const auto node = ledger::find_wallet(state, id);
                 node && node->organisation() == organisation.id)
-                std::erase_if(roles, [&](const auto& role) { return node->has_role(role); });
+                for (const auto& role : node->staff.value().roles) std::erase(roles, role);
     return roles;
 }
 
