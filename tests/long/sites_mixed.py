@@ -33,6 +33,7 @@ wait_until_idle([hub, east, west])
 expected = {"hub": ("present", False), "east": ("present", True), "west": ("unknown", False)}
 wait_for("the table", lambda: describe(east) == expected)
 assert not read_sites(east)["complete"] and "may_fail" not in read_sites(east)
+wait_for("the old release", lambda: any("old" in site for site in read_sites(east)["sites"]))
 assert "release 0.7.0 or older" in east.cli("status")
 assert not [event for node in (hub, east, west) for event in node.events() if event["event"] == "disconnected"]
 

@@ -12,6 +12,7 @@ wait_for_reserve((alpha, beta, gamma, delta), 1)
 wait_for_ways(gamma, alpha="https", beta="https", delta="others")
 wait_for_ways(beta, alpha="https", gamma="https", delta="https")
 assert "connected through HTTPS" in gamma.try_to_run("jotchain", "status", "--home", HOME).stdout
+assert "has not admitted" not in gamma.journal()
 let_read(alpha, "gamma", "delta")
 pass_file("first", gamma, delta, 10_000_000)
 

@@ -5,7 +5,7 @@ import re
 import socket
 import subprocess
 
-from netns.nodes import PORT, HostedNode, with_addresses
+from netns.nodes import PORT, HostedNode
 
 from certificates import Certificate
 from harness import ENV, FOLDER, course, wait_for
@@ -48,6 +48,11 @@ founder = start_behind_caddy(HostedNode("founder", Host(internet)).create_networ
 assert "&x.https=https://founder.test" in founder.magnet.replace("%3A", ":").replace("%2F", "/")
 
 office = HostedNode("office", Host(router.lan))
+with office.host.entered():
+    office.launch("--only", link=founder.magnet, mine=False, environment={"https_proxy": "http://127.0.0.1:1"})
+assert "https://founder.test: " in (text := wait_for("the report", lambda: office.event("waiting"))["text"]), text
+assert "Check the proxy in https_proxy" in text, text
+office.kill()
 office.cli("wallet", "new", "--name", "office")
 with office.host.entered():
     office.launch("--member", link=founder.magnet, mine=False)
@@ -98,7 +103,7 @@ source.home.mkdir(0o700)
 subprocess.run([WRITER, source.home], check=True)
 start_behind_caddy(source)
 wait_for("the snapshot", lambda: source.event("snapshot_shared"))
-newcomer.start(link=with_addresses(source.magnet))
+newcomer.start("--peer", "HTTPS://Source.test:443/", link=re.sub(r"&x\.(pe|https)=[^&]+", "", source.magnet))
 assert newcomer.event("snapshot")
 wait_for("the history", lambda: newcomer.event("history_validated"))
 wait_for_status(newcomer, "the last block", lambda status: status["head"] == source.head()["head"])

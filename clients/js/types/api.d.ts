@@ -1127,6 +1127,8 @@ export interface components {
         /** @description The node of a member. It is up to about ten seconds old, and a member can lie about its own node. */
         Site: {
             connections: components["schemas"]["Thumbprint"][];
+            /** @description It is present, but reports no release, as up to 0.7.0. */
+            old?: boolean;
             /**
              * @description How this node reaches a present site: on the port for peers, through a tunnel, or only through other nodes.
              * @enum {string}

@@ -15,8 +15,10 @@
 #include "client/wallets/key_files.hpp"
 #include "client/wallets/wallet_files.hpp"
 #include "launch/outsider_settings.hpp"
+#include "log/notes.hpp"
 #include "node/files/genesis_file.hpp"
 #include "store/file_names.hpp"
+#include "wire/tunnels.hpp"
 
 namespace launch {
 
@@ -36,6 +38,19 @@ void normalize_api_origins(node::Options& options, const cli::Configuration& con
                 configuration.describe_origins({"--api-origin"})};
         text = origin->text;
         options.api_names.push_back(origin->host);
+    }
+}
+
+/// A wrong value does not prevent the start, because the node may have other peers.
+void normalize_peer_origins(std::vector<std::string>& peers) {
+    for (auto& text : peers) {
+        if (!text.contains("://")) continue;
+        const auto origin = api::parse_origin(text);
+        if (origin && wire::is_https_origin(origin->text))
+            text = origin->text;
+        else
+            logging::write_note("warning: --peer: " + text +
+                                " is neither HOST:PORT nor an address such as https://HOST.");
     }
 }
 
@@ -362,6 +377,7 @@ void check_node_options(NodeOptions& options) {
                          " is not a directory. Pass the one into which the BitTorrent client has "
                          "downloaded the files."};
     normalize_api_origins(options.node, options.configuration);
+    normalize_peer_origins(options.node.peers);
     normalize_sites(options.node.cors_origins, "--cors-origin", options.configuration);
     normalize_frame_origins(options.node.frame_origins, options.configuration);
     options.node.vouchers = check_outsider_settings(options.outsiders, options.configuration);

@@ -103,8 +103,9 @@ Welcome request_welcome(const Invitation& invitation) {
 Welcome try_invitation(const Invitation& invitation) {
     const auto origin = invitation.url.substr(0, find_url_path(invitation.url));
     const auto needs = " The firewall must allow outgoing HTTPS to " + origin +
-                       ", including WebSockets. If that goes through a proxy, set https_proxy, "
-                       "which a server reads from /etc/default/jotchain.";
+                       ", including WebSockets. If that goes through a proxy, set https_proxy. For "
+                       "an authority of your own, set SSL_CERT_FILE, because tunnels use no pinned "
+                       "certificates. A server reads both from /etc/default/jotchain.";
     Welcome welcome;
     try {
         welcome = request_welcome(invitation);

@@ -34,6 +34,7 @@ constexpr long kStreamBufferBytes = 512L << 10;
 constexpr int kRedirectsMax = 5;
 /// A server that sends slowly can make a request last this many times its timeout.
 constexpr long kTimeoutsPerRequest = 15;
+constexpr long kAfterProxySeconds = 10;  // for a direct attempt, which a firewall may ignore
 
 std::atomic<bool> follows_proxy_variables = false;
 
@@ -176,10 +177,12 @@ class HttpTransfer {
         if (!follows_proxy_variables || is_loopback_host(url_.host())) return std::nullopt;
         const auto result = curl_easy_perform(curl_.get());
         if (has_connected_) return result;
-        const auto status = info<long>(CURLINFO_HTTP_CONNECTCODE);
-        proxy_problem_ = status >= 300
-                             ? fmt::format(" The proxy answers with the HTTP status {}.", status)
-                             : " It cannot be reached through the proxy either.";
+        proxy_problem_ = describe_proxy_refusal(curl_.get());
+        if (proxy_problem_.empty())
+            proxy_problem_ = "The proxy in https_proxy does not lead there.";
+        proxy_problem_ += " Without the proxy: ";
+        timeout_seconds_ = kAfterProxySeconds;
+        set(CURLOPT_CONNECTTIMEOUT, timeout_seconds_);
         return std::nullopt;
     }
 
@@ -191,7 +194,7 @@ class HttpTransfer {
             result = curl_easy_perform(curl_.get());
         }
         if (error_) std::rethrow_exception(error_);
-        if (result != CURLE_OK) throw ConnectionError{describe_failure(*result) + proxy_problem_};
+        if (result != CURLE_OK) throw ConnectionError{proxy_problem_ + describe_failure(*result)};
         reply_.status = static_cast<int>(info<long>(CURLINFO_RESPONSE_CODE));
         reply_.type = header("Content-Type");
         const auto retry = header("Retry-After");
@@ -342,10 +345,7 @@ HttpUrl accept_redirect(const HttpUrl& from, const std::string& location, int st
 
 }  // namespace
 
-void follow_proxy_variables() {
-    follows_proxy_variables =
-        read_variable("https_proxy") != nullptr || read_variable("HTTPS_PROXY") != nullptr;
-}
+void follow_proxy_variables() { follows_proxy_variables = has_https_proxy(); }
 
 std::string pin_name(const std::string& url) { return HttpUrl{url}.host_port(); }
 

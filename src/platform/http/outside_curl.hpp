@@ -39,6 +39,31 @@ inline std::string describe_outside_error(CURLcode result) {
                        : " To trust an authority of your own, set SSL_CERT_FILE or SSL_CERT_DIR.");
 }
 
+inline bool has_https_proxy() {
+    return read_variable("https_proxy") != nullptr || read_variable("HTTPS_PROXY") != nullptr;
+}
+
+/// Returns an empty text unless a proxy has refused the last transfer.
+inline std::string describe_proxy_refusal(CURL* curl) {
+    long status = 0;
+    curl_easy_getinfo(curl, CURLINFO_HTTP_CONNECTCODE, &status);
+    if (status < 300) return {};
+    return "The proxy answers with the HTTP status " + std::to_string(status) + '.' +
+           (status == 401 || status == 407 ? " Check the name and the password in https_proxy."
+                                           : "");
+}
+
+/// Like `describe_outside_error`, but also says which part a proxy has or may have in it.
+inline std::string describe_transfer_error(CURL* curl, CURLcode result) {
+    if (auto refusal = describe_proxy_refusal(curl); !refusal.empty()) return refusal;
+    auto text = describe_outside_error(result);
+    if (result == CURLE_COULDNT_CONNECT && has_https_proxy())
+        return text + " Check the proxy in https_proxy.";
+    if (result == CURLE_OPERATION_TIMEDOUT && !has_https_proxy())
+        return text + " If this machine needs a proxy, set https_proxy.";
+    return text;
+}
+
 /// Sets the options of one transfer.  As long as it exists, the transfer ends soon after a stop. It
 /// trusts the certificates of the system, or of SSL_CERT_FILE and SSL_CERT_DIR.
 class OutsideOptions {

@@ -80,7 +80,7 @@ OutsideConnection::Reply OutsideConnection::send(const HttpBody* body,
     const auto result = curl_easy_perform(curl_.get());
     if (result == CURLE_WRITE_ERROR)
         throw ConnectionError{"Its answer has not ended after 16 MiB."};
-    if (result != CURLE_OK) throw ConnectionError{describe_outside_error(result)};
+    if (result != CURLE_OK) throw ConnectionError{describe_transfer_error(curl_.get(), result)};
     Reply reply;
     reply.body = std::move(received.body);
     reply.is_cut = received.bytes > limits_.reply_bytes;

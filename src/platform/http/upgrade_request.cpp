@@ -107,14 +107,8 @@ std::unique_ptr<Line> connect_line(const UpgradeRequest& request, const std::sto
         set(CURLOPT_OPENSOCKETFUNCTION, &AddressCheck::open_socket);
         set(CURLOPT_OPENSOCKETDATA, &check);
         const auto result = curl_easy_perform(curl.get());
-        long of_proxy = 0;
-        curl_easy_getinfo(curl.get(), CURLINFO_HTTP_CONNECTCODE, &of_proxy);
         if (result != CURLE_OK && check.has_refused) throw AddressRefused{};
-        if (result != CURLE_OK && of_proxy >= 300)
-            throw ConnectionError{
-                fmt::format("The proxy answers with the HTTP status {}.{}", of_proxy,
-                            of_proxy == 407 ? " Check the password in https_proxy." : "")};
-        if (result != CURLE_OK) throw ConnectionError{describe_outside_error(result)};
+        if (result != CURLE_OK) throw ConnectionError{describe_transfer_error(curl.get(), result)};
     }
     return std::make_unique<CurlLine>(std::move(curl));
 }

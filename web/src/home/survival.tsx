@@ -152,7 +152,7 @@ const OwnSteps = ({kind}: {kind: NextStep["step"]}): JSX.Element => (
     {status.value.survival?.own_steps
       ?.filter(({step, organisation}) => step === kind && isManager(organisation))
       .map((step) => (
-        <div class="after" key={step.step}>
+        <div class="problems" key={step.step}>
           <Step next={step} />
         </div>
       ))}
@@ -165,7 +165,7 @@ export function NodeSteps(): JSX.Element {
   const request = findNodeRequest();
   if (!request) return <OwnSteps kind="read" />;
   return (
-    <div class="after">
+    <div class="problems">
       <p>
         <strong>{t.survival.next}</strong>{" "}
         {t.survival.ownNode(nameMember(wallet), showOrganisation(request.organisation!))}

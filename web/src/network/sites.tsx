@@ -34,7 +34,7 @@ export function Sites({list}: {list: SiteList}): JSX.Element {
       site.organisation ? <bdi>{nameOrganisation(site.organisation)}</bdi> : t.network.none,
       describePresence(site),
       site.way ? texts.ways[site.way] : "",
-      site.release ?? (site.presence === "present" ? texts.oldRelease : texts.unknown),
+      site.release ?? (site.old ? texts.oldRelease : texts.unknown),
       describeVoting(site),
     ],
   }));

@@ -46,13 +46,12 @@ std::string describe_site_work(const Json& site, const char* role, const char* w
 }
 
 std::string describe_site_row(const Json& site) {
-    const bool is_present = text_of(site, "presence") == "present";
     return fmt::format(
         "{}{}: {}, release {}{}{}", text_of(site, "name"),
         site.find("organisation") != nullptr ? " (" + text_of(site, "organisation") + ')' : "",
         describe_site_presence(site),
         site.find("release") != nullptr ? text_of(site, "release")
-        : is_present                    ? "0.7.0 or older"
+        : site.find("old") != nullptr   ? "0.7.0 or older"
                                         : "unknown",
         describe_site_work(site, "miner", "mines"), describe_site_work(site, "witness", "votes"));
 }

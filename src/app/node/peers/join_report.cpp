@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "wire/magnet.hpp"
+#include "wire/tunnels.hpp"
 
 namespace node {
 
@@ -16,7 +17,10 @@ std::string explain_waiting(const std::vector<swarm::DialAttempt>& attempts) {
     std::string text = "No peer has sent the genesis file yet. Addresses tried:";
     for (const auto& attempt : attempts) text += "\n  " + attempt.address + ": " + attempt.outcome;
     const auto is_local = [](const auto& attempt) { return wire::is_loopback(attempt.address); };
-    if (std::ranges::all_of(attempts, is_local))
+    if (std::ranges::any_of(attempts, wire::is_https_origin, &swarm::DialAttempt::address))
+        text += "\nThe firewall must allow outgoing HTTPS. If that goes through a proxy, set "
+                "https_proxy. To try another address, use --peer.";
+    else if (std::ranges::all_of(attempts, is_local))
         text +=
             "\nThe link contains only addresses of this machine. If the network runs on another "
             "machine, start its node with --listen 0.0.0.0 and use the link that it prints.";

@@ -24,6 +24,7 @@ void require_status(const http::HttpReply& reply, int expected) {
 OriginRequests::OriginRequests(std::set<std::string> origins, std::chrono::seconds delay,
                                Send send) {
     if (origins.empty()) return;
+    for (const auto& origin : origins) problems_[origin] = "no answer yet";
     thread_ = std::jthread{[this, origins = std::move(origins), delay,
                             send = std::move(send)](const std::stop_token& stop) mutable {
         std::unique_lock lock{mutex_};

@@ -24,6 +24,7 @@ std::string explain_route_problem(const tunnel::RouteState& state) {
                "revoked, or one of the two clocks may be wrong.";
     if (state.status == 400 || state.status == 404)
         return state.problem + " A proxy on the way may not pass on WebSockets.";
+    if (state.status == 502) return state.problem + " Its node may not be running.";
     return state.problem;
 }
 

@@ -69,14 +69,17 @@ std::string begin_wallet_advice(NodeInfo::Task task) {
 std::string peer_advice(const engine::View& view, const NodeInfo& info) {
     if (view.ready_peers > 0 || info.alone) return {};
     if (view.now.seconds - info.started.seconds < kConnectSeconds) return {};
-    std::string text = "No peer is connected. Make sure that other nodes can reach TCP port " +
-                       std::to_string(info.swarm_port) +
-                       " of this machine, or restart this node with --peer HOST:PORT and the "
-                       "address of another node.";
+    std::string text = "No peer is connected.";
     for (const auto& [origin, problem] : info.failed_tunnels | std::views::take(kNamedTunnelsMax))
         text += " No tunnel to " + origin + ": " + problem;
+    if (info.failed_tunnels.empty())
+        text += " Make sure that other nodes can reach TCP port " +
+                std::to_string(info.swarm_port) +
+                " of this machine, or restart this node with --peer HOST:PORT and the address of "
+                "another node.";
     if (info.tracker_fails) text += " A tracker fails, and the log of the node says why.";
-    if (info.listens_locally) text += " To accept other machines, start it with --listen 0.0.0.0.";
+    if (info.listens_locally && info.failed_tunnels.empty())
+        text += " To accept other machines, start it with --listen 0.0.0.0.";
     if (view.may_mine && !view.is_only_miner)
         text += " To mine without peers, start it with --alone.";
     if (view.is_only_miner) text += " If the network has no other node, start it with --alone.";
