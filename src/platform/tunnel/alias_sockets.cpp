@@ -24,7 +24,8 @@ SocketAddress parse_socket_address(const std::string& ip, int port) {
     hints.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
     hints.ai_socktype = SOCK_STREAM;
     addrinfo* found = nullptr;
-    ::getaddrinfo(ip.c_str(), std::to_string(port).c_str(), &hints, &found);
+    if (::getaddrinfo(ip.c_str(), std::to_string(port).c_str(), &hints, &found) != 0)
+        found = nullptr;
     return {found, ::freeaddrinfo};
 }
 
