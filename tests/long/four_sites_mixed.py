@@ -4,16 +4,19 @@ import shutil
 
 import machines  # noqa: F401  # it must be first
 
-from https_sites import boot, join_three, let_read, pass_file, start_proxy, wait_for_ways
+from https_sites import (boot, found_with_papers, join_behind_nginx, join_through_proxy, let_read, pass_file,
+                         start_proxy, wait_for_ways)
 from releases.programs import unpack_program
 from sites import join, start_joining
 
 start_proxy()
-alpha, beta, gamma = join_three()
+alpha = found_with_papers()
+# A new witness of 0.7.0 votes only after it has reached all others, so it must be the first to join.
 delta = boot("delta", "1-65535")
 alpha.host.run(f"nft insert rule inet router incoming ip saddr {delta.host.line.address} accept")
 shutil.copy(unpack_program("80572ac"), delta.root / "root/old")
 join(delta, alpha, start_joining(delta, alpha, program="/root/old"))
+beta, gamma = join_behind_nginx(alpha), join_through_proxy(alpha)
 wait_for_ways(alpha, beta="https", gamma="https", delta="direct")
 let_read(alpha, "gamma", "delta")
 

@@ -2,11 +2,13 @@
 after a restart of the proxy and of Caddy."""
 from machines import HOME
 
-from https_sites import boot, join_three, let_read, pass_file, start_proxy, wait_for_ways
-from sites import join, wait_for_reserve
+from https_sites import (boot, found_with_papers, join_behind_nginx, join_through_proxy, let_read, pass_file,
+                         start_proxy, wait_for_ways)
+from sites import install_admin_wallet, join, wait_for_reserve
 
 proxy = start_proxy()
-alpha, beta, gamma = join_three()
+alpha = found_with_papers()
+beta, gamma = join_behind_nginx(alpha), join_through_proxy(alpha)
 delta = join(boot("delta", "1-65535"), alpha)
 wait_for_reserve((alpha, beta, gamma, delta), 1)
 wait_for_ways(gamma, alpha="https", beta="https", delta="others")
@@ -16,6 +18,7 @@ assert "has not admitted" not in gamma.journal()
 let_read(alpha, "gamma", "delta")
 pass_file("first", gamma, delta, 10_000_000)
 
+install_admin_wallet(beta)
 epsilon = join(boot("epsilon"), beta)
 wait_for_ways(gamma, epsilon="https")
 

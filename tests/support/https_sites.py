@@ -13,7 +13,7 @@ from certificates import Certificate
 from harness import FOLDER, TESTS, wait_for
 from jotchain import Client
 from netns.namespaces import Host
-from sites import administer, close_ports, found, install_admin_wallet, invite, join, read, start_joining
+from sites import administer, close_ports, found, invite, join, read, start_joining
 from wallets import Key
 
 AUTHORITY = Certificate("authority")
@@ -90,14 +90,11 @@ def join_through_proxy(inviter: Machine) -> Machine:
     return join(server, inviter, link)
 
 
-def join_three() -> tuple[Machine, Machine, Machine]:
-    """The proxy must run."""
+def found_with_papers() -> Machine:
     alpha = found(boot("alpha"))
     (alpha.root / "root/papers.jot").write_text(CONTRACT)
     administer(alpha, "contract", "register", "/root/papers.jot")
-    beta = join_behind_nginx(alpha)
-    install_admin_wallet(beta)
-    return alpha, beta, join_through_proxy(alpha)
+    return alpha
 
 
 def wait_for_ways(server: Machine, **ways: str | None) -> None:
