@@ -34,8 +34,8 @@ function makeKind(certificate) {
 }
 const STATED = makeKind({stated: true});
 
-function draft(kind, {value, derived, refusal}) {
-  const row = {key: "L1", value: {name: "Taxi", ...value}, derived};
+function draft(kind, {value, derived, missing, refusal}) {
+  const row = {key: "L1", value: {name: "Taxi", ...value}, derived, missing};
   const client = {
     request: async () => ({records: [row]}),
     async *records(_, options) {
@@ -58,6 +58,8 @@ test("the issuer states a private or a derived day, and the contract reads a pub
 test("a day that has passed, or that the user cannot read, is an obstacle", async () => {
   for (const [obstacle, row] of [
     ["expired", {derived: {ends: PAST}}],
+    ["lostEnd", {derived: {ends: {missing: "erased"}}}],
+    ["lostEnd", {value: {ends: []}, missing: {ends: "erased"}}],
     ["hidden", {value: {ends: SEALED}}],
     ["hidden", {derived: {ends: {missing: "withheld"}}}],
     ["hidden", {refusal: new ApiError({status: 403}, 0)}],
@@ -76,6 +78,7 @@ test("a certificate is out of date if its column has another day", async () => {
     [undefined, FUTURE, false],
     [undefined, null, false],
     [undefined, PAST, true],
+    [undefined, {missing: "erased"}, true],
   ]) {
     const content = await draft(STATED, {derived: {ends}});
     assert.equal(

@@ -28,6 +28,7 @@ const OBSTACLES = {
   condition: "The record does not meet the condition of its certificate.",
   hidden: "A private value of the certificate is not for you, or has not reached this node.",
   fileKey: "The certificate would reveal the key of a file. Declare that member as `private file`.",
+  lostEnd: "The last day of the certificate is erased, or cannot be computed.",
   expired: "The certificate would have expired already.",
   tooMany: `A certificate can show at most ${LINKED_ROWS_MAX} linked rows, and this record has more.`,
   tooLarge: "The records of the certificate do not fit into one proof.",
@@ -150,8 +151,9 @@ export async function readCertified(client, kind, requests) {
   const find = await readSources(client, kind, requests);
   const meetsConditions = await readConditions(client, kind, requests);
   const endOf = await readEnds(client, kind, requests, find);
-  /** @param {T.ShownSelection} request @param {boolean} isHidden @param {boolean} hasPassed */
-  function findObstacle(request, isHidden, hasPassed) {
+  /** @param {T.ShownSelection} request @param {boolean} isHidden
+   * @param {T.CertifiedContent["statedEnd"]} end */
+  function findObstacle(request, isHidden, end) {
     const own = find(kind.collection, request.record);
     const sources = listSources(kind, request, find);
     if (!own) return "missing";
@@ -160,7 +162,8 @@ export async function readCertified(client, kind, requests) {
     if ((request.rows?.keys.length ?? 0) > LINKED_ROWS_MAX) return "tooMany";
     if (request.rows && !fitsOneProof(kind, sources, find)) return "tooLarge";
     if (sources.some((one) => hasFileKey(find(one.collection, one.key)))) return "fileKey";
-    return hasPassed ? "expired" : undefined;
+    if (end === "lost") return "lostEnd";
+    return end === "passed" ? "expired" : undefined;
   }
 
   return Promise.all(
@@ -168,10 +171,10 @@ export async function readCertified(client, kind, requests) {
       const {record, members, rows} = request;
       const values = readShownValues(kind, request, find);
       const isHidden = findDigests(values).length > 0;
-      const {expires, isHidden: isEndHidden = false} = endOf(record);
+      const {expires, isLost, isHidden: isEndHidden = false} = endOf(record);
       const hasPassed = (endOfDay(expires, kind) ?? Infinity) <= nowSeconds();
       /** @type {T.CertifiedContent["statedEnd"]} */
-      const statedEnd = !expires ? "none" : hasPassed ? "passed" : "ahead";
+      const statedEnd = isLost ? "lost" : !expires ? "none" : hasPassed ? "passed" : "ahead";
       return {
         record,
         members,
@@ -179,7 +182,7 @@ export async function readCertified(client, kind, requests) {
         ...(rows && {rows, derived: isHidden ? {} : computeShownFormulas(rows, values)}),
         ...(expires && {expires}),
         ...(kind.isStated && !isEndHidden && {statedEnd}),
-        obstacle: findObstacle(request, isHidden || isEndHidden, hasPassed),
+        obstacle: findObstacle(request, isHidden || isEndHidden, statedEnd),
         shows: await hashShownValues(values),
         owner: kind.isOwned ? partOf(find(kind.collection, record), "owner") : undefined,
       };
@@ -208,7 +211,9 @@ export async function draftCertified(client, kind, record) {
 /** A certificate that was issued without a last day stays valid until its column's day has passed.
  * @param {T.IssuedRecord} issued @param {T.CertifiedContent} content */
 const hasOtherEnd = (issued, {statedEnd, expires}) =>
-  issued.expires ? !!statedEnd && issued.expires !== expires : statedEnd === "passed";
+  issued.expires
+    ? !!statedEnd && issued.expires !== expires
+    : statedEnd === "passed" || statedEnd === "lost";
 
 /**
  * Compares as `jotchain site` does.

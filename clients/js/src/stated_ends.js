@@ -11,18 +11,20 @@ import {readShownValues} from "./shown_values.js";
 
 const UNREAD_CAUSES = ["withheld", "not_delivered"];
 
-/** @typedef {{expires?: string, isHidden?: boolean}} End */
+/** @typedef {{expires?: string, isHidden?: boolean, isLost?: boolean}} End */
 
-/** A cell without a day, such as an erased one, gives no end.
+/** Only an empty cell gives no end.  The day of one that is erased or cannot be computed is lost.
  * @param {T.CertificateKind} kind @param {Partial<T.Row<unknown>>} row @returns {End} */
-export function findEnd(kind, {value, derived}) {
+export function findEnd(kind, {value, derived, missing}) {
   const {until} = kind;
   if (!until) return {};
   const cell =
     partOf(derived, until) ??
     readShownValues(kind, {record: "", members: [until]}, () => value)[until];
   if (typeof cell === "string") return {expires: cell};
-  return {isHidden: isSealed(cell) || UNREAD_CAUSES.includes(partOf(cell, "missing"))};
+  const cause = partOf(cell, "missing") ?? partOf(missing, until);
+  if (cause && !UNREAD_CAUSES.includes(cause)) return {isLost: true};
+  return {isHidden: !!cause || isSealed(cell)};
 }
 
 /**

@@ -1,7 +1,7 @@
-/** @typedef {{expires?: string, isHidden?: boolean}} End */
-/** A cell without a day, such as an erased one, gives no end.
+/** @typedef {{expires?: string, isHidden?: boolean, isLost?: boolean}} End */
+/** Only an empty cell gives no end.  The day of one that is erased or cannot be computed is lost.
  * @param {T.CertificateKind} kind @param {Partial<T.Row<unknown>>} row @returns {End} */
-export function findEnd(kind: T.CertificateKind, { value, derived }: Partial<T.Row<unknown>>): End;
+export function findEnd(kind: T.CertificateKind, { value, derived, missing }: Partial<T.Row<unknown>>): End;
 /**
  * Returns the ends by the keys of their records.  It is empty if the user may not read the table.
  * @param {Client} client @param {T.CertificateKind} kind @param {string[]} keys
@@ -11,6 +11,7 @@ export function readStatedEnds(client: Client, kind: T.CertificateKind, keys: st
 export type End = {
     expires?: string;
     isHidden?: boolean;
+    isLost?: boolean;
 };
 import type * as T from "./types.js";
 import type { Client } from "./client.js";

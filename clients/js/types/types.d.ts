@@ -676,12 +676,12 @@ export interface CertifiedContent extends ShownSelection {
     values: Record<string, Json>;
     shows: string;
     owner?: string;
-    obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired" | "tooMany" | "tooLarge";
+    obstacle?: "missing" | "condition" | "hidden" | "fileKey" | "expired" | "tooMany" | "tooLarge" | "lostEnd";
     derived?: RecordFacts["derived"];
     /** The last day that a new certificate would have. */
     expires?: string;
     /** It is there if the issuer states the last day, and the user can read its column. */
-    statedEnd?: "none" | "ahead" | "passed";
+    statedEnd?: "none" | "ahead" | "passed" | "lost";
 }
 /** What a declared certificate says, according to the final records after the block `height`. */
 export interface RecordFacts extends ShownSelection {

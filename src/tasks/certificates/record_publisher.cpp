@@ -203,9 +203,11 @@ bool RecordPublisher::has_other_last_day(const ListedRecord& issued) {
     const auto record = records_.find({declared_.collection(), text_of(issued.stored, "record")});
     if (column.empty() || record == records_.end()) return false;
     const auto& cells = record->second.cells;
-    if (const auto cause = cells.find_cause(column); !cause || !registers::is_only_unread(*cause))
+    const auto cause = cells.find_cause(column);
+    if (!cause)
         return !declared_.agrees_with_day(issued.stored, cells.text(column),
                                           publication_.node().clock().now());
+    if (!registers::is_only_unread(*cause)) return true;  // the day may have passed
     auto& undelivered = publication_.summary().undelivered;
     if (undelivered.empty() || undelivered.back() != issued.key) undelivered.push_back(issued.key);
     return publication_.was_outdated(issued.key);

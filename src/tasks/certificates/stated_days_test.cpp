@@ -93,6 +93,15 @@ TEST_P(StatedDays, end_a_certificate_that_was_issued_without_a_last_day) {
     EXPECT_EQ(publish(), "+");
     node.clock().sleep_for(std::chrono::days{1});
     EXPECT_EQ(publish(), "-");
+    clerk.submit(R"([{"action":"erase_permit","id":1,"erased":["last"]}])");
+    EXPECT_EQ(publish(), "-");
+}
+
+TEST_P(StatedDays, give_no_end_only_if_the_cell_is_empty) {
+    declare_end();
+    clerk.submit(R"([{"action":"update_permit","revision":1,"record":{"id":1}}])");
+    issue();
+    EXPECT_EQ(publish(), "+");
 }
 
 INSTANTIATE_TEST_SUITE_P(Columns, StatedDays,

@@ -121,6 +121,7 @@ const texts: CertifiedTexts = {
         "Es würde den Schlüssel einer Datei verraten, die nicht privat ist. Ein Admin " +
         "muss das Register ändern.",
       expired: "Sein letzter Tag ist vorbei.",
+      lostEnd: "Sein letzter Tag ist gelöscht oder lässt sich nicht berechnen.",
       tooMany: "Es kann höchstens 120 Zeilen zeigen, und sein Eintrag hat mehr.",
       tooLarge: "Seine Einträge passen nicht in einen Nachweis. Ein Admin muss es kürzen.",
       foreign: "Sein Eintrag gehört einer anderen Organisation.",

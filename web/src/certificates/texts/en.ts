@@ -112,6 +112,7 @@ const texts = {
         "It would reveal the key of a file that is not private. An admin must change the " +
         "register.",
       expired: "Its last day has passed.",
+      lostEnd: "Its last day is erased, or cannot be computed.",
       tooMany: "It can show at most 120 rows, and its record has more.",
       tooLarge: "Its records do not fit into one proof. An admin must change what it shows.",
       foreign: "Its record belongs to another organisation.",
