@@ -33,9 +33,10 @@ test("a field reads a person's text as the node does", () => {
     t.locale = locale;
     const [type, about] = [TYPES[schema], JSON.stringify(one)];
     const value = type.read(text.repeat(repeat ?? 1));
+    const limits = type.describeLimits();
     const fault =
-      type.findFault(value, label, "LIMITS") || findEntryFault(type, value, {label, isPrivate});
-    if (mistake) assert.ok(fault.includes(SENTENCES[mistake] ?? "LIMITS"), about);
+      type.findFault(value, label, limits) || findEntryFault(type, value, {label, isPrivate});
+    if (mistake) assert.ok(fault && fault.includes(SENTENCES[mistake] ?? limits), about);
     else
       assert.deepEqual([value, fault], [repeat ? one.value.repeat(repeat) : one.value, ""], about);
   }

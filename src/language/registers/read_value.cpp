@@ -88,6 +88,13 @@ bool has_early_year(const ColumnType& type, const Json& value) {
 
 }  // namespace
 
+bool is_mistyped_address(const ColumnType& type, std::string_view text) {
+    const auto name = text.substr(0, text.find('@'));
+    return type.is_email && is_email_address(text) &&
+           (name.contains(':') || name.contains("..") || name.starts_with('.') ||
+            name.ends_with('.'));
+}
+
 std::string exchange_marks(std::string number, const Locale& locale) {
     if (locale.spelling != Locale::Spelling::decimal_comma) return number;
     for (char& c : number)
@@ -126,6 +133,8 @@ std::expected<Json, Mistake> read_value(const ColumnType& type, const contract::
                                         const std::string& text, const Locale& locale) {
     auto value = convert_text(type, text, locale);
     if (!value) return value;
+    if (locale.spelling != Locale::Spelling::stored && is_mistyped_address(type, text))
+        return std::unexpected{Mistake::no_email_address};
     if (!fits_schema(schema, *value)) return std::unexpected{Mistake::outside_schema};
     if (type.is_private && !fits_disclosure(*value))
         return std::unexpected{Mistake::too_many_bytes};

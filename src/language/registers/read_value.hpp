@@ -47,6 +47,10 @@ std::expected<base::Json, Mistake> read_value(const ColumnType& type,
                                               const contract::Schema& schema,
                                               const std::string& text, const Locale& locale);
 
+/// Returns true for an address such as mailto:ada@example.org.  Forms and imports refuse it as a
+/// new value.  Commands and programs do not, because a record can have it already.
+bool is_mistyped_address(const ColumnType& type, std::string_view text);
+
 // These are the three steps of `read_value`.  Lists and objects need only the last two, and a
 // caller with many values can check them together.
 

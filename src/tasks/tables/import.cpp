@@ -202,7 +202,7 @@ void Import::check_rows(const std::string& wallet, jose::Signer* signer,
     for (auto* row : valid) {
         // A function without collections is called for its events.
         if (collections.empty() && is_valid_row(*row)) row->status = RowStatus::added;
-        refuse_early_year(columns_.fields(), *row);
+        refuse_mistyped_value(columns_.fields(), *row);
         if (row->is_unsaved() && !row->empty_field.empty())
             row->refuse({"missing", row->empty_field + " is missing.",
                          Json::object({{"field", row->empty_field}}),

@@ -115,6 +115,20 @@ TEST_F(UsualTable, takes_a_year_before_1000_only_if_the_record_has_it_already) {
     EXPECT_EQ(rows.at(2).fault.value().code, "early_year");
 }
 
+TEST(ImportedAddress, is_refused_if_it_is_mistyped_and_new) {
+    const test_node::TestNode node{{R"(contract club version 1;
+        collection people { key id: int; mail: private email; town: string(1..9);
+                            create, update by clerk; })",
+                                    {{"alice", {"clerk", "reads_people"}}}}};
+    const auto& clerk = node.user("alice");
+    clerk.submit(
+        R"([{"action":"create_people","record":{"id":1,"mail":"ada.@example.org","town":"Ulm"}}])");
+    const auto rows = clerk.import_table(
+        "people", "id,mail,town\n1,ada.@example.org,Kiel\n2,mailto:bo@example.org,Kiel\n");
+    EXPECT_EQ(rows.at(0).status, RowStatus::corrected);
+    EXPECT_EQ(rows.at(1).fault.value().code, "mistyped_address");
+}
+
 TEST_F(UsualTable, needs_roles_for_an_import_and_for_private_columns) {
     const auto& guest = node.user("carol");
     EXPECT_THAT([&] { guest.import_table("people", make_people_csv(1)); },

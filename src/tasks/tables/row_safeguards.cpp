@@ -229,18 +229,18 @@ void refuse_reverting_row(DryRunner& runner, const ArgumentFields& fields, Impor
     if (row.exported_revision.empty() && row.is_unsaved()) warn_of_earlier_values(returning, row);
 }
 
-void refuse_early_year(const client::ArgumentFields& fields, ImportRow& row) {
+void refuse_mistyped_value(const client::ArgumentFields& fields, ImportRow& row) {
     const auto is_saved = [&](const Remark& warning) {
-        if (warning.code != kEarlyYearCode) return false;
+        if (warning.code != kEarlyYearCode && warning.code != kMistypedAddressCode) return false;
         const auto* field = fields.find(base::loose::text_or_empty(warning.params, "field"));
-        const base::Json* date = field != nullptr ? field->find_in(row.action) : nullptr;
-        const auto adds_date = [date](const ValueChange& change) {
-            const auto text = base::write_json(*date);
+        const base::Json* value = field != nullptr ? field->find_in(row.action) : nullptr;
+        const auto adds_value = [value](const ValueChange& change) {
+            const auto text = base::write_json(*value);
             return base::write_json(change.after).contains(text) &&
                    !base::write_json(change.before).contains(text);
         };
-        return date != nullptr &&
-               (row.status == RowStatus::added || std::ranges::any_of(row.changes, adds_date));
+        return value != nullptr &&
+               (row.status == RowStatus::added || std::ranges::any_of(row.changes, adds_value));
     };
     const auto found = std::ranges::find_if(row.warnings, is_saved);
     if (!row.is_unsaved() || found == row.warnings.end()) return;

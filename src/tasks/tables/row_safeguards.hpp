@@ -22,9 +22,9 @@ bool fills_cleared_column(DryRunner& runner, const ImportRow& row);
 /// somebody has since changed the same member, or has deleted its record.
 void refuse_reverting_row(DryRunner& runner, const client::ArgumentFields& fields, ImportRow& row);
 
-/// Makes the row faulty if it would save a date before the year 1000.  A date that the record has
-/// already stays, so that its other columns can be corrected.
-void refuse_early_year(const client::ArgumentFields& fields, ImportRow& row);
+/// Makes the row faulty if it would save a date before the year 1000, or a mistyped e-mail address.
+/// A value that the record has already stays, so that its other columns can be corrected.
+void refuse_mistyped_value(const client::ArgumentFields& fields, ImportRow& row);
 
 /// Warns of each new record of the collection whose key looks like another, of the node or
 /// of an earlier row.

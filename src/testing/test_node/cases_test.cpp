@@ -60,7 +60,7 @@ std::string write_file_part(const std::string& name, const std::string& content,
 const std::string kCaseAnswers = write_text_part("holder.name", "Ada Berg") +
                                  write_text_part("plate", "AB-1") +
                                  write_text_part("form.declaration", "yes");
-const std::string kCasePdf = "%PDF-1.7 secret\r\n--" + std::string(200'000, 'x');
+const std::string kCasePdf = "\xef\xbb\xbf\r\n%PDF-1.7 secret\r\n--" + std::string(200'000, 'x');
 
 struct Cases : testing::Test {
     Cases() {
@@ -166,6 +166,7 @@ TEST_F(Cases, refuse_a_file_by_its_bytes_and_its_size) {
     const std::string jpeg = "\xff\xd8\xff" + std::string(500, 'x');
     for (const auto& [part, words] : std::vector<std::pair<std::string, std::string>>{
              {write_file_part("papers", "<html>", "a.pdf"), "not of a type"},
+             {write_file_part("papers", "<html>%PDF-1.7", "a.pdf"), "not of a type"},
              {write_file_part("papers", "", "a.pdf"), "not of a type"},
              {write_file_part("holder.photo", "%PDF-1.7"), "not of a type"},
              {write_file_part("holder.photo", jpeg + jpeg), "too large"},

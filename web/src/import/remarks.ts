@@ -32,6 +32,7 @@ export function describeRemark(remark: NodeRemark, source?: Source): string {
   if (code === "missing") return t.forms.missing(label);
   if (code === "no_such_day") return t.forms.noSuchDay(label);
   if (code === "early_year") return t.forms.earlyYear(label);
+  if (code === "mistyped_address") return t.forms.mustBe(label, t.forms.email);
   if (code === "too_many_bytes") return t.forms.tooManyBytes(label);
   const texts: Record<string, (values: Record<string, string>) => string> = t.import.remarks;
   if (!Object.hasOwn(texts, code)) return describeMessage(message);

@@ -18,8 +18,15 @@ namespace {
 constexpr std::size_t kSentNameCharactersMax = 100;
 
 std::string_view recognise_sent_file(std::string_view content) {
-    return content.starts_with("%PDF-") ? "application/pdf"
-                                        : attachments::recognise_picture(content);
+    // Readers look this far for the header.  Other bytes before it could make it another format
+    // too.
+    const auto beginning = content.substr(0, 1'024);
+    const auto header = beginning.find("%PDF-");
+    const auto mark = beginning.starts_with("\xef\xbb\xbf") ? 3U : 0U;
+    return header != std::string_view::npos &&
+                   beginning.find_first_not_of(" \t\r\n", mark) == header
+               ? "application/pdf"
+               : attachments::recognise_picture(content);
 }
 
 /// The name ends as its type says, so a clerk's computer opens it with the right program.

@@ -14,6 +14,7 @@ export const makeEmailType = (schema: Schema): ValueType => ({
     ADDRESS.test(String(value))
       ? findLengthFault(schema, value, label, limits)
       : t.forms.mustBe(label, limits),
+  isMistyped: (value) => /^\.|(:|\.\.).*@|\.@/.test(value),
   Input: (props) => <input {...makeAttributes(props)} inputMode="email" />,
   condition: "oneOf",
 });
