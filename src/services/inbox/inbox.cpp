@@ -35,7 +35,10 @@ std::unexpected<api::Response> refuse_claim(std::string detail) {
     return std::unexpected{api::problem(409, "Conflict", std::move(detail))};
 }
 
-std::unexpected<api::Response> refuse_unchecked_claim() {
+std::unexpected<api::Response> refuse_unchecked_claim(const engine::View& view,
+                                                      const api::NodeInfo& info) {
+    if (info.storage.is_disk_full || view.pauses.has(engine::Pause::low_disk))
+        return std::unexpected{api::refused(base::Refusal{base::Fault::low_disk_space})};
     return refuse_claim("The node cannot tell yet whether this entry was accepted before. Look at "
                         "its status, and try again later.");
 }
@@ -174,7 +177,8 @@ void Inbox::claim(api::SubmitBatch batch, const OnClaimed& done) {
     if (unmarked < batch.tokens.size()) {
         jobs_.start();
         if (jobs_.push([this, batch, done](const auto&) { claim_in_turn(batch, done); })) return;
-        end_batch(batch, unmarked, refuse_unchecked_claim().error());
+        end_batch(batch, unmarked,
+                  refuse_unchecked_claim(*node_.view.get(), *node_.info.get()).error());
     }
     done(std::move(batch), [](std::size_t) {});
 }
@@ -186,7 +190,8 @@ void Inbox::claim_in_turn(api::SubmitBatch batch, const OnClaimed& done) {
         const auto decide = [&](const auto& node) {
             decision = decide_claim(submitted.token, node);
         };
-        if (has_mark(submitted) && !try_with_files(decide)) decision = refuse_unchecked_claim();
+        if (has_mark(submitted) && !try_with_files(decide))
+            decision = refuse_unchecked_claim(*node_.view.get(), *node_.info.get());
         if (!decision) {
             end_batch(batch, flags.size(), std::move(decision.error()));
             break;
@@ -208,7 +213,7 @@ Inbox::Decision Inbox::decide_claim(std::string_view token, const engine::View& 
         (wallet && ledger::last_seq(node.final->state, wallet->id).seq >= tx->seq))
         return nullptr;
     if (!claims_->follow(node) || !api::is_current(node, *node_.info.get()))
-        return refuse_unchecked_claim();
+        return refuse_unchecked_claim(node, *node_.info.get());
     const auto entry = wallet ? claims_->find_marked(token, wallet->id) : nullptr;
     if (!entry)
         return refuse_claim(

@@ -9,7 +9,7 @@ import pytest
 
 import inbox
 from full_disks import keep_full, move_to_small_disk
-from harness import cache_passphrase_keys, fetch
+from harness import cache_passphrase_keys, fetch, wait_for
 from netns.namespaces import isolate_mounts
 from releases.outside import PUBLISHED, SWITCH, open_outside
 from releases.register import wait_until_readable
@@ -52,7 +52,7 @@ def test_new_orders_and_the_last_change_are_served(office):
         assert "disk" in office.cli("submit", "update_member", "id=M010", "city=Pori", "reason=Again", code=1)
 
 
-def test_a_rejection_names_the_full_disk_and_loses_nothing(office):
+def test_the_inbox_names_the_full_disk_and_loses_nothing(office):
     start(office, "--api-rate", 0)
     pathlib.Path("desk.jot").write_text(inbox.SOURCE)
     office.cli("contract", "register", "desk.jot")
@@ -61,9 +61,12 @@ def test_a_rejection_names_the_full_disk_and_loses_nothing(office):
     while by_file.setdefault((number := inbox.send(office, "A hint"))[0], number) == number:
         pass  # A file with only one entry is deleted, which needs no space.
     bearer, numbers = inbox.FOUNDER.log_in(office), inbox.list_numbers(office)
+    entry = inbox.ask(office, f"/v1/inbox/entries/{number}")
     with keep_full(office.home):
         status, answer = call(office, "/v1/inbox/reject", bearer, {"numbers": [number]})
         assert (status, answer["name"]) == (503, "low_disk_space")
+        wait_for("the node to notice", lambda: fetch(office.api + "/readyz", retries=0)[0] == 503)
+        assert "disk" in inbox.accept(office, entry)
     assert inbox.list_numbers(office) == numbers
     assert inbox.ask(office, "/v1/inbox/reject", {"numbers": [number]}) == {"rejected": 1}
 
