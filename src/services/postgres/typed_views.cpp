@@ -81,10 +81,7 @@ CollectionTypes declared_types(const chain::ValidBlock& tip, const base::Json& f
 /// Returns an expression for `json`, which is of the type jsonb, as a value of this type.
 std::string typed_sql(const std::string& json, registers::ColumnType type) {
     if (std::exchange(type.is_private, false))
-        return fmt::format("(SELECT {} FROM jotchain_private.record_values AS p WHERE "
-                           "p.collection = r.collection AND p.key = r.key AND "
-                           "p.digest = {} -> 0 ->> '...')",
-                           typed_sql("p.value::jsonb", type), json);
+        return typed_sql(fmt::format("revealed.by_digest -> ({} -> 0 ->> '...')", json), type);
     const auto& kind = *type.kind;
     if (kind.json_type.empty()) return json;
     const auto [name, pattern] =
@@ -139,17 +136,29 @@ std::vector<ViewColumn> view_columns(const Table& table, ViewKind kind) {
     return columns;
 }
 
-/// OFFSET 0 makes the server parse a value once, not once for each column.  jsonb has no U+0000,
-/// and one such value would make each query fail.
-std::string select_sql(const std::string& collection, const std::vector<ViewColumn>& columns) {
+/// jsonb has no U+0000, and one such value would make each query fail.
+std::string parsed_sql(const char* text) {
+    return fmt::format("CASE WHEN strpos(replace({0}, {1}, ''), {2}) = 0 THEN {0}::jsonb END", text,
+                       quote_literal("\\\\"), quote_literal("\\u0000"));
+}
+
+/// OFFSET 0 makes the server parse a value once, not once for each column.  For the same reason,
+/// one aggregate gets all private values of a record.
+std::string select_sql(const std::string& collection, const std::vector<ViewColumn>& columns,
+                       ViewKind kind) {
     std::string list;
     for (const auto& [name, sql] : columns)
         list += (list.empty() ? "" : ", ") + sql + " AS " + quote_name(name);
-    return fmt::format("SELECT {} FROM jotchain.records AS r, LATERAL (SELECT CASE WHEN "
-                       "strpos(replace(r.value, {}, ''), {}) = 0 THEN r.value::jsonb END AS "
-                       "document OFFSET 0) AS parsed WHERE r.collection = {}",
-                       list, quote_literal("\\\\"), quote_literal("\\u0000"),
-                       quote_literal(collection));
+    const auto revealed =
+        kind != ViewKind::with_private
+            ? ""
+            : fmt::format(" LEFT JOIN LATERAL (SELECT jsonb_object_agg(p.digest, {}) AS by_digest "
+                          "FROM jotchain_private.record_values AS p WHERE p.collection = "
+                          "r.collection AND p.key = r.key) AS revealed ON true",
+                          parsed_sql("p.value"));
+    return fmt::format("SELECT {} FROM jotchain.records AS r, LATERAL (SELECT {} AS document "
+                       "OFFSET 0) AS parsed{} WHERE r.collection = {}",
+                       list, parsed_sql("r.value"), revealed, quote_literal(collection));
 }
 
 /// PostgreSQL replaces a view, with its grants and the views that depend on it, only if new columns
@@ -203,13 +212,14 @@ void update_view(Connection& database, const std::string& collection, const Tabl
         (is_private ? "jotchain_private_views." : "jotchain_views.") + quote_name(collection);
     auto columns = view_columns(table, kind);
     const auto comment = "Made by jotchain from the type with the hash " +
-                         base::hex(base::sha256(select_sql(collection, columns)));
+                         base::hex(base::sha256(select_sql(collection, columns, kind)));
     if (comment == database.query_text("SELECT obj_description(to_regclass(" + quote_literal(view) +
                                        "), 'pg_class')"))
         return;
     keep_column_order(database, view, columns);
-    const auto create = fmt::format("CREATE OR REPLACE VIEW {0} AS {1}; COMMENT ON VIEW {0} IS {2}",
-                                    view, select_sql(collection, columns), quote_literal(comment));
+    const auto create =
+        fmt::format("CREATE OR REPLACE VIEW {0} AS {1}; COMMENT ON VIEW {0} IS {2}", view,
+                    select_sql(collection, columns, kind), quote_literal(comment));
     // A long query of a reader must not stop the replication.
     const std::string timeout = "SET LOCAL lock_timeout = '1s';";
     try {

@@ -118,6 +118,8 @@ wait_for("the private dates", lambda: server.sql(
     "SELECT count(birthday) FROM jotchain_private_views.members") == "3")
 assert server.rows("SELECT * FROM jotchain_private_views.members WHERE birthday + 1 = '1990-05-07'") == [
     CURRENT | {"key": "M1"}]
+plan = server.sql("EXPLAIN SELECT * FROM jotchain_private_views.members")
+assert plan.count("Aggregate") == 1 and "SubPlan" not in plan, plan
 assert server.sql("SELECT sum(amount), max(due) - 1 FROM jotchain_views.fees") == "1234567890123457.28|9998-12-31"
 assert not server.sql("SELECT to_regclass('jotchain_views.club_index')")
 # A record from before the types can have any text, which must not make the view fail.
