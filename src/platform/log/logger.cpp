@@ -6,9 +6,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <poll.h>
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <climits>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
@@ -37,19 +40,24 @@ std::int64_t milliseconds_now() {
 /// The standard output, which all loggers of the process share.
 class LogOutput {
   public:
-    /// Ends the previous line first, if a full disk has cut it.
-    void write(std::string lines) {
+    /// Ends the previous line first, if a full disk has cut it.  Returns false if nobody reads the
+    /// output, and `may_drop` has allowed it to give up.
+    bool write(std::string lines, bool may_drop = false) {
         const std::scoped_lock lock{mutex_};
         if (is_line_cut_) lines.insert(0, 1, '\n');
         std::fflush(stdout);
         for (std::string_view rest{lines}; !rest.empty();) {
-            const auto written = ::write(STDOUT_FILENO, rest.data(), rest.size());
+            if (may_drop && !wait_for_reader()) return false;
+            // A pipe that can take anything takes this much without blocking.
+            const auto written =
+                ::write(STDOUT_FILENO, rest.data(), std::min<std::size_t>(rest.size(), PIPE_BUF));
             if (written < 0 && errno == EINTR) continue;
-            if (written <= 0) return;
+            if (written <= 0) break;
             const auto count = static_cast<std::size_t>(written);
             is_line_cut_ = rest[count - 1] != '\n';
             rest.remove_prefix(count);
         }
+        return true;
     }
 
     /// Requires: the output is a readable file.
@@ -74,6 +82,23 @@ class LogOutput {
   private:
     static constexpr std::int64_t kEarlyLinesPerEvent = 20;
 
+    /// Waits for up to two seconds, but in the long run for at most a hundredth of the time.
+    bool wait_for_reader() {
+        using namespace std::chrono;
+        constexpr int kShare = 100;
+        const auto begin = steady_clock::now();
+        paid_until_ = std::max(paid_until_, begin - (kShare * seconds{2}));
+        const auto credit = duration_cast<milliseconds>(begin - paid_until_) / kShare;
+        pollfd output{STDOUT_FILENO, POLLOUT, 0};
+        if (::poll(&output, 1, 0) > 0) return true;
+        const bool is_ready =
+            ::poll(&output, 1, static_cast<int>(std::max(credit.count(), 0L))) > 0;
+        paid_until_ += kShare * (steady_clock::now() - begin);
+        return is_ready;
+    }
+
+    std::chrono::steady_clock::time_point paid_until_ =
+        std::chrono::steady_clock::time_point::min();
     std::mutex mutex_;
     bool is_line_cut_ = false;
     std::map<std::string, std::int64_t> early_counts_;
@@ -147,7 +172,19 @@ void Logger::append(std::string_view event, std::string lines) const {
         log_output().keep_early_line(event, lines);
     else
         rotate_file();
-    log_output().write(std::move(lines));
+    if (dropped_ > 0) {
+        const auto text =
+            fmt::format("Nobody read the log, so {} of its lines are missing.", dropped_);
+        const auto notice =
+            style_ == Style::json
+                ? json_log_line("lines_dropped", text, base::Json::object({{"count", dropped_}}),
+                                Level::warning)
+                : text_log_line(text, Level::warning);
+        if (log_output().write(notice, true)) dropped_ = 0;
+    }
+    const auto count = std::ranges::count(lines, '\n');
+    if (dropped_ > 0 || !log_output().write(std::move(lines), style_ != Style::plain))
+        dropped_ += count;
 }
 
 void Logger::continue_in(std::string path) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
+#include <cstdint>
 #include <mutex>
 #include <string>
 #include <string_view>
@@ -14,6 +15,7 @@ enum class Level { error, warning, info, debug, trace };
 /// JSON line has the members `event`, `level`, `text`, `time` (milliseconds since 1970) and the
 /// values of the event.  A text line has the time in UTC, the level unless it is `info`, and the
 /// text.  Do not log records, messages of contracts or private keys.  Any thread may use it.
+/// If nobody reads the output, it drops lines and counts them, unless the style is `plain`.
 class Logger {
   public:
     /// `plain` is for the output of a command: it has no times, and keeps all line breaks.
@@ -42,8 +44,9 @@ class Logger {
 
     Style style_;
     Level max_level_;
-    mutable std::mutex mutex_;  // guards the path and the file
-    std::string path_;          // empty: the terminal
+    mutable std::mutex mutex_;          // guards the members below, and the file
+    mutable std::int64_t dropped_ = 0;  // lines, since the output has last taken one
+    std::string path_;                  // empty: the terminal
 };
 
 /// Returns true if the standard error of the process leads to the same file, pipe or terminal as

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/peers/network.hpp"
 
+#include <sys/resource.h>
 #include "base/torrent.hpp"
 #include "chain/genesis.hpp"
 #include "http/addresses.hpp"
@@ -17,6 +18,21 @@
 
 namespace node {
 
+namespace {
+
+/// The swarm has raised the limit as far as the system allows.
+void warn_of_descriptor_limit(const logging::Logger& log) {
+    constexpr rlim_t kNeeded = 4'096;
+    if (rlimit limit{}; ::getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < kNeeded)
+        log.write("few_open_files",
+                  "This process may open only " + std::to_string(limit.rlim_cur) +
+                      " files, so connections can leave none for the ledger. Allow at least " +
+                      std::to_string(kNeeded) + ", with `ulimit -n` or LimitNOFILE of systemd.",
+                  base::Json::object(), logging::Level::warning);
+}
+
+}  // namespace
+
 Network::Network(const Options& options, const base::TorrentId& genesis, std::string node_id,
                  const store::DataDir& dir, EventQueue& queue, logging::Logger& log)
     : options_{options},
@@ -31,6 +47,7 @@ Network::Network(const Options& options, const base::TorrentId& genesis, std::st
     links_.magnet.trackers = options.trackers;
     if (auto origin = find_tunnel_origin(options); !origin.empty())
         links_.magnet.origins.push_back(std::move(origin));
+    warn_of_descriptor_limit(log);
     if (const auto text = describe_loopback_conflict(options); !text.empty())
         log.write("listens_locally", text, base::Json::object(), logging::Level::warning);
 }
