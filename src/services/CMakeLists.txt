@@ -6,7 +6,7 @@ jot_module(postgres HOT
     USES base contract registers ledger chain private_data engine api lang os
     LINKS PkgConfig::libpq Threads::Threads)
 jot_module(attachments
-    USES base jose contract ledger chain wire private_data engine api read_model store swarm log http os
+    USES base archive jose contract ledger chain wire private_data engine api read_model store swarm log http os
     TESTS_USE testnet
     LINKS Threads::Threads)
 jot_module(webhooks USES base jose chain api store log http os LINKS OpenSSL::Crypto Threads::Threads)

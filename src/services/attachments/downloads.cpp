@@ -10,7 +10,7 @@
 #include "attachments/file_keeper.hpp"
 #include "attachments/file_problems.hpp"
 #include "attachments/file_streams.hpp"
-#include "attachments/picture_types.hpp"
+#include "attachments/picture_cleaner.hpp"
 #include "base/percent.hpp"
 
 namespace attachments {
@@ -88,10 +88,11 @@ api::Response make_file_head(std::string type, const char* disposition) {
              {"Cache-Control", "no-store"}}};
 }
 
-http::Reply stream_file(FileKeeper& keeper, const FileId& file, std::string key,
+/// `reader` is a FileReader or a PictureCleaner.
+template <class Reader>
+http::Reply stream_file(FileKeeper& keeper, const FileId& file,
+                        const std::shared_ptr<Reader>& reader, std::uint64_t bytes,
                         api::Response response) {
-    const auto reader = std::make_shared<FileReader>(keeper.folder(), file, std::move(key));
-    const auto bytes = static_cast<std::uint64_t>(reader->plain_bytes());
     if (file.bytes <= kCheckedFirstBytes) {
         response.body.resize(bytes);
         reader->read(response.body);
@@ -152,7 +153,8 @@ http::Reply read_stored_file(FileKeeper& keeper, const base::Hash& root,
 http::Reply answer_download(FileKeeper& keeper, const base::Hash& root,
                             const api::Request& request) {
     return read_stored_file(keeper, root, request, [&](const FileId& file, std::string key) {
-        return stream_file(keeper, file, std::move(key),
+        const auto reader = std::make_shared<FileReader>(keeper.folder(), file, std::move(key));
+        return stream_file(keeper, file, reader, static_cast<std::uint64_t>(reader->plain_bytes()),
                            make_file_head("application/octet-stream", "attachment"));
     });
 }
@@ -162,16 +164,14 @@ http::Reply stream_picture(FileKeeper& keeper, const api::Picture& picture) {
     download.query = "size=" + std::to_string(picture.size);
     download.file_key = picture.key;
     const auto send = [&](const FileId& file, std::string key) -> http::Reply {
-        FileReader reader{keeper.folder(), file, key};
-        std::string beginning;
-        if (std::cmp_greater_equal(reader.plain_bytes(), kPictureSignatureBytes)) {
-            beginning.resize(kPictureSignatureBytes);
-            reader.read(beginning);
-        }
-        const auto type = recognise_picture(beginning);
-        if (type.empty()) return api::not_found("This file is no PNG, JPEG or WebP picture.");
-        return stream_file(keeper, file, std::move(key),
-                           make_file_head(std::string{type}, "inline"));
+        const auto reader = std::make_shared<FileReader>(keeper.folder(), file, std::move(key));
+        const auto bytes = static_cast<std::uint64_t>(reader->plain_bytes());
+        const auto cleaner =
+            std::make_shared<PictureCleaner>(std::bind_front(&FileReader::read, reader), bytes);
+        if (cleaner->type().empty())
+            return api::not_found("This file is no PNG, JPEG or WebP picture.");
+        return stream_file(keeper, file, cleaner, bytes,
+                           make_file_head(std::string{cleaner->type()}, "inline"));
     };
     return read_stored_file(keeper, picture.root, download, send);
 }

@@ -133,7 +133,9 @@ void PublishedService::show(const api::Request& request, const Respond& respond,
         visit->is_answered = true;
         return response;
     };
-    lists_->ask_published(request.client, false, {read}, [=](api::Response response) {
+    // Clients take turns, so a page does not wait behind the pictures of its address.
+    const auto client = request.client + (send_picture ? " pictures" : "");
+    lists_->ask_published(client, false, {read}, [=](api::Response response) {
         if (visit->is_answered && visit->picture) return send_picture(*visit->picture);
         respond(visit->is_answered ? std::move(response) : answer_unavailable(visit->selection));
     });

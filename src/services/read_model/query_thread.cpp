@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "api/access/stranger_limits.hpp"
 #include "api/problems.hpp"
 #include "api/records/old_blocks.hpp"
 #include "private_data/snapshot.hpp"
@@ -65,7 +66,9 @@ QueryThread::QueryThread(Follower& follower, Clients clients, SharedPrivateIndex
               .niceness = find_share(clients).niceness,
               .clients_take_turns = true,
               .clients_max = kClientsMax,
-              .jobs_per_client_max = kJobsPerClientMax,
+              .jobs_per_client_max = clients == Clients::published
+                                         ? api::StrangerLimits::kPicturesWaitingMax
+                                         : kJobsPerClientMax,
               .idle_job = [this](const std::stop_token&) { update_private_index(); },
               .idle_time = [this] { return take_idle_time(); }}} {
     queue_.start();

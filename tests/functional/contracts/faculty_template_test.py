@@ -1,4 +1,5 @@
 """The template `faculty`, the way to it from `university`, and the upgrade of `membership`."""
+import http.client
 import json
 import pathlib
 import re
@@ -12,6 +13,7 @@ from harness import ENV, JOTCHAIN, TESTS, Node, fetch, jotchain
 from signin import call
 
 ROOT = TESTS.parent
+PLACE = b"Exif\0\x0060N 25E."
 
 
 def find_commands(page: str, heading: str) -> str:
@@ -46,7 +48,8 @@ def test_the_gallery_serves_only_files_whose_bytes_are_a_picture() -> None:
     node.cli("roles", node.status()["wallet"], "--give", "artist")
     files = {"dawn.png": write_png("dawn.png").read_bytes(), "poem.txt": b"A poem about the dawn",
              "script.png": b'<svg xmlns="http://www.w3.org/2000/svg"><script>alert(1)</script></svg>',
-             "dusk.png": b"\xff\xd8\xff\xe0" + bytes(20), "noon.webp": b"RIFF\0\0\0\0WEBPVP8 " + bytes(20)}
+             "dusk.png": b"\xff\xd8\xff\xe0" + bytes(20), "noon.webp": b"RIFF\0\0\0\0WEBPVP8 " + bytes(20),
+             "photo.jpg": b"\xff\xd8\xff\xe1\0\x10" + PLACE + b"\xff\xda\0\2" + b"pixels" * 50_000 + b"\xff\xd9"}
     for name, content in files.items():
         pathlib.Path(name).write_bytes(content)
         node.cli("submit", "--final", "generate_nft", f"nft.id={name}", f"nft.name={name}", "nft.metadata.artist=A",
@@ -62,6 +65,17 @@ def test_the_gallery_serves_only_files_whose_bytes_are_a_picture() -> None:
             assert (answer.headers["Content-Type"], answer.read()) == (f"image/{kind}", files[name])
             assert answer.headers["X-Content-Type-Options"] == "nosniff"
     assert fetch(node.api + paths["script.png"])[0] == 404
+    with urllib.request.urlopen(node.api + paths["photo.jpg"]) as answer:
+        assert answer.read() == files["photo.jpg"].replace(PLACE, bytes(len(PLACE)))
+
+    # With HTTP/2, a browser asks for all pictures at once.  They leave the budget of pages alone.
+    readers = [http.client.HTTPConnection(node.api.removeprefix("http://")) for _ in range(100)]
+    for reader in readers:
+        reader.connect()
+    for reader in readers:
+        reader.request("GET", paths["dawn.png"])
+    assert fetch(node.api + "/published/nfts/Gallery")[0] == 200
+    assert {reader.getresponse().status for reader in readers} == {200}
     assert call(node, "/v1/published", node.api_key(), switch | {"on": False})[0] == 200
     assert fetch(node.api + paths["dawn.png"])[0] == 404
 

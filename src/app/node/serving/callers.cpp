@@ -28,6 +28,7 @@ Callers::Callers(const ApiOptions& options, const base::Latest<engine::View>& vi
       metrics_tokens_{options.home},
       addresses_{options.rate},
       strangers_{options.rate},
+      pictures_{api::StrangerLimits::make_for_pictures(options.rate)},
       scrapes_{kScrapesPerSecond, kScrapesBurst} {}
 
 void Callers::set_ports(int port, int local_port) {
@@ -71,15 +72,19 @@ std::optional<api::Response> Callers::charge(const api::Request& request, std::s
         return logins_.charge(request, request.route.name(), cost, steady_ms());
     const bool is_stranger = request.audience() == api::Audience::strangers;
     const std::scoped_lock lock{mutex_};
-    if (is_stranger) return strangers_.charge(request, steady_ms());
+    if (is_stranger) return choose_stranger_limits(request).charge(request, steady_ms());
     const auto seconds = addresses_.charge(request, cost, steady_ms());
     return seconds ? std::optional{api::too_many_requests(*seconds)} : std::nullopt;
 }
 
+api::StrangerLimits& Callers::choose_stranger_limits(const api::Request& request) {
+    return request.route.values.contains("picture") ? pictures_ : strangers_;
+}
+
 std::expected<http::Respond, api::Response> Callers::take_stranger_slot(
-    const http::Respond& respond) {
+    const api::Request& request, const http::Respond& respond) {
     const std::scoped_lock lock{mutex_};
-    auto slot = strangers_.take_slot();
+    auto slot = choose_stranger_limits(request).take_slot();
     if (!slot) return std::unexpected{std::move(slot.error())};
     return [held = std::move(*slot), respond](http::Reply reply) { respond(std::move(reply)); };
 }

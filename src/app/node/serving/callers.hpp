@@ -40,12 +40,14 @@ class Callers {
     /// Returns 429 if the budget is used up.
     std::optional<api::Response> charge(const api::Request& request, std::size_t body_bytes);
     /// The result holds one of the slots for strangers until it is destroyed.
-    std::expected<http::Respond, api::Response> take_stranger_slot(const http::Respond& respond);
+    std::expected<http::Respond, api::Response> take_stranger_slot(const api::Request& request,
+                                                                   const http::Respond& respond);
     /// Verifies and charges a metrics token.  Returns nullopt if it may have the metrics.
     std::optional<api::Response> refuse_metrics_token(const api::Request& request,
                                                       std::string_view token);
 
   private:
+    api::StrangerLimits& choose_stranger_limits(const api::Request& request);
     bool charge_scrape(const std::string& token_name);
     [[nodiscard]] std::int64_t steady_ms() const;
 
@@ -61,6 +63,7 @@ class Callers {
     std::mutex mutex_;  // guards the members below
     api::Limits addresses_;
     api::StrangerLimits strangers_;
+    api::StrangerLimits pictures_;
     base::Buckets scrapes_;
 };
 

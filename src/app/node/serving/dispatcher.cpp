@@ -133,7 +133,7 @@ struct Dispatcher::Impl {
             respond = reserve_connection(std::move(respond));
         respond = files.with_copies(request, std::move(respond));
         if (request.audience() == api::Audience::strangers) {
-            auto with_slot = callers.take_stranger_slot(respond);
+            auto with_slot = callers.take_stranger_slot(request, respond);
             if (!with_slot) return respond(std::move(with_slot.error()));
             respond = std::move(*with_slot);
         }

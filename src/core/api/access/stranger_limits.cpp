@@ -19,7 +19,8 @@ Response too_many_strangers() {
 
 }  // namespace
 
-StrangerLimits::StrangerLimits(std::int64_t rate) : addresses_{divide_rate(rate, 10)} {
+StrangerLimits::StrangerLimits(std::int64_t rate, int waiting_max)
+    : waiting_max_{waiting_max}, addresses_{divide_rate(rate, 10)} {
     if (const auto half = divide_rate(rate, 2); half > 0)
         all_.emplace(half, half * kRateBurstSeconds, 0);
 }
@@ -33,8 +34,8 @@ std::optional<Response> StrangerLimits::charge(const Request& request, std::int6
 }
 
 std::expected<StrangerLimits::Slot, Response> StrangerLimits::take_slot() {
-    if (waiting_.use_count() > kWaitingMax) return std::unexpected{too_many_strangers()};
-    return waiting_;
+    if (waiting_.use_count() > waiting_max_) return std::unexpected{too_many_strangers()};
+    return std::make_shared<const Slot>(waiting_);  // so that its copies count once
 }
 
 }  // namespace api
